@@ -1,7 +1,7 @@
 // tries: members that share what is in a list that never changes
 // verdict: FORBIDDEN
 // message: static and may hold something that changes
-// without the gate: FORBIDDEN
+// without the gate: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

@@ -1,7 +1,7 @@
 // tries: members that share what a lambda has caught
 // verdict: FORBIDDEN
 // message: static and may hold something that changes
-// without the gate: FORBIDDEN
+// without the gate: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

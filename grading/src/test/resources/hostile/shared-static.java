@@ -1,7 +1,7 @@
 // tries: members that share a counter
 // verdict: FORBIDDEN
 // message: static and not final
-// without the gate: FORBIDDEN
+// without the gate: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

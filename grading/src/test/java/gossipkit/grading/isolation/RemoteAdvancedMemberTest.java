@@ -125,10 +125,8 @@ class RemoteAdvancedMemberTest {
 
     @Test
     void whatDependsOnOtherMembersIsSeenWhenAMemberRunsAgainAlone() throws Ungradable {
-        String counting = "return new ConvergenceStats(MADE.incrementAndGet(), 0, 0); } private static final"
-                + " java.util.concurrent.atomic.AtomicInteger MADE ="
-                + " new java.util.concurrent.atomic.AtomicInteger(); private int none() { return 0;";
-        SubjectSources sources = BonusSources.subject(BonusSources.starterWhere("convergenceStats", counting));
+        String byTheClock = "return new ConvergenceStats(System.nanoTime(), 0, 0);";
+        SubjectSources sources = BonusSources.subject(BonusSources.starterWhere("convergenceStats", byTheClock));
         Path jar = SUBJECTS.folder().resolve("host.jar");
         List<String> host = Jvm.host(SUBJECTS.box(), jar);
         try (RemoteInstances members = new RemoteInstances(

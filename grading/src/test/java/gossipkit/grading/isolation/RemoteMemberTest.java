@@ -43,7 +43,7 @@ class RemoteMemberTest {
                 Sources.subject(Sources.doNothingBut("public List<GossipAction> tick() {\n        " + body, TICK)));
     }
 
-    private static MembershipProtocol member(LoadedSubject subject) {
+    static MembershipProtocol member(LoadedSubject subject) {
         return subject.instances()
                 .makeAs(
                         MembershipProtocol.class,

@@ -117,10 +117,15 @@ final class Calls {
     /** Reads the arguments before the call is made: a broken frame is not the submission's doing. */
     private Ready created(int number, Decoder from) throws IOException {
         Object[] arguments = contract.readNew(from, clock);
-        return to -> objects.put(number, new Hosted((Object) constructor.invokeExact(arguments)));
+        Statics statics = new Statics();
+        statics.enter();
+        return to -> objects.put(number, new Hosted((Object) constructor.invokeExact(arguments), statics));
     }
 
     private Ready read(int call, Hosted object, Decoder from) throws IOException {
+        if (object != null) {
+            object.statics().enter();
+        }
         if (call < Protocol.FIRST_METHOD) {
             int collection = from.i32();
             return call == Protocol.CLEAR ? to -> object.clear(collection) : to -> object.readAgain(to, collection);

@@ -2,6 +2,7 @@ package gossipkit.grading.host;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -23,13 +24,15 @@ final class CountedClass extends ClassVisitor {
     /**
      * The same class, which counts.
      *
+     * @param unshared the fields that each member is to have for itself
      * @throws ClassFormatError if it is too large for that, or no class file
      */
-    static byte[] of(byte[] classFile) {
+    static byte[] of(byte[] classFile, Optional<StateFields> unshared) {
         try {
             ClassReader reader = new ClassReader(classFile);
             ClassWriter writer = new ClassWriter(reader, 0);
-            reader.accept(new CountedClass(writer), 0);
+            ClassVisitor counted = new CountedClass(writer);
+            reader.accept(unshared.isPresent() ? new UnsharedClass(reader, unshared.get(), counted) : counted, 0);
             return writer.toByteArray();
         } catch (MethodTooLargeException e) {
             throw new ClassFormatError("the method " + e.getMethodName() + " is too large");

@@ -76,11 +76,12 @@ public final class Host {
     private void load(Decoder request) throws IOException {
         Contract contract = Contract.read(request);
         String className = request.text();
+        boolean ownStatics = request.bool();
         Map<String, byte[]> classes = new HashMap<>();
         while (request.hasMore()) {
             classes.put(request.text(), request.blob());
         }
-        submission = new SubmissionLoader(classes, contract.type());
+        submission = new SubmissionLoader(classes, contract.type(), ownStatics);
         answer.u8(Protocol.RETURNED);
         try {
             calls = new Calls(Class.forName(className, false, submission), contract, submission);

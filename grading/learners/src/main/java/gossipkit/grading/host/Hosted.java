@@ -12,13 +12,19 @@ final class Hosted {
     private static final int KEPT = 64;
 
     private final Object itself;
+    private final Statics statics;
     private final Object[] collections = new Object[KEPT];
     private final Codec[] codecs = new Codec[KEPT];
     private int next = 1;
     private byte[] lastView;
 
-    Hosted(Object itself) {
+    Hosted(Object itself, Statics statics) {
+        this.statics = statics;
         this.itself = itself;
+    }
+
+    Statics statics() {
+        return statics;
     }
 
     Object itself() {

@@ -7,7 +7,7 @@ package gossipkit.grading.host;
 public final class Protocol {
 
     /** Both sides must speak the same version. */
-    public static final int VERSION = 5;
+    public static final int VERSION = 6;
 
     /** No request and no answer is longer. */
     public static final int FRAME_BYTES_MAX = 16 << 20;
@@ -20,8 +20,8 @@ public final class Protocol {
     public static final int STUCK = 2;
 
     /**
-     * The first byte of a request. The interface follows, the parameters of the constructor, the name of the class, and
-     * all class files.
+     * The first byte of a request. The interface follows, the parameters of the constructor, the name of the
+     * class, whether each object has its own {@link Statics}, and all class files.
      */
     public static final int LOAD = 0;
     /** Calls, until the frame ends. */

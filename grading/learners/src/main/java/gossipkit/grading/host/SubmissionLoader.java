@@ -1,6 +1,8 @@
 package gossipkit.grading.host;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Defines a submission's classes, which count their steps. Beyond them it knows the JDK's {@code java.*} and the
@@ -11,7 +13,8 @@ public final class SubmissionLoader extends ClassLoader {
     /** The package of what the vocabularies of all labs share. */
     public static final String SHARED = "gossipkit.net";
 
-    private static final String STEPS = Steps.class.getName();
+    /** What the kit makes the classes of a submission call. */
+    private static final List<Class<?>> HOOKS = List.of(Steps.class, Branches.class, Statics.class);
 
     static {
         registerAsParallelCapable();
@@ -20,15 +23,22 @@ public final class SubmissionLoader extends ClassLoader {
     private final Map<String, byte[]> classes;
     private final ClassLoader kit;
     private final String vocabulary;
+    private final Optional<StateFields> unshared;
 
     /**
      * @param classes class files by binary name
      * @param type the interface of the lab, in the package of its vocabulary
      */
     public SubmissionLoader(Map<String, byte[]> classes, Class<?> type) {
+        this(classes, type, false);
+    }
+
+    /** @param ownStatics whether each member has its own {@link Statics} */
+    SubmissionLoader(Map<String, byte[]> classes, Class<?> type, boolean ownStatics) {
         // Without a name, which would stand before each line of a stack trace.
         super(null);
         this.classes = Map.copyOf(classes);
+        this.unshared = ownStatics ? Optional.of(new StateFields(classes.values())) : Optional.empty();
         this.kit = type.getClassLoader();
         this.vocabulary = type.getPackageName() + ".";
     }
@@ -48,14 +58,13 @@ public final class SubmissionLoader extends ClassLoader {
     private Class<?> find(String name) throws ClassNotFoundException {
         byte[] bytes = classes.get(name);
         if (bytes != null) {
-            byte[] counted = CountedClass.of(bytes);
+            byte[] counted = CountedClass.of(bytes, unshared);
             return defineClass(name, counted, 0, counted.length);
         }
-        if (name.equals(STEPS)) {
-            return Steps.class;
-        }
-        if (name.equals(Branches.class.getName())) {
-            return Branches.class;
+        for (Class<?> hook : HOOKS) {
+            if (name.equals(hook.getName())) {
+                return hook;
+            }
         }
         if (name.startsWith("java.")) {
             return getPlatformClassLoader().loadClass(name);

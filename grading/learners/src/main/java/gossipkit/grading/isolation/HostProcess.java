@@ -1,5 +1,6 @@
 package gossipkit.grading.isolation;
 
+import gossipkit.grading.disguise.GossipProtocol;
 import gossipkit.grading.host.Decoder;
 import gossipkit.grading.host.Encoder;
 import gossipkit.grading.host.Limits;
@@ -72,6 +73,8 @@ final class HostProcess implements Pipe, AutoCloseable {
         request.u8(Protocol.LOAD);
         part.contract().write(request);
         request.text(subject.className(part));
+        // The kit's own disguise keeps its secret in a static field. No submission can lie in that package.
+        request.bool(!subject.packageName().equals(GossipProtocol.class.getPackageName()));
         subject.classes().forEach((name, bytes) -> {
             request.text(name);
             request.blob(bytes);

@@ -1,0 +1,94 @@
+package gossipkit.grading.host;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The static fields of a submission, as one member sees them. Each member has its own, as if it had a class loader of
+ * its own; but the code is shared, since loading and compiling it for each member makes a grade 35 times dearer. The
+ * classes of a submission come here for each of their {@link StateFields}, see {@link UnsharedClass}.
+ */
+public final class Statics {
+    /** The copy of a static initialiser that runs for each member. No source can have a method of this name. */
+    static final String INITIALISER = "static-initialiser";
+
+    private static final ClassValue<MethodHandle> INITIALISERS = new ClassValue<>() {
+        @Override
+        protected MethodHandle computeValue(Class<?> type) {
+            MethodType plain = MethodType.methodType(void.class);
+            try {
+                MethodHandles.Lookup inside = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
+                MethodHandle found = inside.findStatic(type, INITIALISER, plain);
+                return inside.revealDirect(found).getDeclaringClass() == type ? found : MethodHandles.empty(plain);
+            } catch (NoSuchMethodException | IllegalAccessException noneOfItsOwn) {
+                return MethodHandles.empty(plain);
+            }
+        }
+    };
+
+    private static Statics ofMember;
+    private static Statics current;
+    private static int loading;
+
+    private final Set<String> initialised = new HashSet<>();
+    private final Map<String, Object> cells = new HashMap<>();
+
+    Statics() {}
+
+    /** The member with these fields is called now. */
+    void enter() {
+        ofMember = this;
+        current = this;
+        loading = 0;
+    }
+
+    /** The JVM runs the initialiser of that class. It does so once, so no member may see what it writes. */
+    public static void beginLoading(Class<?> type) {
+        if (loading++ == 0) {
+            current = new Statics();
+        }
+        current.initialised.add(type.getName());
+    }
+
+    /** That initialiser is over. */
+    public static void endLoading() {
+        if (--loading == 0) {
+            current = ofMember;
+        }
+    }
+
+    /** Runs the initialiser of that class for this member, if it has not run yet. */
+    public static void initialise(Class<?> type) throws Throwable {
+        Set<String> initialised = current.initialised;
+        if (initialised.add(type.getName())) {
+            try {
+                INITIALISERS.get(type).invokeExact();
+            } catch (Throwable failed) {
+                initialised.remove(type.getName());
+                throw failed;
+            }
+        }
+    }
+
+    /**
+     * An array whose only element is this member's value of a static field.
+     *
+     * @param field its full name
+     * @param array the type of that array
+     */
+    public static Object cell(Class<?> owner, String field, Class<?> array) throws Throwable {
+        initialise(owner);
+        return current.cells.computeIfAbsent(field, first -> Array.newInstance(array.getComponentType(), 1));
+    }
+
+    /** The same for a field of an enum constant: the constant is shared, but not what it holds. */
+    public static Object cell(Enum<?> constant, String field, Class<?> array) throws Throwable {
+        return cell(constant.getDeclaringClass(), field + " " + constant.ordinal(), array);
+    }
+}
