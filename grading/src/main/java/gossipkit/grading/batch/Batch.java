@@ -51,7 +51,7 @@ public final class Batch {
      */
     public BatchResult run(Graders graders, Consumer<BatchProgress> listener) {
         Submissions submissions = Submissions.in(order.folder(), order.out());
-        Gradebook gradebook = course.gradebook().apply(submissions.names());
+        Gradebook gradebook = course.gradebook().apply(submissions.all());
         Gathering gathering = new Gathering(starter());
         course.known()
                 .forEach(known ->

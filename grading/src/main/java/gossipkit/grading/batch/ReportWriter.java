@@ -14,6 +14,7 @@ import gossipkit.grading.report.OutputFolder;
 import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.rubric.Rubric;
 import gossipkit.grading.subject.SubjectFinder;
+import gossipkit.grading.subject.SubjectSources;
 import gossipkit.grading.subject.Submission;
 import gossipkit.grading.subject.Ungradable;
 import java.nio.file.Path;
@@ -26,6 +27,8 @@ import java.util.function.Consumer;
 
 /** Writes the reports of each submission as soon as there is a grade, from whichever thread it comes. */
 final class ReportWriter implements Graders.Answers {
+
+    private static final int HASH_CHARS = 16;
 
     private final BatchOrder order;
     private final Grader grader;
@@ -107,10 +110,32 @@ final class ReportWriter implements Graders.Answers {
         // Its author has the submission at home; the instructor's commands replay it where it is.
         writeFiles(order.out(), submission, report, SubjectFinder.exercise(report.lab()), feedback);
         if (order.seed().hidden()) {
-            writeFiles(order.privateOut(), submission, full, submission.path().toString(), feedback);
+            writeFiles(
+                    order.privateOut(),
+                    submission,
+                    full,
+                    placeOf(submission, full).toString(),
+                    feedback);
         }
         add(Grade.of(submission, report));
         gathering.add(Entry.of(submission.name(), submission.folder(), report, compared, millis), report);
+    }
+
+    /** Loose files lie among those of others, under the platform's names: a replay needs them in a folder. */
+    private Path placeOf(Submission submission, GradeReport report) {
+        if (submission.uploads().size() == 1 || report.verdict() != Verdict.GRADED) {
+            return submission.path();
+        }
+        try {
+            SubjectSources sources = submission.read(report.lab());
+            Path folder = order.privateOut()
+                    .resolve("sources")
+                    .resolve(GradeKey.hash(sources).substring(0, HASH_CHARS));
+            sources.files().forEach(new OutputFolder(folder)::write);
+            return folder;
+        } catch (Ungradable changedSinceItWasGraded) {
+            return submission.path();
+        }
     }
 
     private void writeFiles(Path top, Submission submission, GradeReport report, String subject, Feedback feedback) {

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -70,11 +72,6 @@ public record Submissions(List<Submission> all, List<String> leftOut) {
         return named(List.of(path)).get(0);
     }
 
-    /** Those of all submissions. */
-    public List<String> names() {
-        return all.stream().map(Submission::name).toList();
-    }
-
     private static void requireOutside(Path folder, Path out) {
         if (out.toAbsolutePath().normalize().startsWith(folder.toAbsolutePath().normalize())) {
             throw new UsageError("--out " + out
@@ -92,8 +89,10 @@ public record Submissions(List<Submission> all, List<String> leftOut) {
 
     private static List<Submission> named(List<Path> entries) {
         SortedMap<String, SortedMap<String, Path>> uploads = new TreeMap<>();
+        Map<String, String> ids = new HashMap<>();
         for (Path entry : entries) {
             Optional<DownloadName> download = DownloadName.of(nameOf(entry));
+            download.ifPresent(named -> ids.put(named.submission(), named.id()));
             String file = download.flatMap(DownloadName::file).orElse(nameOf(entry));
             uploads.computeIfAbsent(download.map(DownloadName::submission).orElse(file), name -> new TreeMap<>())
                     .merge(file, entry, BinaryOperator.maxBy(OLDER_FIRST));
@@ -101,7 +100,11 @@ public record Submissions(List<Submission> all, List<String> leftOut) {
         List<String> names = List.copyOf(uploads.keySet());
         List<String> folders = FolderNames.of(names);
         return IntStream.range(0, names.size())
-                .mapToObj(i -> new Submission(names.get(i), folders.get(i), uploads.get(names.get(i))))
+                .mapToObj(i -> new Submission(
+                        names.get(i),
+                        Optional.ofNullable(ids.get(names.get(i))),
+                        folders.get(i),
+                        uploads.get(names.get(i))))
                 .toList();
     }
 

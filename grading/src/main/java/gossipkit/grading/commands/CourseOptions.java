@@ -48,7 +48,7 @@ final class CourseOptions {
         List<SubjectSources> known = new ArrayList<>(Samples.right(lab, KitFolder.find()));
         earlier.forEach(folder -> addEarlier(folder, order, known, err));
         return new Course(
-                names -> gradebook.open(lab, lab.id(), names),
+                submissions -> gradebook.open(lab, lab.id(), submissions),
                 comments == null ? Comments.NONE : Comments.of(Sheet.read(comments), checks),
                 known);
     }

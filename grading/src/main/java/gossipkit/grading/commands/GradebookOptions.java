@@ -6,6 +6,7 @@ import gossipkit.grading.gradebook.ImportFile;
 import gossipkit.grading.gradebook.Roster;
 import gossipkit.grading.gradebook.Sheet;
 import gossipkit.grading.lab.Lab;
+import gossipkit.grading.subject.Submission;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,10 +47,10 @@ final class GradebookOptions {
 
     /**
      * @param assignment the column for the marks, unless the user names another one
-     * @param submissions their names
+     *
      * @throws UsageError if one of the files is wrong
      */
-    Gradebook open(Lab lab, String assignment, List<String> submissions) {
+    Gradebook open(Lab lab, String assignment, List<Submission> submissions) {
         if (!(lateCost >= 0 && lateCost <= 100)) {
             throw new UsageError("--late-cost must be from 0 to 100: " + lateCost);
         }

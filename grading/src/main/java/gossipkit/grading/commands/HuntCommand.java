@@ -99,7 +99,7 @@ final class HuntCommand implements Callable<Integer> {
             throw new UsageError("there is no hunt in " + folder + ": run this command without --mark first");
         }
         Submissions handedIn = Submissions.in(submissions, folder);
-        Gradebook marks = gradebook.open(Labs.flagship(), "hunt", handedIn.names());
+        Gradebook marks = gradebook.open(Labs.flagship(), "hunt", handedIn.all());
         ExitStatus status = ExitStatus.OK;
         try (IsolatedSubjects subjects = unsafe.start(equipment.isolated(), true);
                 IsolatedTests tests = IsolatedTests.start()) {

@@ -5,6 +5,7 @@ import gossipkit.grading.report.CsvLine;
 import gossipkit.grading.report.Feedback;
 import gossipkit.grading.report.OutputFolder;
 import gossipkit.grading.report.Points;
+import gossipkit.grading.subject.Submission;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ public final class Gradebook {
     private final Optional<ImportFile> importFile;
     private final int passMark;
     private final Map<Learner, List<String>> handedIn = new LinkedHashMap<>();
+    private final Map<String, Learner> authors = new HashMap<>();
     private final List<Problem> strangers = new ArrayList<>();
     private final Map<Learner, List<Feedback.Adjustment>> adjustments = new HashMap<>();
     private final Map<String, Mark> marks = new ConcurrentHashMap<>();
@@ -58,24 +60,24 @@ public final class Gradebook {
         }
     }
 
-    /**
-     * @param submissions their names
-     * @param passMark in points of 100
-     */
-    public Gradebook(Roster roster, Optional<ImportFile> importFile, List<String> submissions, int passMark) {
+    /** @param passMark in points of 100 */
+    public Gradebook(Roster roster, Optional<ImportFile> importFile, List<Submission> submissions, int passMark) {
         this.roster = roster;
         this.importFile = importFile;
         this.passMark = passMark;
         roster.learners().forEach(learner -> handedIn.put(learner, new ArrayList<>()));
-        for (String submission : submissions) {
-            authorOf(submission)
-                    .ifPresentOrElse(
-                            author -> handedIn.get(author).add(submission), () -> strangers.add(stranger(submission)));
+        for (Submission submission : submissions) {
+            List<Learner> fitting = roster.authorsOf(submission);
+            if (fitting.size() == 1) {
+                authors.put(submission.name(), fitting.get(0));
+                handedIn.get(fitting.get(0)).add(submission.name());
+            } else {
+                strangers.add(stranger(submission.name(), fitting.size()));
+            }
         }
     }
 
-    private Problem stranger(String submission) {
-        int fits = roster.find(submission).size();
+    private static Problem stranger(String submission, int fits) {
         return new Problem(
                 submission,
                 "fits " + (fits == 0 ? "nobody" : fits + " learners")
@@ -84,9 +86,7 @@ public final class Gradebook {
 
     /** Whose submission that is, if it is clear. */
     public Optional<Learner> authorOf(String submission) {
-        return Optional.of(roster.find(submission))
-                .filter(found -> found.size() == 1)
-                .map(found -> found.get(0));
+        return Optional.ofNullable(authors.get(submission));
     }
 
     /**
@@ -167,10 +167,8 @@ public final class Gradebook {
     private Optional<Mark> markOf(Learner learner) {
         List<String> own = handedIn.get(learner);
         if (own.isEmpty() && adjustments.containsKey(learner)) {
-            Points points = new Feedback(adjustments.get(learner), List.of()).points(Points.ZERO);
-            String reasons =
-                    adjustments.get(learner).stream().map(Object::toString).collect(Collectors.joining("; "));
-            return Optional.of(new Mark(Points.ZERO, points, points.value() >= passMark, NOTHING + "; " + reasons));
+            return Optional.of(
+                    Mark.of(Points.ZERO, NOTHING, new Feedback(adjustments.get(learner), List.of()), passMark));
         }
         return own.size() == 1 ? Optional.ofNullable(marks.get(own.get(0))) : Optional.empty();
     }

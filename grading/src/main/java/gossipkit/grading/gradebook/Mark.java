@@ -1,11 +1,13 @@
 package gossipkit.grading.gradebook;
 
+import gossipkit.grading.Harmless;
 import gossipkit.grading.Verdict;
 import gossipkit.grading.report.Feedback;
 import gossipkit.grading.report.GradeReport;
 import gossipkit.grading.report.NotGraded;
 import gossipkit.grading.report.Points;
 import gossipkit.grading.report.Result;
+import java.util.stream.Collectors;
 
 /**
  * What a submission is worth in the end.
@@ -26,5 +28,17 @@ public record Mark(Points score, Points points, boolean passed, String remark) {
                 feedback.points(report.score()),
                 feedback.passes(report),
                 remark.replaceAll("\\s+", " "));
+    }
+
+    /**
+     * The mark for a score that no report tells of.
+     *
+     * @param passMark in points of 100
+     */
+    public static Mark of(Points score, String reason, Feedback feedback, int passMark) {
+        Points points = feedback.points(score);
+        String adjusted = feedback.adjustments().stream().map(one -> "; " + one).collect(Collectors.joining());
+        return new Mark(
+                score, points, points.value() >= passMark, Harmless.line(reason + adjusted, Harmless.CHARS_MAX));
     }
 }

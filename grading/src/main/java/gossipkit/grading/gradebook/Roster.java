@@ -1,8 +1,10 @@
 package gossipkit.grading.gradebook;
 
 import gossipkit.grading.UsageError;
+import gossipkit.grading.subject.Submission;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,16 +38,24 @@ public record Roster(List<Learner> learners) {
     }
 
     /** Where there is no roster, each submission stands for its author. */
-    public static Roster of(List<String> submissions) {
+    public static Roster of(List<Submission> submissions) {
         List<Learner> learners = new ArrayList<>();
-        for (String submission : submissions) {
-            Matcher download = WITH_ID.matcher(submission);
-            learners.add(
-                    download.matches()
-                            ? Learner.of(download.group(1), download.group(2), List.of(), learners.size())
-                            : Learner.of(submission, "", List.of(withoutEnding(submission)), learners.size()));
+        for (Submission submission : submissions) {
+            String name = submission.name();
+            learners.add(submission
+                    .learnerId()
+                    .map(id -> Learner.of(name.substring(0, name.lastIndexOf('_')), id, List.of(), learners.size()))
+                    .orElseGet(() -> Learner.of(name, "", List.of(withoutEnding(name)), learners.size())));
         }
         return new Roster(learners);
+    }
+
+    /** All who may have handed that in. A number alone is believed only if the platform has written it. */
+    List<Learner> authorsOf(Submission submission) {
+        List<Learner> byId = learners.stream()
+                .filter(learner -> submission.learnerId().equals(Optional.of(learner.id())))
+                .toList();
+        return byId.isEmpty() ? find(submission.name()) : byId;
     }
 
     /** All whom a name may mean: that of a submission, or a name, id or e-mail address that somebody has typed. */
@@ -59,9 +69,8 @@ public record Roster(List<Learner> learners) {
         if (download.matches()) {
             String own = Learner.key(download.group(1));
             // With another number it is another learner, whatever the name.
-            surestFirst.add(learner -> learner.id().isEmpty()
-                    ? learner.keys().contains(own)
-                    : learner.id().equals(download.group(2)));
+            surestFirst.add(learner -> learner.keys().contains(own)
+                    && (learner.id().isEmpty() || learner.id().equals(download.group(2))));
         }
         return surestFirst.stream()
                 .map(fits -> learners.stream().filter(fits).toList())

@@ -1,6 +1,5 @@
 package gossipkit.grading.hunt;
 
-import gossipkit.grading.Harmless;
 import gossipkit.grading.Sha256;
 import gossipkit.grading.Verdict;
 import gossipkit.grading.classreport.AlikeSources;
@@ -20,7 +19,6 @@ import gossipkit.grading.subject.LoadedSubject;
 import gossipkit.grading.subject.SubjectSources;
 import gossipkit.grading.subject.Submission;
 import gossipkit.grading.subject.Ungradable;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,16 +41,9 @@ public record HuntMarker(
         Optional<String> notShown = whyNotShown(submission, bug);
         Optional<String> notMended = whyNotMended(submission, bug);
         Points score = (notShown.isEmpty() ? HALF : Points.ZERO).plus(notMended.isEmpty() ? HALF : Points.ZERO);
-        Points points = feedback.points(score);
-        List<String> remarks = new ArrayList<>(List.of(
-                notShown.map("not shown: "::concat).orElse("shown"),
-                notMended.map("not mended: "::concat).orElse("mended")));
-        feedback.adjustments().forEach(adjustment -> remarks.add(adjustment.toString()));
-        return new Mark(
-                score,
-                points,
-                points.value() >= grader.lab().passMark(),
-                Harmless.line(String.join("; ", remarks), Harmless.CHARS_MAX));
+        String reason = notShown.map("not shown: "::concat).orElse("shown") + "; "
+                + notMended.map("not mended: "::concat).orElse("mended");
+        return Mark.of(score, reason, feedback, grader.lab().passMark());
     }
 
     private Optional<String> whyNotShown(Submission submission, Bug bug) {
@@ -80,10 +71,10 @@ public record HuntMarker(
     private Optional<String> whyNotMended(Submission submission, Bug bug) {
         String file = grader.lab().exercise().file();
         try {
-            SubjectSources mended = submission.read(grader.lab(), file);
+            SubjectSources mended = submission.read(grader.lab()).base().without(Hunt.TEST);
             Fingerprinting prints = new Fingerprinting(List.of());
             // Else the published solution would mend every bug.
-            if (prints.of(mended.files().values()).percentOfBoth(prints.of(List.of(bug.source())))
+            if (prints.of(List.of(mended.files().get(file))).percentOfBoth(prints.of(List.of(bug.source())))
                     < AlikeSources.PERCENT_MIN) {
                 return Optional.of(file + " is not the class that you got");
             }

@@ -72,8 +72,8 @@ public final class FakeBatch {
 
     /** Runs one here, whose submissions are graded by those. */
     public static BatchResult run(BatchOrder order, Graders graders) {
-        Course course = new Course(
-                names -> new Gradebook(Roster.of(names), Optional.empty(), names, 70), Comments.NONE, List.of());
+        Course course =
+                new Course(all -> new Gradebook(Roster.of(all), Optional.empty(), all, 70), Comments.NONE, List.of());
         return new Batch(order, course, grader(), () -> KnownMistakes.absent("none")).run(graders, progress -> {});
     }
 

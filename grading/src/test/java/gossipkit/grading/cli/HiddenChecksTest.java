@@ -170,6 +170,8 @@ class HiddenChecksTest {
     void noResultOfABatchTellsAHiddenSeed() throws IOException {
         Path submissions = Files.createDirectory(folder.resolve("homework"));
         Files.copy(Path.of(submission), submissions.resolve("alice.java"));
+        Files.copy(Path.of(submission), submissions.resolve("bob_7_100_GossipProtocol.java"));
+        Files.writeString(submissions.resolve("bob_7_101_More.java"), "package gossipkit.exercise.swim; class More {}");
         StringWriter out = new StringWriter();
         int status = kit(CheckCatalogue.of(Swim.LAB))
                 .setOut(new PrintWriter(out))
@@ -194,6 +196,9 @@ class HiddenChecksTest {
         assertThat(secrets.resolve("reports/alice.java/report.txt"))
                 .content()
                 .containsPattern("grading/kit replay leave\\S+~\\S+ " + Pattern.quote(submissions + "/alice.java"));
+        String looseFiles = Files.readString(secrets.resolve("reports/bob_7/report.txt"))
+                .replaceFirst("(?s).*kit replay \\S+ \\S+/private/(\\S+).*", "$1");
+        assertThat(secrets.resolve(looseFiles).toFile().list()).containsOnly(Swim.FILE, "More.java");
         if (OS.current() != OS.WINDOWS) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secrets)))
                     .isEqualTo("rwx------");

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.UsageError;
+import gossipkit.grading.batch.Submissions;
 import gossipkit.grading.report.OutputFolder;
 import gossipkit.grading.report.Points;
+import gossipkit.grading.subject.Submission;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -38,17 +41,17 @@ class GradebookTest {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "Zoe van Dijk_11",
-                "Team A-Z_11",
-                "11.zip",
-                "ZOE@uni.example",
-                "zoe.tar.gz",
-                "van Dijk, Zoe\u0308"
-            })
+    @ValueSource(strings = {"Zoe van Dijk_11", "11.zip", "ZOE@uni.example", "zoe.tar.gz", "van Dijk, Zoe\u0308"})
     void aLearnerIsFoundByIdMailOrName(String name) throws IOException {
         assertThat(Roster.of(sheet(MOODLE)).find(name)).extracting(Learner::id).containsExactly("11");
+    }
+
+    @Test
+    void aNumberCountsWithoutTheNameOnlyIfThePlatformHasWrittenIt() throws IOException {
+        Gradebook book = marked(MOODLE, "Team A-Z_11_assignsubmission_file", "bob_12.zip", "bob_13");
+
+        assertThat(book.authorOf("Team A-Z_11")).map(Learner::id).contains("11");
+        assertThat(book.summary(folder)).contains("bob_12.zip: fits nobody", "bob_13: fits nobody");
     }
 
     @Test
@@ -134,10 +137,12 @@ class GradebookTest {
 
     private Gradebook marked(String roster, String... submissions) throws IOException {
         Sheet sheet = sheet(roster);
-        Gradebook book =
-                new Gradebook(Roster.of(sheet), Optional.of(new ImportFile(sheet, "swim")), List.of(submissions), 70);
-        List.of(submissions)
-                .forEach(name -> book.enter(name, new Mark(Points.of(90), new Points(875), true, "a <remark>")));
+        List<Submission> all = new ArrayList<>();
+        for (String name : submissions) {
+            all.add(Submissions.single(Files.createFile(folder.resolve(name)).toString()));
+        }
+        Gradebook book = new Gradebook(Roster.of(sheet), Optional.of(new ImportFile(sheet, "swim")), all, 70);
+        all.forEach(one -> book.enter(one.name(), new Mark(Points.of(90), new Points(875), true, "a <remark>")));
         return book;
     }
 

@@ -15,10 +15,13 @@ import gossipkit.grading.subject.KnownMutants;
 import gossipkit.grading.subject.LoadedSubject;
 import gossipkit.grading.subject.Sources;
 import gossipkit.grading.subject.Subjects;
+import gossipkit.grading.subject.Submission;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,8 +73,11 @@ class HuntTest {
     void showingAndMendingEarnHalfEach() throws IOException {
         Bug bug = bug("leave-keeps-the-incarnation");
         hunt("hunt").deal(roster(4), List.of(bug), 1);
-        String mended = bug.rearranged(7).replace("LEFT, self.incarnation()", "LEFT, self.incarnation() + 1");
+        String mended = bug.rearranged(7).replace("LEFT, self.incarnation()", "LEFT, self.incarnation() + Next.STEP");
         handIn("learner0", mended, "node1.leave(); assertThat(node1.allMembers().get(0).incarnation()).isOne();");
+        Files.writeString(
+                folder.resolve("in/learner0/Next.java"),
+                "package gossipkit.exercise.swim; interface Next { int STEP = 1; }");
         handIn("learner1", bug.source(), "assertThat(1).isZero();");
         handIn("learner2", Files.readString(KIT.solution(Swim.LAB).resolve(Swim.FILE)), "");
         Path roster = Files.writeString(folder.resolve("roster.csv"), "Name\nlearner0\nlearner1\nlearner2\nlearner3");
@@ -120,7 +126,8 @@ class HuntTest {
     }
 
     private static Roster roster(int size) {
-        return Roster.of(
-                IntStream.range(0, size).mapToObj(number -> "learner" + number).toList());
+        return Roster.of(IntStream.range(0, size)
+                .mapToObj(number -> new Submission("learner" + number, Optional.empty(), "", new TreeMap<>()))
+                .toList());
     }
 }

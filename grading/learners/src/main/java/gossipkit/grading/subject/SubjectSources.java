@@ -26,8 +26,13 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
 
     /** The same without the bonus. */
     public SubjectSources base() {
+        return lab.bonus().map(part -> without(part.file())).orElse(this);
+    }
+
+    /** The same without that file. */
+    public SubjectSources without(String file) {
         TreeMap<String, String> others = new TreeMap<>(files);
-        lab.bonus().ifPresent(part -> others.remove(part.file()));
+        others.remove(file);
         return new SubjectSources(name, lab, others);
     }
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,10 +18,11 @@ import java.util.TreeMap;
  * What one learner has handed in. It is not trusted: whatever is wrong with it is its verdict, and nobody else's.
  *
  * @param name its file name, as it is; of files from a learning platform, what their names have in common
+ * @param learnerId the number that a learning platform has given its author; empty if a person has named it
  * @param folder what the folder of its reports is called, safe everywhere and only its own
  * @param uploads one folder, archive or Java file; or several files, by the names that their author gave them
  */
-public record Submission(String name, String folder, SortedMap<String, Path> uploads) {
+public record Submission(String name, Optional<String> learnerId, String folder, SortedMap<String, Path> uploads) {
 
     private static final long FILE_BYTES_MAX = 100_000_000;
 
