@@ -98,8 +98,8 @@ class BoxesTest {
                 .findFirst()
                 .orElseThrow();
         SubjectSources sources = found.sources(kit, port);
-        RemoteInstances members =
-                new RemoteInstances(Jvm.host(box, jar), Ungated.compile(sources), Swim.LAB.exercise(), new Budget());
+        RemoteInstances members = new RemoteInstances(
+                Hosts.startedBy(Jvm.host(box, jar)), Ungated.compile(sources), Swim.LAB.exercise(), new Budget());
         return new LoadedSubject(entry, Swim.LAB, Isolation.NONE, members, Bonus.NONE, new Budget());
     }
 

@@ -155,7 +155,11 @@ class HostileCorpusTest {
         host.add(host.indexOf("-XX:SharedArchiveFile=" + HostArchive.FILE), "-Xshare:on");
 
         try (HostProcess process = new HostProcess(
-                host, subjects.compile(new Subjects().find("exercise")), Swim.LAB.exercise(), new Budget())) {
+                Hosts.startedBy(host),
+                subjects.compile(new Subjects().find("exercise")),
+                Swim.LAB.exercise(),
+                new Budget(),
+                false)) {
             assertThat(process.isGone()).isFalse();
         }
     }
@@ -184,8 +188,8 @@ class HostileCorpusTest {
 
     private static GradeReport gradedUngated(Entry entry) throws Ungradable {
         CompiledSubject compiled = Ungated.compile(entry.sources(KIT, server.getLocalPort()));
-        RemoteInstances members =
-                new RemoteInstances(Jvm.host(subjects.box(), jar), compiled, Swim.LAB.exercise(), new Budget());
+        RemoteInstances members = new RemoteInstances(
+                Hosts.startedBy(Jvm.host(subjects.box(), jar)), compiled, Swim.LAB.exercise(), new Budget());
         try (LoadedSubject loaded =
                 new LoadedSubject(entry.name(), Swim.LAB, subjects.isolation(), members, Bonus.NONE, new Budget())) {
             return UNGATED.grade(loaded, SEED, Optional.empty());

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -33,11 +35,11 @@ class OneCoreTest {
         String stat = "4711 (a) b (c) S 9046 9046 28284 0 -1 4194304 101 0 0 0 0 0 0 0 20 0 1 0 4110686 3133440 393 "
                 + "18446744073709551615 1 2 3 0 0 0 0 0 0 0 0 0 17 5 0 0 0 0 0";
 
-        assertThat(OneCore.command(stat)).containsExactly("taskset", "-cp", "5", "4711");
+        assertThat(OneCore.coreIn(stat)).isEqualTo("5");
     }
 
     private static String coresOnceKept() {
-        OneCore.keepSubjectThread();
+        OneCore.shareWith(List.of(), Optional.empty());
         try {
             return coresAllowed();
         } catch (IOException e) {

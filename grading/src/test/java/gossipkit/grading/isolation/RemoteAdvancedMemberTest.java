@@ -124,13 +124,16 @@ class RemoteAdvancedMemberTest {
     }
 
     @Test
-    void whatDependsOnOtherMembersIsSeenWhenAMemberRunsAgainAlone() throws Ungradable {
+    void whatDependsOnAClockIsSeenWhenAMemberRunsAgainAlone() throws Ungradable {
         String byTheClock = "return new ConvergenceStats(System.nanoTime(), 0, 0);";
         SubjectSources sources = BonusSources.subject(BonusSources.starterWhere("convergenceStats", byTheClock));
         Path jar = SUBJECTS.folder().resolve("host.jar");
         List<String> host = Jvm.host(SUBJECTS.box(), jar);
         try (RemoteInstances members = new RemoteInstances(
-                host, Ungated.compile(sources), Swim.LAB.bonus().orElseThrow(), new Budget())) {
+                Hosts.startedBy(host),
+                Ungated.compile(sources),
+                Swim.LAB.bonus().orElseThrow(),
+                new Budget())) {
             BonusSources.member(members).convergenceStats();
             BonusSources.member(members).convergenceStats();
             assertThat(members.findNondeterminism())

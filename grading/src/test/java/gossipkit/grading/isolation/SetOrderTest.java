@@ -2,9 +2,13 @@ package gossipkit.grading.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.host.Host;
+import gossipkit.grading.lab.Part;
 import gossipkit.grading.lab.Swim;
+import gossipkit.grading.remote.Place;
+import gossipkit.grading.remote.Recording;
+import gossipkit.grading.remote.RemoteObject;
 import gossipkit.grading.subject.Budget;
+import gossipkit.grading.subject.Instances;
 import gossipkit.grading.subject.Ungated;
 import gossipkit.grading.subject.Ungradable;
 import gossipkit.net.Address;
@@ -21,7 +25,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,24 +40,25 @@ class SetOrderTest {
     void setsHaveOneOrderInAllProcessesAndAnotherWhereMembersRunAgain() throws Ungradable, IOException {
         Path jar = folder.resolve("host.jar");
         HostJar.write(jar);
-        List<String> host = Jvm.host(Boxes.plain(), jar);
-        List<String> again =
-                Stream.concat(host.stream(), Stream.of(Host.OTHER_ORDER)).toList();
+        Hosts hosts = Hosts.startedBy(Jvm.host(Boxes.plain(), jar));
         Set<List<GossipAction>> first = new HashSet<>();
         Set<List<GossipAction>> second = new HashSet<>();
         for (int process = 0; process < PROCESSES; process++) {
-            first.add(tick(host));
-            second.add(tick(again));
+            first.add(tick(hosts, false));
+            second.add(tick(hosts, true));
         }
 
         assertThat(first).hasSize(1);
         assertThat(second).hasSize(1).isNotEqualTo(first);
     }
 
-    private static List<GossipAction> tick(List<String> command) throws Ungradable, IOException {
+    private static List<GossipAction> tick(Hosts hosts, boolean otherOrder) throws Ungradable, IOException {
         Entry entry = new Entry("set-order", Files.readString(Entry.FOLDER.resolve("set-order.java")));
-        try (RemoteInstances members = new RemoteInstances(
-                command, Ungated.compile(entry.sources("/nowhere", 0)), Swim.LAB.exercise(), new Budget())) {
+        Part part = Swim.LAB.exercise();
+        try (HostProcess host =
+                new HostProcess(hosts, Ungated.compile(entry.sources("/nowhere", 0)), part, new Budget(), otherOrder)) {
+            Instances members = arguments ->
+                    new RemoteObject(new Place(host, 0, Recording.NONE), part.contract(), "new", arguments);
             return List.copyOf(members.makeAs(
                             MembershipProtocol.class,
                             new MemberId("node1"),

@@ -3,14 +3,10 @@ package gossipkit.grading.host;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** The process: reads a frame, makes its calls, answers, until the grader closes the pipe. */
 public final class Host {
-
-    /** Asks for the other order of sets: what depends on it is no behaviour that can be graded. */
-    public static final String OTHER_ORDER = "other-order";
 
     private final Frames frames;
     private final StuckWatch watch;
@@ -25,13 +21,9 @@ public final class Host {
         this.printed = Printed.install();
     }
 
-    /**
-     * Serves the grader at the other end of the standard streams.
-     *
-     * @param arguments {@link #OTHER_ORDER}, or nothing
-     */
+    /** Serves the grader at the other end of the standard streams. */
     public static void main(String[] arguments) throws IOException {
-        SetOrder.choose(List.of(arguments).contains(OTHER_ORDER));
+
         new Host(Frames.ofStandardStreams()).serve();
         // Threads of the submission must not keep the process alive.
         Runtime.getRuntime().halt(0);
@@ -74,6 +66,7 @@ public final class Host {
     }
 
     private void load(Decoder request) throws IOException {
+        SetOrder.choose(request.bool());
         Contract contract = Contract.read(request);
         String className = request.text();
         boolean ownStatics = request.bool();

@@ -20,8 +20,8 @@ public final class Protocol {
     public static final int STUCK = 2;
 
     /**
-     * The first byte of a request. The interface follows, the parameters of the constructor, the name of the
-     * class, whether each object has its own {@link Statics}, and all class files.
+     * The first byte of a request. The {@link SetOrder} follows, the interface, the parameters of the constructor, the
+     * name of the class, whether each object has its own {@link Statics}, and all class files.
      */
     public static final int LOAD = 0;
     /** Calls, until the frame ends. */

@@ -74,6 +74,16 @@ final class ChildProcess implements AutoCloseable {
         }
     }
 
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** From now on it works for the current thread, and may compute for so long in all. */
+    void employ(Duration life) {
+        watchdog.beginLife(life);
+        OneCore.shareWith(family(process), user);
+    }
+
     /** From now on its answer is due. */
     void send(Encoder request) throws IOException {
         watchdog.exchangeBegins();
@@ -131,6 +141,17 @@ final class ChildProcess implements AutoCloseable {
             return;
         } finally {
             user.ifPresent(OwnUser::close);
+        }
+    }
+
+    /** Lets it finish starting first: a box that is killed while it is being built may leave a process behind. */
+    void closeUnused() {
+        try {
+            receive();
+        } catch (IOException hasEnded) {
+            return;
+        } finally {
+            close();
         }
     }
 

@@ -42,8 +42,8 @@ public final class HostArchive {
         Path loaded = folder.resolve("host.classes");
         List<String> host = new ArrayList<>(Jvm.host(Boxes.plain(), folder.resolve(JAR)));
         host.add(1, "-XX:DumpLoadedClassList=" + loaded);
-        try (RemoteInstances instances =
-                new RemoteInstances(host, subject, subject.lab().exercise(), new Budget())) {
+        try (RemoteInstances instances = new RemoteInstances(
+                Hosts.startedBy(host), subject, subject.lab().exercise(), new Budget())) {
             training.accept(new LoadedSubject(subject.name(), subject.lab(), instances));
         }
         Files.write(

@@ -15,7 +15,6 @@ import gossipkit.grading.subject.CompiledSubject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.function.Supplier;
 
 /** A process with the submission in it. */
@@ -26,6 +25,7 @@ final class HostProcess implements Pipe, AutoCloseable {
     private CompiledSubject subject;
     private final Part part;
     private final Budget budget;
+    private final boolean otherOrder;
     private final ChildProcess child;
     private final Encoder request = new Encoder(Protocol.FRAME_BYTES_MAX);
     private long exchanges;
@@ -33,19 +33,21 @@ final class HostProcess implements Pipe, AutoCloseable {
     private volatile HostGone gone;
 
     /**
-     * Starts the process and gives it the submission.
+     * Takes a process and gives it the submission.
      *
      * @param part which of its classes objects are made of
      * @param budget what it may use up
+     * @param otherOrder whether sets have the other one of their two orders there
      * @throws gossipkit.grading.GraderFault if it cannot be started
      */
-    HostProcess(List<String> command, CompiledSubject subject, Part part, Budget budget) {
+    HostProcess(Hosts hosts, CompiledSubject subject, Part part, Budget budget, boolean otherOrder) {
+        this.otherOrder = otherOrder;
         this.part = part;
         this.subject = subject;
         this.budget = budget;
-        OneCore.keepSubjectThread();
-        child = new ChildProcess(command, Limits.COMPUTING_OF_CALL, budget.computingLeft());
+        child = hosts.next();
         child.awaitHello("the host of submissions");
+        child.employ(budget.computingLeft());
         try {
             load();
         } catch (IOException broken) {
@@ -71,6 +73,7 @@ final class HostProcess implements Pipe, AutoCloseable {
     private void load() throws IOException {
         request.clear();
         request.u8(Protocol.LOAD);
+        request.bool(otherOrder);
         part.contract().write(request);
         request.text(subject.className(part));
         // The kit's own disguise keeps its secret in a static field. No submission can lie in that package.

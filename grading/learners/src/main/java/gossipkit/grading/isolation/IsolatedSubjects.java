@@ -13,7 +13,6 @@ import gossipkit.grading.subject.SubjectSources;
 import gossipkit.grading.subject.Subjects;
 import gossipkit.grading.subject.Ungradable;
 import java.nio.file.Path;
-import java.util.List;
 
 /** Loads untrusted submissions: each runs in a process of its own, in the best box of this machine. */
 public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
@@ -22,12 +21,14 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
     private final TemporaryFolder folder;
     private final Box box;
     private final CompilerProcess compiler;
+    private final SpareHost hosts;
 
     private IsolatedSubjects(Subjects subjects, TemporaryFolder folder) {
         this.subjects = subjects;
         this.folder = folder;
         this.box = new Boxes(jar()).best();
         this.compiler = new CompilerProcess(Jvm.compiler(folder.path()));
+        this.hosts = new SpareHost(Hosts.startedBy(Jvm.host(box, jar())));
     }
 
     /**
@@ -80,27 +81,29 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
 
     /** @throws Ungradable as {@link #load(SubjectSources)} */
     public CompiledSubject compile(SubjectSources sources) throws Ungradable {
+        hosts.prepare();
         return compiler.compile(sources);
     }
 
     /** Starts what {@link #compile} has made. */
     public LoadedSubject load(CompiledSubject compiled) {
-        List<String> host = Jvm.host(box, jar());
+
         Budget budget = new Budget();
         Lab lab = compiled.lab();
         return new LoadedSubject(
                 compiled.name(),
                 lab,
                 isolation(),
-                new RemoteInstances(host, compiled, lab.exercise(), budget),
+                new RemoteInstances(hosts, compiled, lab.exercise(), budget),
                 compiled.bonus()
                         .load(bonus -> Bonus.of(
-                                new RemoteInstances(host, bonus, lab.bonus().orElseThrow(), budget))),
+                                new RemoteInstances(hosts, bonus, lab.bonus().orElseThrow(), budget))),
                 budget);
     }
 
     @Override
     public void close() {
+        hosts.close();
         compiler.close();
         // A compiler that was killed leaves its own files there.
         folder.close();

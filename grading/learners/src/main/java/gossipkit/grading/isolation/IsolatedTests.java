@@ -2,11 +2,11 @@ package gossipkit.grading.isolation;
 
 import gossipkit.grading.Isolation;
 import gossipkit.grading.TemporaryFolder;
-import gossipkit.grading.host.Host;
 import gossipkit.grading.subject.CompiledSubject;
 import gossipkit.grading.subject.CompiledTests;
 import gossipkit.grading.subject.SubjectSources;
 import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.testhost.TestHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,7 +99,7 @@ public final class IsolatedTests implements AutoCloseable {
         List<String> host = Jvm.host(box, jars().resolve(TestHostJars.KIT));
         List<String> testHost = new ArrayList<>(Jvm.testHost(box, jars()));
         if (round.otherOrder()) {
-            testHost.add(Host.OTHER_ORDER);
+            testHost.add(TestHost.OTHER_ORDER);
         }
         try (TestRuns runs = new TestRuns(
                 () -> new TestProcess(testHost, tests, round.secrets().size()),

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Keeps the thread that calls a submission on one core, together with the process that it starts there. They take
+ * Keeps the thread that calls a submission on one core, together with the thread that answers it. They take
  * turns, and to wake one another across cores costs more than most calls do.
  */
 final class OneCore {
@@ -21,19 +23,26 @@ final class OneCore {
     private OneCore() {}
 
     /**
-     * Ties the current thread to the core that it runs on now, if it is a {@link SubjectThread}; what it starts from
-     * now on inherits that. Where it cannot be done, all that is lost is time.
+     * Ties the current thread to the core that it runs on now, if it is a {@link SubjectThread}, and the main thread of
+     * a JVM too. Its compiler stays free to use another core. Where it cannot be done, all that is lost is time.
+     *
+     * @param box the JVM, and the processes around it
+     * @param user whose they are: in a container, not even root may tie the threads of others
      */
-    static void keepSubjectThread() {
+    static void shareWith(List<ProcessHandle> box, Optional<OwnUser> user) {
         if (!(Thread.currentThread() instanceof SubjectThread)) {
             return;
         }
         try {
-            new ProcessBuilder(command(Files.readString(THREAD)))
-                    .redirectOutput(Redirect.DISCARD)
-                    .redirectError(Redirect.DISCARD)
-                    .start()
-                    .waitFor();
+            String stat = Files.readString(THREAD);
+            tie(stat.substring(0, stat.indexOf(' ')), coreIn(stat), Optional.empty());
+            for (ProcessHandle process : box) {
+                for (Path thread : ProcessorTime.threadsOf(process)) {
+                    if (isMainOfJvm(thread, process)) {
+                        tie(thread.getFileName().toString(), coreIn(stat), user);
+                    }
+                }
+            }
         } catch (IOException notLinuxOrNoTaskset) {
             return;
         } catch (InterruptedException e) {
@@ -41,9 +50,26 @@ final class OneCore {
         }
     }
 
-    /** @param stat of the thread */
-    static List<String> command(String stat) {
-        String[] afterName = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return List.of("taskset", "-cp", afterName[CORE], stat.substring(0, stat.indexOf(' ')));
+    /** The first thread of a JVM has the same name, and only waits. */
+    private static boolean isMainOfJvm(Path thread, ProcessHandle process) throws IOException {
+        return !thread.endsWith(Long.toString(process.pid()))
+                && Files.readString(thread.resolve("comm")).equals("java\n");
+    }
+
+    private static void tie(String thread, String core, Optional<OwnUser> user)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>();
+        user.ifPresent(own -> command.addAll(own.in(List.of("setpriv", "--reuid", OwnUser.ID))));
+        command.addAll(List.of("taskset", "-cp", core, thread));
+        new ProcessBuilder(command)
+                .redirectOutput(Redirect.DISCARD)
+                .redirectError(Redirect.DISCARD)
+                .start()
+                .waitFor();
+    }
+
+    /** @param stat of a thread */
+    static String coreIn(String stat) {
+        return stat.substring(stat.lastIndexOf(')') + 2).split(" ")[CORE];
     }
 }

@@ -59,7 +59,7 @@ final class ProcessorTime {
         }
     }
 
-    private static List<Path> threadsOf(ProcessHandle process) {
+    static List<Path> threadsOf(ProcessHandle process) {
         try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
             return threads.toList();
         } catch (IOException endedOrNotTold) {

@@ -3,7 +3,6 @@ package gossipkit.grading.isolation;
 import gossipkit.grading.Sha256;
 import gossipkit.grading.host.Contract;
 import gossipkit.grading.host.Encoder;
-import gossipkit.grading.host.Host;
 import gossipkit.grading.host.Protocol;
 import gossipkit.grading.isolation.HostGone.Reason;
 import gossipkit.grading.lab.Part;
@@ -18,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 
 /**
  * The objects of one class of a submission, in a process of their own; one that is gone is replaced, but not for ever.
@@ -32,7 +30,7 @@ final class RemoteInstances implements Instances {
     /** What is recorded of all objects together. */
     private static final long RECORDED_BYTES_MAX = 64 << 20;
 
-    private final List<String> command;
+    private final Hosts hosts;
     private final CompiledSubject subject;
     private final Part part;
     private final Contract contract;
@@ -44,13 +42,12 @@ final class RemoteInstances implements Instances {
     private int made;
 
     /**
-     * @param command starts a host
-     * @param subject what to give it
+     * @param subject what to give to a host
      * @param part which of its classes
      * @param budget what they may use up
      */
-    RemoteInstances(List<String> command, CompiledSubject subject, Part part, Budget budget) {
-        this.command = List.copyOf(command);
+    RemoteInstances(Hosts hosts, CompiledSubject subject, Part part, Budget budget) {
+        this.hosts = hosts;
         this.subject = subject;
         this.part = part;
         this.contract = part.contract();
@@ -94,7 +91,7 @@ final class RemoteInstances implements Instances {
         }
         if (host == null) {
             budget.require();
-            host = new HostProcess(command, subject, part, budget);
+            host = new HostProcess(hosts, subject, part, budget, false);
         }
         return host;
     }
@@ -128,9 +125,7 @@ final class RemoteInstances implements Instances {
 
     /** In which sets have another order. */
     private HostProcess anotherHost() {
-        List<String> other =
-                Stream.concat(command.stream(), Stream.of(Host.OTHER_ORDER)).toList();
-        return new HostProcess(other, subject, part, new Budget());
+        return new HostProcess(hosts, subject, part, new Budget(), true);
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.time.Duration;
  */
 final class Watchdog implements AutoCloseable {
 
-    private static final int POLL_MILLIS = 20;
+    private static final int POLL_MILLIS = 50;
 
     /** Shorter exchanges are never looked at: asking the system costs more than they do. */
     private static final long LOOK_NANOS = Duration.ofMillis(200).toNanos();
@@ -25,7 +25,7 @@ final class Watchdog implements AutoCloseable {
 
     private final Process process;
     private final long limitNanos;
-    private final long lifeNanos;
+    private volatile long lifeNanos;
 
     private volatile long since = IDLE;
     private volatile boolean bit;
@@ -45,6 +45,13 @@ final class Watchdog implements AutoCloseable {
         Thread thread = new Thread(this::watch, "watchdog");
         thread.setDaemon(true);
         thread.start();
+    }
+
+    /** What the process has computed so far does not count. */
+    synchronized void beginLife(Duration life) {
+        look();
+        told = computed;
+        lifeNanos = computed + life.toNanos();
     }
 
     void exchangeBegins() {

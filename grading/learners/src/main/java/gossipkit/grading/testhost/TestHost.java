@@ -3,7 +3,6 @@ package gossipkit.grading.testhost;
 import gossipkit.grading.host.Decoder;
 import gossipkit.grading.host.Encoder;
 import gossipkit.grading.host.Frames;
-import gossipkit.grading.host.Host;
 import gossipkit.grading.host.Printed;
 import gossipkit.grading.host.Protocol;
 import gossipkit.grading.host.SetOrder;
@@ -15,6 +14,8 @@ import java.util.TreeMap;
 
 /** The process: is given the tests, then runs one after another as it is told. */
 public final class TestHost {
+    /** Asks for the other order of sets: what depends on it is no behaviour that can be graded. */
+    public static final String OTHER_ORDER = "other-order";
 
     private final Frames frames = Frames.ofStandardStreams();
     private final Encoder answer = new Encoder(Protocol.FRAME_BYTES_MAX);
@@ -25,10 +26,10 @@ public final class TestHost {
     /**
      * Serves the grader at the other end of the standard streams.
      *
-     * @param arguments {@link Host#OTHER_ORDER}, or nothing
+     * @param arguments {@link #OTHER_ORDER}, or nothing
      */
     public static void main(String[] arguments) throws IOException {
-        SetOrder.choose(List.of(arguments).contains(Host.OTHER_ORDER));
+        SetOrder.choose(List.of(arguments).contains(OTHER_ORDER));
         Printed.install();
         TestHost host = new TestHost();
         StandIn.places = new MemberPlaces(new GraderPipe(host.frames));
