@@ -26,7 +26,9 @@ public final class Demands {
      * @throws RuleBroken if the two are not equal
      */
     public static void demandEqual(String rule, String what, Object expected, Object found) {
-        demand(rule, expected.equals(found), what + ": " + inOrder(expected), inOrder(found));
+        if (!expected.equals(found)) {
+            throw new RuleBroken(rule, what + ": " + inOrder(expected), String.valueOf(inOrder(found)));
+        }
     }
 
     /** Many sets are shown in another order each time Java starts. */

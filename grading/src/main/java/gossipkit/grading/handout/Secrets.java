@@ -12,7 +12,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -76,20 +75,31 @@ public record Secrets(SortedSet<String> lines, SortedSet<String> words) {
 
     /** Looks for them, in one text or path after another. */
     public Search search() {
-        Map<Character, List<String>> wordsByStart =
-                words.stream().collect(Collectors.groupingBy(word -> word.charAt(0)));
+        Map<String, List<String>> wordsByStart =
+                words.stream().collect(Collectors.groupingBy(word -> word.substring(0, endOfName(word, 0))));
         return text -> word(text, wordsByStart)
                 .or(() -> longLines(text).filter(lines::contains).findFirst());
     }
 
     /** The first word in a text, if there is any. There are hundreds of them, and megabytes to look through. */
-    private static Optional<String> word(String text, Map<Character, List<String>> wordsByStart) {
-        return IntStream.range(0, text.length())
-                .filter(start -> start == 0 || !isOfName(text.charAt(start - 1)))
-                .boxed()
-                .flatMap(start -> wordsByStart.getOrDefault(text.charAt(start), List.of()).stream()
-                        .filter(word -> standsAt(start, word, text)))
-                .findFirst();
+    private static Optional<String> word(String text, Map<String, List<String>> wordsByStart) {
+        for (int start = 0, end; start < text.length(); start = end + 1) {
+            end = endOfName(text, start);
+            for (String word : wordsByStart.getOrDefault(text.substring(start, end), List.of())) {
+                if (standsAt(start, word, text)) {
+                    return Optional.of(word);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static int endOfName(String text, int start) {
+        int end = start;
+        while (end < text.length() && isOfName(text.charAt(end))) {
+            end++;
+        }
+        return end;
     }
 
     /** Not within a longer name: there are checks that are called like a mutant and more. */

@@ -13,6 +13,7 @@ import gossipkit.grading.subject.LoadedSubject;
 import gossipkit.grading.subject.Subjects;
 import gossipkit.grading.subject.Ungradable;
 import gossipkit.grading.suite.SuiteSettings;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -323,7 +324,7 @@ class HostileFilesTest {
     @Test
     void zipEntriesWithoutNumber() throws IOException {
         Path zip = outside.resolve("many.zip");
-        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
+        try (ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(zip)))) {
             for (int number = 0; number < 3 * MANY; number++) {
                 out.putNextEntry(new ZipEntry("f" + number + ".java"));
             }

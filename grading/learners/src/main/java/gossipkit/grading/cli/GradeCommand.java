@@ -5,6 +5,7 @@ import gossipkit.grading.Seed;
 import gossipkit.grading.UsageError;
 import gossipkit.grading.Verdict;
 import gossipkit.grading.grade.Grader;
+import gossipkit.grading.host.AsItIs;
 import gossipkit.grading.lab.Item;
 import gossipkit.grading.lab.Lab;
 import gossipkit.grading.report.GradeReport;
@@ -23,6 +24,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -92,8 +94,10 @@ final class GradeCommand implements Callable<Integer> {
         Optional<Item> item = Optional.ofNullable(itemId).map(id -> item(lab, id));
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
         Seed seed = seedOption.seed();
+        // The checks are looked up while the subject is compiled.
+        CompletableFuture<Grader> grader = CompletableFuture.supplyAsync(() -> equipment.grader(lab));
         GradeReport full = isolation.with(
-                equipment, subject, (subjects, where) -> grade(lab, subjects, where, seed.value(), item));
+                equipment, subject, (subjects, where) -> grade(grader, subjects, where, seed.value(), item));
         GradeReport report = new LearnersView(hidden.shown(), !seed.hidden()).of(full);
         if (SubjectFinder.isExercise(subject) && item.isEmpty() && full.verdict() == Verdict.GRADED) {
             LastScores.ofKit().add(full);
@@ -110,14 +114,15 @@ final class GradeCommand implements Callable<Integer> {
                         + lab.items().stream().map(Item::id).collect(Collectors.joining(", "))));
     }
 
-    private GradeReport grade(Lab lab, SubjectLoader subjects, Isolation where, long seed, Optional<Item> item) {
-        Grader grader = equipment.grader(lab);
+    private GradeReport grade(
+            CompletableFuture<Grader> grader, SubjectLoader subjects, Isolation where, long seed, Optional<Item> item) {
+
         boolean withBonus = item.map(Item::bonus).orElse(true);
         try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "checks");
                 LoadedSubject loaded = withBonus ? subjects.load(subject) : subjects.loadWithoutBonus(subject)) {
-            return grader.grade(loaded, seed, item, progress);
+            return AsItIs.resultOf(grader).grade(loaded, seed, item, progress);
         } catch (Ungradable why) {
-            return grader.ungradable(why, where, seed, item);
+            return AsItIs.resultOf(grader).ungradable(why, where, seed, item);
         }
     }
 

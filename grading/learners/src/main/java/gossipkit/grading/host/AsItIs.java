@@ -1,6 +1,9 @@
 package gossipkit.grading.host;
 
-/** Throws on what a submission threw, whatever it is: to its caller it must look like a plain call. */
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** Throws on what a submission or another thread threw, whatever it is: to its caller it must look like a plain call. */
 public final class AsItIs {
 
     private AsItIs() {}
@@ -12,6 +15,15 @@ public final class AsItIs {
      */
     public static RuntimeException thrown(Throwable thrown) {
         throw AsItIs.<RuntimeException>unchecked(thrown);
+    }
+
+    /** Waits for what another thread does, and returns or throws as if this one had done it. */
+    public static <T> T resultOf(CompletableFuture<T> work) {
+        try {
+            return work.join();
+        } catch (CompletionException e) {
+            throw thrown(e.getCause());
+        }
     }
 
     @SuppressWarnings("unchecked")

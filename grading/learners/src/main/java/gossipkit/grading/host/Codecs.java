@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -136,7 +137,7 @@ final class Codecs {
 
     private static Codec map(Codec key, Codec value) {
         return new Simple(
-                (to, map) -> Lists.write(to, ((Map<?, ?>) map).entrySet(), (frame, entry) -> {
+                (to, map) -> Lists.write(to, entriesOf((Map<?, ?>) map), (frame, entry) -> {
                     key.write(frame, entry.getKey());
                     value.write(frame, entry.getValue());
                 }),
@@ -145,5 +146,10 @@ final class Codecs {
                     Lists.read(from, entry -> read.put(key.read(entry), value.read(entry)));
                     return read;
                 });
+    }
+
+    /** Most maps are empty, and a host does not compile the iterators of {@code Map.of}: see {@link SetOrder}. */
+    private static Collection<? extends Map.Entry<?, ?>> entriesOf(Map<?, ?> map) {
+        return map == Map.of() ? Collections.emptyList() : map.entrySet();
     }
 }

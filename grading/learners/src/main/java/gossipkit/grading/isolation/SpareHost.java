@@ -3,7 +3,6 @@ package gossipkit.grading.isolation;
 import gossipkit.grading.host.AsItIs;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -46,9 +45,7 @@ final class SpareHost implements Hosts, AutoCloseable {
     private ChildProcess take() {
         prepare();
         try {
-            return spare.join();
-        } catch (CompletionException e) {
-            throw AsItIs.thrown(e.getCause());
+            return AsItIs.resultOf(spare);
         } finally {
             spare = null;
         }

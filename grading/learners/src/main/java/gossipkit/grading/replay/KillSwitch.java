@@ -24,7 +24,9 @@ public final class KillSwitch {
     private static final String DEBUGGER = "-agentlib:jdwp";
 
     private static final int PATIENCE = 3;
-    private static final int POLL_MILLIS = 20;
+
+    /** Each look costs an exception, with its stack. */
+    private static final int LOOKS_WITHIN_LIMIT = 20;
 
     /** Whoever has to wait for a processor gets that much more by the clock; after that it waits for nothing. */
     private static final int IDLE_FACTOR = 10;
@@ -84,7 +86,7 @@ public final class KillSwitch {
         Future<T> result = executor.submit(runs);
         while (true) {
             try {
-                return result.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                return result.get(limit.toNanos() / LOOKS_WITHIN_LIMIT, TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
                 if (hangs(stopwatch.run()) && stopwatch.expire(seenRun)) {
                     abandonWorker();

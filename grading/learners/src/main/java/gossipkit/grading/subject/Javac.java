@@ -16,8 +16,11 @@ import javax.tools.StandardJavaFileManager;
 /** javac in this JVM, from memory to memory. No annotation processors: nothing of what it compiles runs here. */
 final class Javac {
 
-    private static final List<String> OPTIONS =
-            List.of("--release", "17", "-proc:none", "-implicit:none", "-nowarn", "-Xmaxerrs", "1000");
+    private static final List<String> OPTIONS = List.of("-proc:none", "-implicit:none", "-nowarn", "-Xmaxerrs", "1000");
+
+    /** Java 17 is that release anyway. If it is told so, it opens its table of all releases for each subject. */
+    private static final List<String> RELEASE =
+            Runtime.version().feature() == 17 ? List.of() : List.of("--release", "17");
 
     private final JavaCompiler compiler;
     private final List<String> options;
@@ -28,7 +31,9 @@ final class Javac {
      */
     Javac(JavaCompiler compiler, String... debug) {
         this.compiler = compiler;
-        this.options = Stream.concat(OPTIONS.stream(), Stream.of(debug)).toList();
+        this.options = Stream.of(RELEASE, OPTIONS, List.of(debug))
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** What javac sees, and where it writes. */
