@@ -51,11 +51,11 @@
   </build>
 
   <profiles>
-    <!-- The simulator is measured with both compilers of the JVM, as kit simulate runs it. -->
+    <!-- The simulator is measured with both compilers of the JVM and with big pages, as kit simulate runs it. -->
     <profile>
       <id>bench</id>
       <properties>
-        <argLine>-XX:+UseSerialGC</argLine>
+        <argLine>-XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
       </properties>
     </profile>
   </profiles>

@@ -26,11 +26,11 @@ final class Arrival extends MemberEvent {
     }
 
     @Override
-    void happen() {
+    void happen(Host host) {
         if (lost) {
-            to.life().miss(this);
+            host.miss(this);
         } else {
-            super.happen();
+            super.happen(host);
         }
     }
 

@@ -119,7 +119,7 @@ public class Cluster<P> {
     public void call(int node, String text, Function<P, List<?>> call) {
         P protocol = node(node);
         Life life = running(node);
-        life.accept(new Request(life, text, () -> call.apply(protocol)));
+        life.accept(new Request(life, text, () -> call.apply(protocol)), host);
     }
 
     /**
@@ -127,7 +127,7 @@ public class Cluster<P> {
      * member reacts.
      */
     public void deliver(int from, int to, Object message) {
-        network.deliver(member(from), member(to), message);
+        network.sent(member(from), member(to), message).happen(host);
     }
 
     /**
@@ -138,7 +138,7 @@ public class Cluster<P> {
         Node crashed = member(node);
         if (crashed.life().isRunning()) {
             trace.add(new TraceEvent.Crashed(nowMillis(), crashed.name()));
-            crashed.life().end();
+            crashed.life().end(host);
         }
     }
 
@@ -236,7 +236,7 @@ public class Cluster<P> {
      * @throws IllegalStateException if an action planned with {@link #at} calls this
      */
     public void runFor(Duration virtual) {
-        timeline.runUntil(Millis.sum(nowMillis(), Millis.roundedUp("virtual", virtual)));
+        timeline.runUntil(Millis.sum(nowMillis(), Millis.roundedUp("virtual", virtual)), host);
         trace.lasts(nowMillis());
     }
 

@@ -12,8 +12,11 @@ abstract class Event {
     /** The next event of the same millisecond; for {@link EventQueue} only. */
     Event next;
 
-    /** Makes it happen. The clock already shows {@link #atMillis}. */
-    abstract void happen();
+    /** Makes it happen. The clock already shows {@link #atMillis}.
+     *
+     * @param host is handed in: to reach it through the event would make all else wait for that memory
+     */
+    abstract void happen(Host host);
 
     /** When it happens, in virtual milliseconds since the start of the run. */
     final long atMillis() {

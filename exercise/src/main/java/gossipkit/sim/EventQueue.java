@@ -97,7 +97,7 @@ final class EventQueue implements Agenda {
             return null;
         }
         int slot = firstOccupiedSlot();
-        long atMillis = lastOfSlot[slot].atMillis();
+        long atMillis = base + (slot - base & mask);
         if (atMillis > endMillis) {
             return null;
         }
@@ -142,9 +142,7 @@ final class EventQueue implements Agenda {
     }
 
     private int firstOccupiedSlot() {
-        int baseSlot = (int) base & mask;
-        // In a big cluster it mostly is this one, which is sooner seen so.
-        return lastOfSlot[baseSlot] != null ? baseSlot : occupied.next(baseSlot);
+        return occupied.next((int) base & mask);
     }
 
     private void addToRing(Event event) {

@@ -33,18 +33,14 @@ final class Host {
         this.invariants = invariants;
     }
 
-    ProtocolAdapter<Object> adapter() {
-        return adapter;
-    }
-
     /** Starts a process of that member. From now on its turns come, each at a phase of its own. */
     void begin(Node node, int number) {
         Object protocol = ProtocolCall.create(adapter, node, seeds.protocol(node.number(), number), timeline.clock());
-        Life life = new Life(node, number, protocol, this);
+        Life life = new Life(node, number, protocol, adapter);
         node.begin(life);
         List<Turn> turns = adapter.turns(protocol, node.number());
         for (int turn = 0; turn < turns.size(); turn++) {
-            Recurring recurring = new Recurring(life, timeline, turns.get(turn));
+            Recurring recurring = new Recurring(life, turns.get(turn));
             timeline.schedule(
                     recurring, seeds.phase(turn, node.number(), number).nextLong(recurring.intervalMillis()));
         }
@@ -60,7 +56,7 @@ final class Host {
         if (!invariants.isEmpty()) {
             check(life, event, actions);
         }
-        event.handled();
+        event.handled(timeline);
     }
 
     /** Nobody handles that event. */

@@ -9,18 +9,18 @@ final class Life {
     private final Node node;
     private final int number;
     private final Object protocol;
-    private final Host host;
+    private final ProtocolAdapter<Object> adapter;
     private final Deque<MemberEvent> backlog = new ArrayDeque<>(0);
     private boolean ended;
     private boolean paused;
     private long pausedUntilMillis;
 
     /** @param number 0 for the first life of a member, one more after each restart */
-    Life(Node node, int number, Object protocol, Host host) {
+    Life(Node node, int number, Object protocol, ProtocolAdapter<Object> adapter) {
         this.node = node;
         this.number = number;
         this.protocol = protocol;
-        this.host = host;
+        this.adapter = adapter;
     }
 
     Node node() {
@@ -37,7 +37,7 @@ final class Life {
     }
 
     ProtocolAdapter<Object> adapter() {
-        return host.adapter();
+        return adapter;
     }
 
     boolean isRunning() {
@@ -45,19 +45,14 @@ final class Life {
     }
 
     /** Handles an event now, or after the pause, or never. */
-    void accept(MemberEvent event) {
+    void accept(MemberEvent event, Host host) {
         if (ended) {
-            miss(event);
+            host.miss(event);
         } else if (paused) {
             backlog.addLast(event);
         } else {
             host.handle(this, event);
         }
-    }
-
-    /** An event that does not reach it. */
-    void miss(MemberEvent event) {
-        host.miss(event);
     }
 
     /** Handles nothing before that instant; a pause under way is only ever prolonged. */
@@ -67,7 +62,7 @@ final class Life {
     }
 
     /** Ends the pause if it is over at that instant, and handles in order what it held up. */
-    void resume(long nowMillis) {
+    void resume(long nowMillis, Host host) {
         if (ended || nowMillis < pausedUntilMillis) {
             return;
         }
@@ -78,9 +73,9 @@ final class Life {
     }
 
     /** The process is gone. */
-    void end() {
+    void end(Host host) {
         ended = true;
-        backlog.forEach(this::miss);
+        backlog.forEach(host::miss);
         backlog.clear();
     }
 }

@@ -34,10 +34,10 @@ abstract class MemberEvent extends Event {
     void recordMiss(Trace trace, long nowMillis) {}
 
     /** The call was made, and its actions carried out. */
-    void handled() {}
+    void handled(Timeline timeline) {}
 
     @Override
-    void happen() {
-        life().accept(this);
+    void happen(Host host) {
+        life().accept(this, host);
     }
 }

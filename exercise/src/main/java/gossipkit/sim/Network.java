@@ -81,11 +81,6 @@ final class Network {
         timeline.schedule(sent(from, to, message), Millis.sum(latencyMillis, slownessMillis));
     }
 
-    /** Hands a message over at once, past all faults. */
-    void deliver(Node from, Node to, Object message) {
-        to.life().accept(sent(from, to, message));
-    }
-
     private String obstacle(Node from, Node to, boolean unlucky) {
         if (to == null) {
             return "no such address";
@@ -95,7 +90,7 @@ final class Network {
     }
 
     /** Numbers a message and tells the trace that it was sent. */
-    private Arrival sent(Node from, Node to, Object message) {
+    Arrival sent(Node from, Node to, Object message) {
         messages++;
         Arrival arrival = new Arrival(messages, from, to, message);
         trace.addSent(arrival, timeline.nowMillis());

@@ -16,13 +16,13 @@ final class OccupiedSlots {
     }
 
     void add(int slot) {
-        int word = slot / Long.SIZE;
+        int word = wordOf(slot);
         words[word] |= 1L << slot;
         wordsInUse |= 1L << word;
     }
 
     void remove(int slot) {
-        int word = slot / Long.SIZE;
+        int word = wordOf(slot);
         words[word] &= ~(1L << slot);
         if (words[word] == 0) {
             wordsInUse &= ~(1L << word);
@@ -31,7 +31,7 @@ final class OccupiedSlots {
 
     /** The first one from there on, round the ring; there must be one. */
     int next(int from) {
-        int word = from / Long.SIZE;
+        int word = wordOf(from);
         long here = words[word] & -1L << from;
         if (here != 0) {
             return firstOf(word, here);
@@ -39,6 +39,11 @@ final class OccupiedSlots {
         long later = wordsInUse & -2L << word;
         int next = Long.numberOfTrailingZeros(later == 0 ? wordsInUse : later);
         return firstOf(next, words[next]);
+    }
+
+    /** Not a division, which would have to allow for negative numbers. */
+    private static int wordOf(int slot) {
+        return slot >>> 6;
     }
 
     private static int firstOf(int word, long bits) {

@@ -10,7 +10,7 @@ final class PauseEnd extends Event {
     }
 
     @Override
-    void happen() {
-        life.resume(atMillis());
+    void happen(Host host) {
+        life.resume(atMillis(), host);
     }
 }

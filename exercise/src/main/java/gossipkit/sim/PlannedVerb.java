@@ -10,7 +10,7 @@ final class PlannedVerb extends Event {
     }
 
     @Override
-    void happen() {
+    void happen(Host host) {
         verb.run();
     }
 }

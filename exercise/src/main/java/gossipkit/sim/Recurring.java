@@ -10,14 +10,14 @@ import java.util.List;
 final class Recurring extends MemberEvent {
 
     private final Life life;
-    private final Timeline timeline;
+
     private final Turn turn;
     private Duration interval;
     private long intervalMillis;
 
-    Recurring(Life life, Timeline timeline, Turn turn) {
+    Recurring(Life life, Turn turn) {
         this.life = life;
-        this.timeline = timeline;
+
         this.turn = turn;
         askForInterval();
     }
@@ -52,7 +52,7 @@ final class Recurring extends MemberEvent {
     }
 
     @Override
-    void handled() {
+    void handled(Timeline timeline) {
         long lateMillis = timeline.nowMillis() - atMillis();
         timeline.schedule(this, lateMillis == 0 ? intervalMillis : intervalMillis - lateMillis % intervalMillis);
     }

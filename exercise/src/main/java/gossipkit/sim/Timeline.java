@@ -69,7 +69,7 @@ final class Timeline {
      * @throws BudgetExhausted if an event is due and the budget is spent
      * @throws IllegalStateException if an event of a run asks for this
      */
-    void runUntil(long endMillis) {
+    void runUntil(long endMillis, Host host) {
         if (running) {
             throw new IllegalStateException("the run is under way");
         }
@@ -78,7 +78,7 @@ final class Timeline {
             for (Event event = queue.pollUntil(endMillis); event != null; event = queue.pollUntil(endMillis)) {
                 spendOneEvent();
                 clock.advanceTo(event.atMillis());
-                event.happen();
+                event.happen(host);
             }
             clock.advanceTo(endMillis);
         } finally {

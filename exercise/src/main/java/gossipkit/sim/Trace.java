@@ -24,9 +24,11 @@ public final class Trace {
     /** When it happened; of a message that was sent, the complement. */
     private long[] times;
 
-    private int size;
-    private int oldest;
-    private long dropped;
+    private int next;
+
+    /** How often the ring was filled to its capacity, and begun again. */
+    private long laps;
+
     private long endMillis;
     private Consumer<TraceEvent> follower;
 
@@ -82,28 +84,22 @@ public final class Trace {
         if (follower != null) {
             follower.accept(told(event, time));
         }
-        int place = nextPlace();
+        int place = next == ring.length ? makeRoom() : next;
         ring[place] = event;
         times[place] = time;
+        next = place + 1;
     }
 
-    private int nextPlace() {
-        if (size < capacity) {
-            growIfFull();
-            return size++;
+    /** Where the next event goes when the end of the ring is reached. */
+    private int makeRoom() {
+        if (next == capacity) {
+            laps++;
+            return 0;
         }
-        int place = oldest;
-        oldest = oldest + 1 == capacity ? 0 : oldest + 1;
-        dropped++;
-        return place;
-    }
-
-    private void growIfFull() {
-        if (size == ring.length) {
-            int length = (int) Math.min(capacity, 2L * size);
-            ring = Arrays.copyOf(ring, length);
-            times = Arrays.copyOf(times, length);
-        }
+        int length = (int) Math.min(capacity, 2L * next);
+        ring = Arrays.copyOf(ring, length);
+        times = Arrays.copyOf(times, length);
+        return next;
     }
 
     /** Records that the run has lasted until then, even if nothing has happened since the last event. */
@@ -123,9 +119,10 @@ public final class Trace {
 
     /** The newest events, oldest first. */
     public List<TraceEvent> events() {
+        int size = laps == 0 ? next : capacity;
         List<TraceEvent> events = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
-            int place = (oldest + i) % size;
+            int place = (next + i) % size;
             events.add(told(ring[place], times[place]));
         }
         return events;
@@ -140,6 +137,6 @@ public final class Trace {
 
     /** How many older events are no longer kept. */
     public long dropped() {
-        return dropped;
+        return laps == 0 ? 0 : (laps - 1) * capacity + next;
     }
 }

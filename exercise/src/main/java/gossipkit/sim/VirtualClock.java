@@ -7,12 +7,14 @@ import java.time.InstantSource;
 final class VirtualClock implements InstantSource {
 
     private long nowMillis;
+    private long askedAtMillis;
     private Instant now = Instant.EPOCH;
 
     @Override
     public Instant instant() {
         // Protocols ask often and time moves seldom: one object for each millisecond that somebody asks in.
-        if (now == null) {
+        if (askedAtMillis != nowMillis) {
+            askedAtMillis = nowMillis;
             now = Instant.ofEpochMilli(nowMillis);
         }
         return now;
@@ -24,9 +26,6 @@ final class VirtualClock implements InstantSource {
     }
 
     void advanceTo(long newMillis) {
-        if (newMillis != nowMillis) {
-            nowMillis = newMillis;
-            now = null;
-        }
+        nowMillis = newMillis;
     }
 }

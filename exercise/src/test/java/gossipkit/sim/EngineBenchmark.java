@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
  * <pre>{@code
  * mvn -q test -Pbench -Dtest=EngineBenchmark
  * }</pre>
- *
- * <p>The last option turns the second compiler on: long simulations need it.
+ * <p>The profile turns the second compiler on: long simulations need it. Each figure is the best of its rounds.
  */
 class EngineBenchmark {
 

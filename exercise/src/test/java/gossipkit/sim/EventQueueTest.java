@@ -14,7 +14,7 @@ class EventQueueTest {
 
     private static final class Mark extends Event {
         @Override
-        void happen() {}
+        void happen(Host host) {}
 
         @Override
         public String toString() {
