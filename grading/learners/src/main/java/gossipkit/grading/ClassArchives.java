@@ -67,13 +67,10 @@ public final class ClassArchives {
      */
     public static void java(Path folder, String classPath, Stream<String> arguments)
             throws IOException, InterruptedException {
-        Stream<String> start = Stream.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                classPath);
-        int status = new ProcessBuilder(Stream.concat(start, arguments).toList())
+        List<String> command = ThisJava.command();
+        command.addAll(List.of("-cp", classPath));
+        arguments.forEach(command::add);
+        int status = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .inheritIO()
                 .start()

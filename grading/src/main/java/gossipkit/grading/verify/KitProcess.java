@@ -2,16 +2,13 @@ package gossipkit.grading.verify;
 
 import gossipkit.grading.ClassArchives;
 import gossipkit.grading.GraderFault;
+import gossipkit.grading.ThisJava;
 import gossipkit.grading.subject.KitFolder;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The kit in another process of the same Java. */
 public final class KitProcess {
-
-    private static final List<String> QUICK = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     private KitProcess() {}
 
@@ -35,9 +32,7 @@ public final class KitProcess {
 
     /** The command line of such a process. */
     public static List<String> command(List<String> flags, List<String> arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(QUICK);
+        List<String> command = ThisJava.command();
         command.addAll(ClassArchives.flags());
         command.addAll(flags);
         command.add("-D" + KitFolder.HOME + "=" + KitFolder.find().root());

@@ -1,13 +1,13 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.ShutdownHook;
+import gossipkit.grading.ThisJava;
 import gossipkit.grading.UsageError;
 import gossipkit.grading.node.trial.ChaosTrial;
 import gossipkit.grading.node.trial.LocalCluster;
 import gossipkit.grading.subject.KitFolder;
 import gossipkit.grading.subject.Ungradable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -62,16 +62,15 @@ final class ManyNodes {
 
     /** Starts a single node with the same subject, by the program that runs now. */
     private List<String> ownCommand() {
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
+        List<String> command = ThisJava.command();
+        command.addAll(List.of(
                 "-Xmx128m",
                 "-D" + KitFolder.HOME + "=" + KitFolder.find().root(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 Kit.class.getName(),
                 "node",
-                subject);
+                subject));
+        return command;
     }
 }

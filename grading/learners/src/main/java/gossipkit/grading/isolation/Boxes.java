@@ -2,6 +2,7 @@ package gossipkit.grading.isolation;
 
 import gossipkit.grading.CodeSources;
 import gossipkit.grading.GraderFault;
+import gossipkit.grading.ThisJava;
 import gossipkit.grading.subject.KitFolder;
 import gossipkit.tests.Check;
 import java.io.IOException;
@@ -28,7 +29,7 @@ final class Boxes {
             List.of("--reuid", OwnUser.ID, "--regid", OwnUser.ID, "--clear-groups", "--inh-caps=-all");
     private static final List<String> DIES_WITH_PARENT = List.of("--pdeathsig", "KILL");
 
-    private final Path java = Jvm.home();
+    private final Path java = ThisJava.home();
     private final Path files;
 
     /** @param files what runs in a box: a jar, or a folder of jars; a folder {@code root} is written beside it */

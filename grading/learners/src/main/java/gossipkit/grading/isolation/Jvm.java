@@ -1,6 +1,7 @@
 package gossipkit.grading.isolation;
 
 import gossipkit.grading.ClassArchives;
+import gossipkit.grading.ThisJava;
 import gossipkit.grading.host.Host;
 import gossipkit.grading.host.Limits;
 import gossipkit.grading.host.Probe;
@@ -24,8 +25,7 @@ final class Jvm {
             "-XX:+DisableAttachMechanism",
             "-XX:ErrorFile=/dev/null");
 
-    private static final List<String> SMALL =
-            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError");
+    private static final String ENDS_WITHOUT_MEMORY = "-XX:+ExitOnOutOfMemoryError";
 
     /**
      * One submission, one grade: no order may depend on where objects lie in memory, or on what the JVM draws for sets.
@@ -51,10 +51,6 @@ final class Jvm {
     private static final int FIRST_WITH_NATIVE_ACCESS_RULES = 24;
 
     private Jvm() {}
-
-    static Path home() {
-        return Path.of(System.getProperty("java.home"));
-    }
 
     /**
      * Runs a submission.
@@ -87,8 +83,8 @@ final class Jvm {
 
     private static List<String> boxed(Box box, List<String> limits, Path files, Class<?> main) {
         List<String> command = new ArrayList<>(box.command());
-        command.add(java());
-        command.addAll(SMALL);
+        command.addAll(ThisJava.command());
+        command.add(ENDS_WITHOUT_MEMORY);
         command.addAll(limits);
         command.addAll(SAME_ORDER);
         command.addAll(SILENT);
@@ -112,9 +108,8 @@ final class Jvm {
      * @param folder for temporary files, whoever may have to delete them
      */
     static List<String> compiler(Path folder) {
-        List<String> command = new ArrayList<>();
-        command.add(java());
-        command.addAll(SMALL);
+        List<String> command = ThisJava.command();
+        command.add(ENDS_WITHOUT_MEMORY);
         command.addAll(SILENT);
         command.addAll(ClassArchives.flags());
         command.add("-Xmx384m");
@@ -125,9 +120,5 @@ final class Jvm {
         }
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), CompilerHost.class.getName()));
         return command;
-    }
-
-    private static String java() {
-        return home().resolve("bin/java").toString();
     }
 }
