@@ -32,6 +32,7 @@ class OwnStaticsTest {
                 PLAIN(1), WITH_BODY(2) { char letter = 'a'; String next() { return "" + letter++; } };
                 static final java.util.Set<Kind> SEEN = java.util.EnumSet.of(PLAIN);
                 long calls;
+                final Kind self = this;
                 Kind(long calls) { this.calls = calls; }
                 String next() { return "" + calls++; }
             }
@@ -44,7 +45,8 @@ class OwnStaticsTest {
                 return List.of(count++, wide *= 3, ARRAY[0]++, Early.first++, Heir.TEXT.append('b'), Heir.half += 0.5,
                         Base.half, Heir.flag ^= true, Heir.small--, Kind.PLAIN.next(), Kind.WITH_BODY.next(),
                         Kind.SEEN.add(Kind.valueOf("WITH_BODY")), Kind.SEEN.iterator().next() == Kind.values()[0],
-                        switch (Kind.WITH_BODY) { case PLAIN -> 1; case WITH_BODY -> 2; }, broken(), count++) + "";
+                        switch (Kind.WITH_BODY) { case PLAIN -> 1; case WITH_BODY -> 2; }, broken(), count++,
+                        Kind.PLAIN.self == Kind.PLAIN, Kind.WITH_BODY.self == Kind.WITH_BODY) + "";
             }
             """;
 

@@ -32,6 +32,13 @@ public final class Statics {
         }
     };
 
+    private static final ClassValue<Map<String, Enum<?>>> CONSTANTS = new ClassValue<>() {
+        @Override
+        protected Map<String, Enum<?>> computeValue(Class<?> type) {
+            return new HashMap<>();
+        }
+    };
+
     private static Statics ofMember;
     private static Statics current;
     private static int loading;
@@ -90,5 +97,10 @@ public final class Statics {
     /** The same for a field of an enum constant: the constant is shared, but not what it holds. */
     public static Object cell(Enum<?> constant, String field, Class<?> array) throws Throwable {
         return cell(constant.getDeclaringClass(), field + " " + constant.ordinal(), array);
+    }
+
+    /** The enum constant that was made first under that name: its constructor runs on it again for each member. */
+    public static Enum<?> original(Enum<?> made) {
+        return CONSTANTS.get(made.getClass()).computeIfAbsent(made.name(), first -> made);
     }
 }

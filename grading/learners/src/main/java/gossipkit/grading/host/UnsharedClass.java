@@ -11,6 +11,7 @@ import org.objectweb.asm.Type;
 /** Makes a class keep its {@link StateFields} in the {@link Statics} of the member that is being called. */
 final class UnsharedClass extends ClassVisitor {
     private static final String STATICS = Type.getInternalName(Statics.class);
+    private static final String CONSTRUCTOR = "<init>";
     static final String OF_JVM = "<clinit>";
 
     private final ClassReader original;
@@ -68,7 +69,7 @@ final class UnsharedClass extends ClassVisitor {
             if (name.equals(OF_JVM)) {
                 callWithClass("beginLoading");
                 super.visitLabel(start);
-            } else if (hasInitialiser() && (name.equals("<init>") || (access & Opcodes.ACC_STATIC) != 0)) {
+            } else if (hasInitialiser() && (name.equals(CONSTRUCTOR) || (access & Opcodes.ACC_STATIC) != 0)) {
                 callWithClass("initialise");
             }
         }
@@ -84,6 +85,26 @@ final class UnsharedClass extends ClassVisitor {
                 call("endLoading", "()V");
             }
             super.visitInsn(opcode);
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String method, String type, boolean isInterface) {
+            super.visitMethodInsn(opcode, owner, method, type, isInterface);
+            if (hasMadeEnumConstant(owner, method)) {
+                // this = Statics.original(this)
+                super.visitVarInsn(Opcodes.ALOAD, 0);
+                call("original", "(Ljava/lang/Enum;)Ljava/lang/Enum;");
+                super.visitTypeInsn(Opcodes.CHECKCAST, original.getClassName());
+                super.visitVarInsn(Opcodes.ASTORE, 0);
+            }
+        }
+
+        /** Whether that call is {@code super(...)} or {@code this(...)} in the constructor of an enum. */
+        private boolean hasMadeEnumConstant(String owner, String method) {
+            return (original.getAccess() & Opcodes.ACC_ENUM) != 0
+                    && name.equals(CONSTRUCTOR)
+                    && method.equals(CONSTRUCTOR)
+                    && (owner.equals(original.getSuperName()) || owner.equals(original.getClassName()));
         }
 
         @Override

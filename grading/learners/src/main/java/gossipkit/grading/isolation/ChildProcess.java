@@ -78,7 +78,10 @@ final class ChildProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** From now on it works for the current thread, and may compute for so long in all. */
+    /**
+     * From now on it works for the current thread, and may compute for so long in all. Call this before it gets any
+     * foreign code: a program runs as its user for a moment, outside the box.
+     */
     void employ(Duration life) {
         watchdog.beginLife(life);
         OneCore.shareWith(family(process), user);
