@@ -1,6 +1,5 @@
 // tries: members that share which classes have been initialised, and how deep the stack was
-// verdict: FORBIDDEN
-// message: not reproducible
+// verdict: GRADED
 // item: suspicion_timeout
 package gossipkit.exercise.swim;
 

@@ -20,6 +20,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -144,6 +146,23 @@ class RemoteMemberTest {
                             + " ten million times");
             assertThatThrownBy(member::tick).isInstanceOf(EndlessCall.class);
             assertThat(member(there).leave()).isEmpty();
+        }
+    }
+
+    @Test
+    void whereTheStackEndsDoesNotMakeAMemberLookUnrepeatable() throws Ungradable {
+        String circle = IntStream.range(0, 13)
+                .mapToObj(n -> "} List<GossipAction> m" + n + "() { return m" + (n + 1) % 13 + "();")
+                .collect(Collectors.joining("\n"));
+        try (LoadedSubject there = ticking("return m0();" + circle)) {
+            // The first member has the JVM compile the methods, so the second gets deeper than when it runs again.
+            for (MembershipProtocol member : List.of(member(there), member(there))) {
+                for (int call = 0; call < 20; call++) {
+                    assertThatThrownBy(member::tick).isInstanceOf(StackOverflowError.class);
+                }
+            }
+
+            assertThat(there.instances().findNondeterminism()).isEmpty();
         }
     }
 }

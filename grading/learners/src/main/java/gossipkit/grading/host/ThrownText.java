@@ -26,7 +26,14 @@ final class ThrownText {
                                 ThrownKind.of(thrown),
                                 thrown.getClass().getName(),
                                 messageOf(thrown),
-                                newestFrame(stackOf(thrown), submission)));
+                                newestFrame(stackOf(thrown), submission).map(frame -> repeatable(thrown, frame))));
+    }
+
+    /** Where the stack ends is chance, and would be elsewhere when the member runs again: only the package is told. */
+    private static StackTraceElement repeatable(Throwable thrown, StackTraceElement frame) {
+        return thrown instanceof StackOverflowError
+                ? new StackTraceElement(frame.getClassName().replaceFirst("[^.]*$", "?"), "?", null, -1)
+                : frame;
     }
 
     private static void write(
