@@ -82,7 +82,8 @@ public class AutoTuneChecks {
                 member.config().probeInterval());
     }
 
-    @Property(tries = 8)
+    /** As many tries as there are cases, so that no seed leaves out a state. */
+    @Property(tries = 20)
     @Check(rules = "U2")
     void onlyTheAliveCount(@ForAll @IntRange(min = 1, max = 5) int gone, @ForAll MemberState state) {
         AdvancedMember member = among(50, TUNED);

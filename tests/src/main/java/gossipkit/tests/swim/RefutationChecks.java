@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -231,7 +232,7 @@ public class RefutationChecks {
     void theGreatestClaimWinsAndReplacesEverything(@ForAll(supplier = Claim.Sequences.class) List<Claim> claims) {
         SoloMember member = SoloMember.start();
         ExpectedView expected = new ExpectedView();
-        for (Claim claim : claims) {
+        for (Claim claim : withDenials(claims)) {
             member.advance(Duration.ofMillis(1));
             boolean wins = expected.accepts(claim.update());
             Optional<Member> before = member.belief(claim.peer());
@@ -249,6 +250,14 @@ public class RefutationChecks {
                     wins ? Optional.of(member.clock()) : before.map(Member::lastUpdate),
                     member.belief(claim.peer()).map(Member::lastUpdate));
         }
+    }
+
+    /** Then ALIVE at the incarnation of each suspicion: by chance alone, some seeds never have the two meet. */
+    private static List<Claim> withDenials(List<Claim> claims) {
+        Stream<Claim> denials = claims.stream()
+                .filter(claim -> claim.state() == MemberState.SUSPECT)
+                .map(claim -> new Claim(claim.about(), MemberState.ALIVE, claim.incarnation()));
+        return Stream.concat(claims.stream(), denials).toList();
     }
 
     @Property(tries = 30)
