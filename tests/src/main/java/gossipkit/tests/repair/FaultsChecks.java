@@ -80,6 +80,21 @@ public class FaultsChecks {
     }
 
     @Example
+    @Check(rules = {"T4", "C3"})
+    void aRepairChangesTheRoot() {
+        Replicas replicas = twoThatDiffer();
+        // Asked for, so that a replica that keeps its root has one to keep.
+        replicas.root("a");
+        replicas.root("b");
+        demandRepairedByNextSyncs(replicas, "a", "b");
+        replicas.putAll("c", replicas.entries("a"));
+        Bytes root = replicas.root("c");
+        for (String repaired : List.of("a", "b")) {
+            demandEqual("T4", "the root of " + repaired + ", which holds the same as c", root, replicas.root(repaired));
+        }
+    }
+
+    @Example
     @Check(rules = {"S7", "S8"})
     void severalSyncsRunAtOnce() {
         Replicas replicas = twoThatDiffer("S7");

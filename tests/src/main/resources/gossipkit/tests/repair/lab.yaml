@@ -225,6 +225,10 @@ exercise:
           - What is there to say if the other one has all that you have?
           - Look at what you return if no node differs, and if nothing is lacking (S7).
           - Return an empty list. An empty Hashes, Buckets or Entries is a message too.
+        a-repair-changes-the-root:
+          - An entry arrived in a message, not by put. Which hashes have to change?
+          - Look for hashes that you keep, and for each place that stores an entry (T4).
+          - Store entries in one method, for put and for messages alike, and forget the kept hashes there.
         several-syncs-run-at-once:
           - Another sync begins while one is under way. Does your replica answer both?
           - Look for a field that says that a sync is open. S8 allows no such thing.
