@@ -10,6 +10,7 @@ import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.MemberId;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -21,27 +22,34 @@ import org.junit.jupiter.api.Test;
  * <pre>{@code
  * mvn -q test -Pbench -Dtest=EngineBenchmark
  * }</pre>
- * <p>The profile turns the second compiler on: long simulations need it. Each figure is the best of its rounds.
+ * <p>The profile turns the second compiler on: long simulations need it. Each figure is the median of its
+ * rounds. These are long, since the system counts CPU time in steps of 10 ms.
  */
 class EngineBenchmark {
 
-    private static final int ROUNDS = 6;
-    private static final long EVENTS_PER_RUN = 4_000_000;
+    private static final int ROUNDS = 5;
+    private static final long EVENTS_PER_RUN = 20_000_000;
     private static final double NANOS_PER_SECOND = 1e9;
 
     @Test
     void measure() {
         for (int members : new int[] {10, 100, 1_000}) {
-            double ring = 0;
-            double heap = 0;
+            double[] rings = new double[ROUNDS];
+            double[] heaps = new double[ROUNDS];
             for (int round = 0; round < ROUNDS; round++) {
-                ring = Math.max(ring, eventsPerSecond(members, new EventQueue()));
-                heap = Math.max(heap, eventsPerSecond(members, EventQueue.withoutRing()));
+                rings[round] = eventsPerSecond(members, new EventQueue());
+                heaps[round] = eventsPerSecond(members, EventQueue.withoutRing());
             }
+            double ring = median(rings);
+            double heap = median(heaps);
             System.out.printf(
                     "%5d members: %5.2f M events/CPU-s; on a PriorityQueue %5.2f M; ratio %.2f%n",
                     members, ring / 1e6, heap / 1e6, ring / heap);
         }
+    }
+
+    private static double median(double[] figures) {
+        return Arrays.stream(figures).sorted().toArray()[figures.length / 2];
     }
 
     private static double eventsPerSecond(int members, EventQueue queue) {
