@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Goes through all that the kit promises, one thing after another. */
@@ -42,10 +43,10 @@ public final class Verification {
     /** More than that are shared among the cores. */
     private static final int SEEDS_HERE_MAX = 50;
 
-    /** Grades in processes of their own take longer: one for so many seeds, and not without end. */
-    private static final int SEEDS_FOR_ONE_ISOLATED = 5;
+    /** A separate process takes longer, and so do all mutants: they get one seed for so many, and not without end. */
+    private static final int SEEDS_FOR_ONE_COSTLY = 5;
 
-    private static final int ISOLATED_MAX = 50;
+    private static final int COSTLY_MAX = 50;
 
     private static final int SEEDS_OF_VARIANTS_MAX = 5;
 
@@ -67,7 +68,7 @@ public final class Verification {
      * @param subjects finds, compiles and loads
      * @param mutants the known mistakes of the lab
      * @param checks those of the lab
-     * @param seeds with how many seeds the reference is graded
+     * @param seeds with how many seeds the reference is graded; each mutant with a fifth of them, at most 50
      */
     public Verification(Subjects subjects, List<KnownMutant> mutants, CheckCatalogue checks, int seeds) {
         this.subjects = subjects;
@@ -205,9 +206,7 @@ public final class Verification {
         List<String> wrong = new ArrayList<>();
         for (KnownMutant mutant : some) {
             doing.accept("mutant " + (some.indexOf(mutant) + 1) + " of " + some.size());
-            if (!isKilledAsDeclared(mutant)) {
-                wrong.add(mutant.id());
-            }
+            flawOf(mutant).ifPresent(flaw -> wrong.add(mutant.id() + " (" + flaw + ")"));
         }
         String detail = wrong.isEmpty() ? some.size() + " of " + some.size() : "not " + String.join(", ", wrong);
         return new Finding(which + " is killed by the item that it declares", wrong.isEmpty(), detail);
@@ -217,15 +216,23 @@ public final class Verification {
      * Only that item is graded, since {@code kit mutants} grades all; but a mistake in the bonus must cost nothing
      * else.
      */
-    private boolean isKilledAsDeclared(KnownMutant mutant) {
+    private Optional<String> flawOf(KnownMutant mutant) {
         LoadedSubject subject = load("mutant:" + mutant.id());
         if (mutant.bonus()
                 && !outcomes.grade(new LoadedSubject(subject.name(), lab, subject.instances()), SEED, Optional.empty())
                         .failures()
                         .isEmpty()) {
-            return false;
+            return Optional.of("it also fails outside the bonus");
         }
-        GradeReport report = outcomes.grade(subject, SEED, lab.item(mutant.declared()));
+        int tried = Math.max(1, Math.min(seeds / SEEDS_FOR_ONE_COSTLY, COSTLY_MAX));
+        return LongStream.range(SEED, SEED + tried)
+                .filter(seed -> !isKilled(subject, mutant.declared(), seed))
+                .mapToObj(seed -> "it passes " + mutant.declared() + " with seed " + seed)
+                .findFirst();
+    }
+
+    private boolean isKilled(LoadedSubject subject, String declared, long seed) {
+        GradeReport report = outcomes.grade(subject, seed, lab.item(declared));
         classic.addAll(report.classicMistakes());
         return report.items().stream()
                 .flatMap(item -> item.checks().stream())
@@ -273,7 +280,7 @@ public final class Verification {
     }
 
     private Finding sameInBothIsolations() {
-        int grades = Math.min(1 + seeds / SEEDS_FOR_ONE_ISOLATED, ISOLATED_MAX);
+        int grades = Math.min(1 + seeds / SEEDS_FOR_ONE_COSTLY, COSTLY_MAX);
         List<String> different = new ArrayList<>();
         try (EqualIsolations isolations = new EqualIsolations(subjects, explaining)) {
             for (int done = 0; done < grades; done++) {

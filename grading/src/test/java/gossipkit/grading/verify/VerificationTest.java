@@ -42,4 +42,21 @@ class VerificationTest {
                         "classic mistake is killed by the item that it declares: 4 of 4",
                         "submissions run");
     }
+
+    @Test
+    void aMutantThatItsItemKillsOnlyByLuckIsNamedWithASeed() {
+        Lab lab = Labs.flagship();
+        // Not the item that it really declares: this one notices it with seed 1, but not with seed 2.
+        KnownMutant lucky =
+                new KnownMutant(lab, "an-ack-clears-the-suspicion", "", "", "sheet", "indirect_probe", "", "");
+        List<Finding> findings = new ArrayList<>();
+
+        new Verification(new Subjects(), List.of(lucky), CheckCatalogue.of(lab), 10)
+                .runQuickly(findings::add, what -> {});
+
+        assertThat(findings)
+                .filteredOn(finding -> !finding.kept())
+                .extracting(Finding::detail)
+                .containsExactly("not an-ack-clears-the-suspicion (it passes indirect_probe with seed 2)");
+    }
 }
