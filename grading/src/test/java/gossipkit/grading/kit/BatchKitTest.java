@@ -8,6 +8,7 @@ import gossipkit.grading.lab.Swim;
 import gossipkit.grading.subject.KnownMutant;
 import gossipkit.grading.subject.KnownMutants;
 import gossipkit.grading.subject.Subjects;
+import gossipkit.grading.verify.KitProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -150,5 +151,21 @@ class BatchKitTest {
         CommandLine kit = Kit.commandLine(equipment);
         kit.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
         return kit.execute(arguments);
+    }
+
+    @Test
+    void aFolderCalledExerciseBesideTheCallerIsNotTakenForTheStarter(@TempDir Path course) throws Exception {
+        Files.createDirectory(course.resolve("exercise"));
+        Path alice = Files.createDirectories(course.resolve("class/alice"));
+        Files.writeString(alice.resolve("GossipProtocol.java"), "class GossipProtocol {");
+        List<String> batch = List.of("batch", "class", "--no-mutants", "--isolation", "none");
+
+        Process kit = new ProcessBuilder(KitProcess.command(List.of(), batch))
+                .directory(course.toFile())
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(kit.inputReader().lines()).anyMatch(line -> line.contains("1 NOT_COMPILED"));
+        assertThat(kit.waitFor()).isZero();
     }
 }
