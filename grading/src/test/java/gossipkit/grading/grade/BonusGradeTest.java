@@ -41,9 +41,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever becomes of the bonus, the base is graded as if there were none. */
+@Tag("slow")
 class BonusGradeTest {
 
     private static final SuiteSettings QUICK = new SuiteSettings(Duration.ofSeconds(1), 0, true);

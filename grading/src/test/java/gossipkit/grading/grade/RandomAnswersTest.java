@@ -19,10 +19,12 @@ import gossipkit.swim.AdvancedMembershipProtocol;
 import gossipkit.swim.MembershipProtocol;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a subject answers, a check passes or fails; none breaks. */
+@Tag("slow")
 class RandomAnswersTest {
 
     private static final Grader GRADER = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly());

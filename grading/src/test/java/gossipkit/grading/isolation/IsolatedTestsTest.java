@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that end neither themselves nor others in order; most use what the kit would refuse to run at all. */
+@Tag("slow")
 class IsolatedTestsTest {
 
     private static final Path TEMPLATE = Path.of("src/test/resources/own-tests/ATest.java");

@@ -41,6 +41,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -DfailIfNoTests=false -Dguide.refresh=true} writes the new
  * outputs into the guide. The explanations below them are for people to correct.
  */
+@Tag("slow")
 class GuideTest {
 
     private static final KitFolder KIT = KitFolder.find();

@@ -18,6 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The reference among real agents of Serf and Alertmanager. Where they are not installed, these tests are skipped; with
  * {@code GOSSIPKIT_AGENTS=required}, they fail.
  */
+@Tag("slow")
 class RealClusterTest {
 
     private static final String REQUIRED = "GOSSIPKIT_AGENTS";
