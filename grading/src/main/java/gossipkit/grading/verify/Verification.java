@@ -202,7 +202,7 @@ public final class Verification {
         return new Finding("other right implementations get 100.0 too", accused.isEmpty(), detail);
     }
 
-    private Finding killed(List<KnownMutant> some, String which) {
+    Finding killed(List<KnownMutant> some, String which) {
         List<String> wrong = new ArrayList<>();
         for (KnownMutant mutant : some) {
             doing.accept("mutant " + (some.indexOf(mutant) + 1) + " of " + some.size());

@@ -49,14 +49,12 @@ class VerificationTest {
         // Not the item that it really declares: this one notices it with seed 1, but not with seed 2.
         KnownMutant lucky =
                 new KnownMutant(lab, "an-ack-clears-the-suspicion", "", "", "sheet", "indirect_probe", "", "");
-        List<Finding> findings = new ArrayList<>();
+        Verification verification = new Verification(new Subjects(), List.of(lucky), CheckCatalogue.of(lab), 10);
 
-        new Verification(new Subjects(), List.of(lucky), CheckCatalogue.of(lab), 10)
-                .runQuickly(findings::add, what -> {});
+        Finding finding = verification.killed(List.of(lucky), "each mutant");
 
-        assertThat(findings)
-                .filteredOn(finding -> !finding.kept())
-                .extracting(Finding::detail)
-                .containsExactly("not an-ack-clears-the-suspicion (it passes indirect_probe with seed 2)");
+        assertThat(finding.kept()).isFalse();
+        assertThat(finding.detail())
+                .isEqualTo("not an-ack-clears-the-suspicion (it passes indirect_probe with seed 2)");
     }
 }
