@@ -25,7 +25,9 @@
 @if(page.reason().isPresent())
 <pre class="wrapped quoted reason">${page.reason().get()}</pre>
 @endif
-@if(!page.isGraded())
+@if(!page.report().verdict().hasScore())
+<p class="soft" id="no-score">no score</p>
+@elseif(!page.isGraded())
 <p class="soft">score <strong id="score">${page.report().score().toString()}</strong> of <span id="max-score">${page.report().maxScore()}</span></p>
 @endif
 </section>

@@ -3,9 +3,11 @@ package gossipkit.grading.batch;
 import gossipkit.grading.Harmless;
 import gossipkit.grading.Verdict;
 import gossipkit.grading.gradebook.Gradebook;
+import gossipkit.grading.report.NotGraded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * What became of a batch.
@@ -21,7 +23,9 @@ public record BatchResult(List<Grade> grades, int gradedNow, List<String> leftOu
 
     /** How many have no verdict but the grader's own fault. */
     public long faults() {
-        return grades.stream().filter(grade -> !grade.counts()).count();
+        return grades.stream()
+                .filter(grade -> grade.verdict() == Verdict.GRADER_ERROR)
+                .count();
     }
 
     /** What the batch says at its end: some lines, each ended by {@code \n}. */
@@ -40,7 +44,16 @@ public record BatchResult(List<Grade> grades, int gradedNow, List<String> leftOu
             text += "skipped, since they are no submissions: "
                     + Harmless.line(String.join(", ", leftOut), LEFT_OUT_CHARS_MAX) + "\n";
         }
-        return text + gradebook.summary(order.out());
+        return text + withoutScore() + gradebook.summary(order.out());
+    }
+
+    /** Running the batch again does not help these: somebody has to look at them. */
+    private String withoutScore() {
+        return grades.stream()
+                .filter(grade -> !grade.counts() && grade.verdict() != Verdict.GRADER_ERROR)
+                .map(grade -> "no score for " + Harmless.part(grade.name(), LEFT_OUT_CHARS_MAX) + ": "
+                        + grade.reason().replace(NotGraded.title(grade.verdict()) + ": ", "") + "\n")
+                .collect(Collectors.joining());
     }
 
     private String counts() {

@@ -45,8 +45,8 @@ public record Grade(
                 report.bonus());
     }
 
-    /** Whether the score counts: the grader's own fault costs nobody points. */
+    /** Whether the score counts, see {@link Verdict#hasScore()}. */
     public boolean counts() {
-        return verdict != Verdict.GRADER_ERROR;
+        return verdict.hasScore();
     }
 }

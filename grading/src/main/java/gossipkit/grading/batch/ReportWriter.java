@@ -103,7 +103,7 @@ final class ReportWriter implements Graders.Answers {
     private void write(Submission submission, GradeReport full, Optional<Entry.Sources> compared, OptionalLong millis) {
         GradeReport report = order.view().of(full);
         Feedback feedback = Feedback.NONE;
-        if (report.verdict() != Verdict.GRADER_ERROR) {
+        if (report.verdict().hasScore()) {
             feedback = new Feedback(gradebook.adjustmentsOf(submission.name()), comments.on(report));
             gradebook.enter(submission.name(), Mark.of(report, feedback));
         }

@@ -126,9 +126,9 @@ public record Entry(
         return bonus().map(Points::toString).orElse("");
     }
 
-    /** Whether the score counts: the grader's own fault costs nobody points. */
+    /** Whether the score counts, see {@link Verdict#hasScore()}. */
     public boolean counts() {
-        return verdict != Verdict.GRADER_ERROR;
+        return verdict.hasScore();
     }
 
     /** The same under another name, with nothing that tells whose it is. */

@@ -35,7 +35,8 @@ public final class OwnTestsText {
 
     /** {@code tests.md}, for the summary of a GitHub job: the score, then the whole report in fenced code. */
     public static String markdown(OwnTestsReport report) {
-        String title = report.verdict() == Verdict.GRADED ? summary(report) : "score 0.0: not graded";
+        String score = report.verdict().hasScore() ? "score 0.0" : "no score";
+        String title = report.verdict() == Verdict.GRADED ? summary(report) : score + ": not graded";
         String text = of(report, Paint.PLAIN).replace(FENCE, NO_FENCE).stripTrailing();
         return "# Own tests: " + title + "\n\n" + FENCE + "text\n" + text + "\n" + FENCE + "\n";
     }

@@ -52,7 +52,11 @@ final class ReportReader {
      * @param maxScore what they are out of
      * @param items the points of each item by its id; empty if there is no grade
      */
-    record Told(BigDecimal score, BigDecimal maxScore, Map<String, BigDecimal> items) {}
+    record Told(BigDecimal score, BigDecimal maxScore, Map<String, BigDecimal> items) {
+
+        /** What a file tells that has no score. */
+        static final Told NO_SCORE = new Told(BigDecimal.ZERO, BigDecimal.ZERO, Map.of());
+    }
 
     /** @throws GraderFault if nobody could read that */
     static Told read(String name, String content) {
@@ -69,6 +73,9 @@ final class ReportReader {
     }
 
     private static Told json(JsonNode root) {
+        if (!Verdict.valueOf(root.get("verdict").asText()).hasScore()) {
+            return Told.NO_SCORE;
+        }
         Map<String, BigDecimal> items = new LinkedHashMap<>();
         if (root.get("verdict").asText().equals(GRADED)) {
             root.get("items")
@@ -90,6 +97,9 @@ final class ReportReader {
     private static Told printed(String content, Pattern score, Pattern item) {
         Matcher total = score.matcher(content);
         if (!total.find()) {
+            if (content.contains("no score")) {
+                return Told.NO_SCORE;
+            }
             throw new GraderFault("a report has no score: " + content);
         }
         Map<String, BigDecimal> items = new LinkedHashMap<>();
@@ -105,6 +115,9 @@ final class ReportReader {
         for (int i = 0; i < properties.getLength(); i++) {
             Element property = (Element) properties.item(i);
             values.put(property.getAttribute("name"), property.getAttribute("value"));
+        }
+        if (!Verdict.valueOf(values.get("verdict")).hasScore()) {
+            return Told.NO_SCORE;
         }
         Map<String, BigDecimal> items = new LinkedHashMap<>();
         values.forEach((name, value) -> {
@@ -126,8 +139,7 @@ final class ReportReader {
             }
             maxScore = maxScore.add(test.path("max_score").decimalValue());
         }
-        // The grader's own fault has no score, which is as good as 0 to all but Gradescope.
-        return new Told(root.path("score").decimalValue(), maxScore, items);
+        return root.has("score") ? new Told(root.get("score").decimalValue(), maxScore, items) : Told.NO_SCORE;
     }
 
     private static JsonNode tree(String content) {

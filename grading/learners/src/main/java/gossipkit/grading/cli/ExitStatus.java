@@ -31,7 +31,7 @@ public enum ExitStatus {
     public static ExitStatus of(Verdict verdict, boolean passed) {
         return switch (verdict) {
             case GRADED -> passed ? OK : BELOW;
-            case NOT_COMPILED, NOT_FOUND, FORBIDDEN -> UNGRADABLE;
+            case NOT_COMPILED, NOT_FOUND, FORBIDDEN, UNREADABLE, AMBIGUOUS -> UNGRADABLE;
             case GRADER_ERROR -> FAULT;
         };
     }

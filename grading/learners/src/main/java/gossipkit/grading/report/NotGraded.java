@@ -15,6 +15,8 @@ public final class NotGraded {
             case NOT_FOUND -> "not graded: there is no usable class of the lab";
             case FORBIDDEN -> "not graded: it uses what the exercise forbids";
             case GRADER_ERROR -> "the grader itself failed";
+            case UNREADABLE -> "not graded: it cannot be opened";
+            case AMBIGUOUS -> "not graded: it is not clear which file is meant";
             case GRADED -> "";
         };
     }
@@ -31,10 +33,10 @@ public final class NotGraded {
         return apology(report.verdict()).map(apology -> apology + "\n\n").orElse("") + text(report);
     }
 
-    /** What a student is to know who sees a 0 that is the grader's fault. */
+    /** What a student is to know when the grader has failed. */
     public static Optional<String> apology(Verdict verdict) {
         return verdict == Verdict.GRADER_ERROR
-                ? Optional.of("This is not your fault, and the 0 is not your grade. Please tell your instructor.")
+                ? Optional.of("This is not your fault, and it is not your grade. Please tell your instructor.")
                 : Optional.empty();
     }
 }

@@ -13,6 +13,9 @@ public final class Result {
 
     /** In a line: {@code not passed: 98.8 of 100, but it makes a classic mistake: messages without a bound (E)}. */
     public static String of(GradeReport report) {
+        if (!report.verdict().hasScore()) {
+            return inAWord(report) + ": no score";
+        }
         return inAWord(report) + ": " + report.score() + " of " + report.maxScore()
                 + mistake(report).map(reason -> ", but it makes " + reason).orElse("");
     }

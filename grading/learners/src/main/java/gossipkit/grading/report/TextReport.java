@@ -109,6 +109,9 @@ public final class TextReport {
 
     /** The score beside the pass mark, in a line. */
     public static String score(GradeReport report, Paint paint) {
+        if (!report.verdict().hasScore()) {
+            return "  no score";
+        }
         String passed = report.passed()
                 ? paint.good("passed")
                 : paint.bad("not passed"

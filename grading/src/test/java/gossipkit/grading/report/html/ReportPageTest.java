@@ -188,7 +188,7 @@ class ReportPageTest {
             assertThat(browser.find("main").getText().toLowerCase(Locale.ROOT))
                     .as(verdict.name())
                     .contains(verdict == Verdict.GRADER_ERROR ? "not your fault" : "not graded: ", "a reason <b>");
-            assertThat(browser.find("main").getText()).contains("score 0.0 of 10");
+            assertThat(browser.find("main").getText()).contains(verdict.hasScore() ? "score 0.0 of 10" : "no score");
             assertThat(browser.all(".items")).isEmpty();
             assertThat(browser.violations()).isEmpty();
             assertThat(browser.sidewaysScroll()).isZero();

@@ -96,9 +96,9 @@ class GradescopeReportTest {
 
         assertThat(root.get("tests")).hasSize(1);
         JsonNode box = root.get("tests").get(0);
-        if (verdict == Verdict.GRADER_ERROR) {
+        if (!verdict.hasScore()) {
             assertThat(root.has("score") || box.has("score"))
-                    .as("a score for the grader's own fault")
+                    .as("a score where there is none")
                     .isFalse();
         } else {
             assertThat(root.get("score").doubleValue()).isZero();
@@ -136,7 +136,7 @@ class GradescopeReportTest {
         assertThat(root.get("tests")).isNotEmpty();
         for (JsonNode test : root.get("tests")) {
             Set<String> keys = new TreeSet<>(TEST_KEYS);
-            if (report.verdict() == Verdict.GRADER_ERROR) {
+            if (!report.verdict().hasScore()) {
                 keys.remove("score");
             }
             assertThat(keys(test)).isEqualTo(keys);

@@ -66,7 +66,7 @@ class MarkdownReportTest {
         String markdown = MarkdownReport.of(Reports.ungraded(verdict, "such a reason"), "exercise", 1);
 
         assertThat(markdown)
-                .startsWith("# " + NotGraded.title(verdict) + ": 0.0 of 10\n")
+                .startsWith("# " + NotGraded.title(verdict) + (verdict.hasScore() ? ": 0.0 of 10\n" : ": no score\n"))
                 .doesNotContain("|---");
         assertThat(code(markdown)).hasSize(1).allMatch(text -> text.contains("such a reason"));
         assertThat(markdown.contains("\n\nThis is not your fault")).isEqualTo(verdict == Verdict.GRADER_ERROR);

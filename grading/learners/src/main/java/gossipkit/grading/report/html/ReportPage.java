@@ -59,7 +59,7 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, List
         return report.passed() ? Tone.GOOD : Tone.BAD;
     }
 
-    /** What a student is to know who sees a 0 that is the grader's fault. */
+    /** What a student is to know when the grader has failed. */
     public Optional<String> apology() {
         return NotGraded.apology(report.verdict());
     }

@@ -34,7 +34,7 @@ final class GradescopeReport {
     static String of(GradeReport report, String subject, int hintSteps) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         // Without any score Gradescope itself says that the autograder failed.
-        if (report.verdict() != Verdict.GRADER_ERROR) {
+        if (report.verdict().hasScore()) {
             root.put(SCORE, report.score().value());
         }
         root.put("output", summary(report, subject, hintSteps));
@@ -73,7 +73,7 @@ final class GradescopeReport {
 
     private static ObjectNode boxOfReason(GradeReport report) {
         ObjectNode box = box(report.score().value(), report.maxScore(), false);
-        if (report.verdict() == Verdict.GRADER_ERROR) {
+        if (!report.verdict().hasScore()) {
             box.remove(SCORE);
         }
         box.put("name", NotGraded.title(report.verdict()));
