@@ -200,6 +200,27 @@ class BoxesTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("hidingLevels")
+    void aHostStartsFromAFolderWhoseNameIsNotAscii(String level) throws IOException {
+        assumed(level);
+        assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "file names are not UTF-8 here");
+        try (TemporaryFolder place = HostFolder.with(files ->
+                HostJar.write(Files.createDirectory(files.resolve("Übung 1")).resolve("host.jar")))) {
+            Path host = place.path().resolve("Übung 1/host.jar");
+            Box box = new Boxes(host)
+                    .all().stream()
+                            .filter(one -> one.level().equals(level))
+                            .findFirst()
+                            .orElseThrow();
+
+            try (ChildProcess child = Hosts.startedBy(Jvm.host(box, host)).next()) {
+                child.awaitHello("the host");
+                assertThat(child.isAlive()).isTrue();
+            }
+        }
+    }
+
     @Test
     void aBoxInWhichTheKitIsSeenDoesNotWork() {
         assertThat(boxes.works(Boxes.plain())).isFalse();

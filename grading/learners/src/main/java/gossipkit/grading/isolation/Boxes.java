@@ -65,7 +65,8 @@ final class Boxes {
     private static boolean succeeds(List<String> command) throws IOException, InterruptedException {
         Optional<OwnUser> user = OwnUser.neededBy(command);
         try {
-            Process probe = new ProcessBuilder(user.map(own -> own.in(command)).orElse(command))
+            Process probe = ChildEnvironment.builder(
+                            user.map(own -> own.in(command)).orElse(command))
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
@@ -93,7 +94,8 @@ final class Boxes {
             command.add("setpriv");
             command.addAll(OWN_USER);
         }
-        command.addAll(List.of("bwrap", "--unshare-all", "--die-with-parent", "--new-session", "--clearenv"));
+        command.addAll(List.of("bwrap", "--unshare-all", "--die-with-parent", "--new-session"));
+        command.addAll(ChildEnvironment.bubblewrapOptions());
         for (String system : List.of("/usr/bin", "/usr/lib", "/usr/lib64", "/usr/lib32", "/bin", "/lib", "/lib64")) {
             command.addAll(List.of("--ro-bind-try", system, system));
         }

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -21,7 +20,6 @@ import java.util.stream.Stream;
  */
 final class ChildProcess implements AutoCloseable {
 
-    private static final Set<String> ENVIRONMENT = Set.of("PATH", "SystemRoot");
     /** {@code -XX:+ExitOnOutOfMemoryError} ends a process with it. */
     private static final int OUT_OF_MEMORY = 3;
 
@@ -42,12 +40,9 @@ final class ChildProcess implements AutoCloseable {
     ChildProcess(List<String> command, Duration limit, Duration life) {
         user = OwnUser.neededBy(command);
         try {
-            ProcessBuilder builder = new ProcessBuilder(
-                            user.map(own -> own.in(command)).orElse(command))
-                    .redirectError(ProcessBuilder.Redirect.DISCARD);
-            // What else is in it, tokens of a build server say, can be read in /proc even where a box clears it.
-            builder.environment().keySet().retainAll(ENVIRONMENT);
-            process = builder.start();
+            process = ChildEnvironment.builder(user.map(own -> own.in(command)).orElse(command))
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
         } catch (IOException e) {
             user.ifPresent(OwnUser::close);
             throw new GraderFault("a process for the submission cannot be started: " + e.getMessage(), e);

@@ -48,6 +48,9 @@ final class JavaRoot {
                 libraries(program, java.resolve("lib/server/libjvm.so"), java.resolve("lib/libzip.so"), SETPRIV)) {
             made.add(library);
         }
+        for (Path locale : ChildEnvironment.localeFile().stream().toList()) {
+            made.add(locale);
+        }
         // From this link a Java learns where its libraries are.
         Path self = Files.createDirectories(root.resolve("proc/self"));
         Files.createSymbolicLink(self.resolve("exe"), program);

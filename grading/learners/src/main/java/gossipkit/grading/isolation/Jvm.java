@@ -87,6 +87,7 @@ final class Jvm {
         command.add(ENDS_WITHOUT_MEMORY);
         command.addAll(limits);
         command.addAll(SAME_ORDER);
+        command.addAll(ChildEnvironment.JVM_FLAGS);
         command.addAll(SILENT);
         if (Runtime.version().feature() >= FIRST_WITH_NATIVE_ACCESS_RULES) {
             command.add("--illegal-native-access=deny");
@@ -111,6 +112,7 @@ final class Jvm {
         List<String> command = ThisJava.command();
         command.add(ENDS_WITHOUT_MEMORY);
         command.addAll(SILENT);
+        command.addAll(ChildEnvironment.JVM_FLAGS);
         command.addAll(ClassArchives.flags());
         command.add("-Xmx384m");
         command.add("-Djava.io.tmpdir=" + folder);
