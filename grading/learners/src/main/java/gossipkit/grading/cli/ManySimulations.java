@@ -50,11 +50,6 @@ final class ManySimulations {
 
     /** @param other another lab whose members run in the same processes */
     ExitStatus compare(Comparison comparison, Optional<Lab> other) throws Ungradable {
-        comparison
-                .byValue()
-                .values()
-                .forEach(scenario ->
-                        OneSimulation.requireRoom(scenario.settings().members()));
         int count = seeds.orElse(COMPARED_SEEDS);
         return measured(
                 "exercise",

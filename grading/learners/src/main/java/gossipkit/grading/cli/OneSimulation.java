@@ -1,6 +1,5 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.UsageError;
 import gossipkit.grading.lab.Lab;
 import gossipkit.grading.report.OutputFolder;
 import gossipkit.grading.simulate.ClusterRun;
@@ -45,9 +44,6 @@ final class OneSimulation {
     }
 
     ExitStatus show(boolean json, boolean csv) throws Ungradable {
-        int size = scenario.settings().members();
-        html.ifPresent(file -> AnimationPage.requireFit(size));
-        requireRoom(size);
         ClusterRun run = subject.with("exercise", other, members -> run(members, scenario.lab()));
         PrintWriter screen = spec.commandLine().getOut();
         screen.print(
@@ -58,13 +54,6 @@ final class OneSimulation {
         screen.flush();
         run.failureText().ifPresent(why -> spec.commandLine().getErr().println("kit: " + why));
         return run.failure().isEmpty() ? ExitStatus.OK : ExitStatus.BELOW;
-    }
-
-    /** @throws UsageError if no run can have so many members */
-    static void requireRoom(int members) {
-        if (members > ClusterRunner.MEMBERS_MAX) {
-            throw new UsageError("--nodes: " + members + " members are too many: at most " + ClusterRunner.MEMBERS_MAX);
-        }
     }
 
     private <P> ClusterRun run(List<LoadedSubject> members, SimulatedLab<P> lab) {

@@ -5,10 +5,12 @@ import gossipkit.grading.lab.Lab;
 import gossipkit.grading.lab.Labs;
 import gossipkit.grading.simulate.SimulatedLabs;
 import gossipkit.grading.simulate.compare.Comparison;
+import gossipkit.grading.simulate.page.AnimationPage;
 import gossipkit.grading.simulate.scenario.Key;
 import gossipkit.grading.simulate.scenario.Said;
 import gossipkit.grading.simulate.scenario.Scenario;
 import gossipkit.grading.simulate.scenario.ScenarioFile;
+import gossipkit.grading.simulate.scenario.ScenarioKey;
 import gossipkit.grading.subject.SubjectFinder;
 import gossipkit.grading.subject.Ungradable;
 import gossipkit.tests.simulation.SimulatedLab;
@@ -155,8 +157,26 @@ final class SimulateCommand implements Callable<Integer> {
                 layers.stream().filter(layer -> !layer.equals(lab)).findFirst();
         return compared != null
                 ? many().compare(Comparison.of(simulated, said(), compared), other)
-                : new OneSimulation(spec, choice(), other, Scenario.of(simulated, said()), Optional.ofNullable(html))
+                : new OneSimulation(spec, choice(), other, scenario(simulated), Optional.ofNullable(html))
                         .show(json, csv);
+    }
+
+    private Scenario scenario(SimulatedLab<?> simulated) {
+        List<Said> said = said();
+        Scenario scenario = Scenario.of(simulated, said);
+        try {
+            if (html != null) {
+                AnimationPage.requireFit(scenario.settings().members());
+            }
+            return scenario;
+        } catch (UsageError tooMany) {
+            String where = said.stream()
+                    .filter(one -> one.key() == ScenarioKey.NODES)
+                    .reduce((earlier, later) -> later)
+                    .map(one -> " (" + one.where() + ")")
+                    .orElse("");
+            throw new UsageError(tooMany.getMessage() + where);
+        }
     }
 
     /** The lower one first. */

@@ -5,9 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -29,14 +26,9 @@ public final class CardNode {
 
     /** @throws UsageError if the text is no YAML */
     public static CardNode read(String file, String text) {
-        try {
-            return new Compose(LoadSettings.builder().build())
-                    .composeString(text)
-                    .map(root -> new CardNode(file, "the card", root))
-                    .orElseThrow(() -> new UsageError(file + " is empty"));
-        } catch (YamlEngineException e) {
-            throw new UsageError(file + " is not YAML: " + e.getMessage());
-        }
+        return YamlText.parse(file, text)
+                .map(root -> new CardNode(file, "the card", root))
+                .orElseThrow(() -> new UsageError(file + " is empty"));
     }
 
     /** The value of that key. */

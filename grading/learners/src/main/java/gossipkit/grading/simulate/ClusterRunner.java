@@ -26,9 +26,6 @@ import java.util.stream.IntStream;
  */
 public final class ClusterRunner<P> {
 
-    /** The most members: each may know each, and what each believes of each is counted, which takes memory. */
-    public static final int MEMBERS_MAX = 5_000;
-
     /** Far more than a round takes: whoever takes longer never ends. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
@@ -51,7 +48,6 @@ public final class ClusterRunner<P> {
      * @param subjects make the members, each those of its lab; the first is the one that is looked at
      * @param lab that of the scenario
      * @param recording takes the run down, on another thread
-     * @throws IllegalArgumentException if there are more than {@value #MEMBERS_MAX} members
      */
     public ClusterRunner(
             List<LoadedSubject> subjects, Scenario scenario, SimulatedLab<P> lab, Optional<Recording<P>> recording) {
@@ -65,9 +61,6 @@ public final class ClusterRunner<P> {
             Optional<Recording<P>> recording,
             MemberGuard guard) {
         int size = scenario.settings().members();
-        if (size > MEMBERS_MAX) {
-            throw new IllegalArgumentException("more than " + MEMBERS_MAX + " members: " + size);
-        }
         this.subjects = List.copyOf(subjects);
         this.scenario = scenario;
         this.lab = lab;

@@ -84,11 +84,19 @@ class ScenarioFileTest {
                 "nodes: [3] / nodes has to be N",
                 "nodes: / nodes has to be N",
                 "nodes: 0 / nodes: 0 is too few: at least 1",
-                "nodes: 200000 / nodes: members must be 1 to 100000: 200000",
+                "nodes: 5001 / nodes: 5001 members are too many: at most 5000",
+                "nodes: 98765432101 / nodes: 98765432101 members are too many: at most 5000",
+                "fanout: 98765432101 / fanout: '98765432101' is too large: at most 999999999",
+                "fanout: -2 / fanout: '-2' must not be negative",
+                "seed: 99999999999999999999 / seed: '99999999999999999999' is not a whole number from -9",
+                "for: 99999h / for: the run is too long: at most 10000h",
+                "for: 98765432101ms / for: '98765432101ms' is too long: at most 999999999ms",
+                "latency: 1..48h / latency: '1..48h' is too long: at most 24h",
+                "crash: node1-node999999999@1s / crash: there is no node51",
                 "partition: 0-3|3-9@1s..2s / partition: '0-3|3-9@1s..2s' has node4 on two sides",
                 "partition: 0-3@5s / partition: '0-3@5s' has no end time",
                 "pause: node1@5s..5s / pause: 'node1@5s..5s' lasts no time",
-                "probe-timeout: 3s / probe-timeout: probeTimeout must be below probeInterval",
+                "probe-timeout: 3s / probe-timeout: probeTimeout must be below probeInterval: 3s >= 1s",
                 "for: 0s / for: the run must be longer than 0s",
                 "- a / a scenario has lines such as 'nodes: 50'",
                 "loss: {a: b} / loss has to be SHARE",
@@ -98,6 +106,65 @@ class ScenarioFileTest {
         assertThatThrownBy(() -> Scenario.of(LAB, ScenarioFile.read(file)))
                 .isInstanceOf(UsageError.class)
                 .hasMessageStartingWith("scenario.yaml, line 3: " + expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '/',
+            quoteCharacter = '`',
+            value = {
+                "seed:7~for: 9s / 1: not YAML: put a space after the colon",
+                "seed:7 / 1: not YAML: put a space after the colon",
+                "# a day~~seed:7~# long~for: 9s / 3: not YAML: put a space after the colon",
+                "seed:7~nodes:4~for: 9s / 1: not YAML: put a space after the colon",
+                "nodes: 4~seed:7~~for: 9s / 2: not YAML: put a space after the colon",
+                "nodes: 4~seed:7 / 2: not YAML: put a space after the colon",
+                "seed:\u00a07~for: 9s / 1: not YAML: put a space after the colon",
+                "seed = 7~for: 9s / 1: not YAML: put a colon and a space",
+                "nodes: 4~seed 7~for: 9s / 2: not YAML: put a colon and a space",
+                "nodes: 4~loss: \"5%~for: 9s~ / 2: not YAML: the quotation mark is not closed",
+                "crash: [1@1s, 1@2s~for: 9s~ / 1: not YAML: the bracket is not closed",
+                "crash:~\t- 1@1s / 2: not YAML: indent with spaces",
+                "crash:~  -1@1s~  -1@2s / 2: put a space after the dash",
+                "crash:~-1@1s~for: 9s / 2: not YAML: put a space after the dash",
+                "nodes: 4~  seed: 7 / 2: not YAML: mapping values are not allowed here: check the indentation",
+                "nodes: 4~  seed:7 / 2: this line goes on with the value of nodes",
+                "nodes: 4 seed: 7 / 1: not YAML: write one key in each line",
+                "nodes: 4~---~seed: 7 / 2: not YAML: delete this line",
+                "nodes: 4~seed: \b7 / 2: not YAML: delete the invisible character U+0008",
+                "nodes: 4~crash: 0\u20131@1s / 2, column 9: replace the character U+2013 (EN DASH)",
+            })
+    void aTypoIsToldWithItsOwnLineAndItsMend(String lines, String expected) throws IOException {
+        Path file = file(lines.replace('~', '\n'));
+
+        assertThatThrownBy(() -> ScenarioFile.read(file))
+                .isInstanceOf(UsageError.class)
+                .hasMessageStartingWith("scenario.yaml, line " + expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8,\ufeff", "UTF-16LE,\ufeff", "windows-1252,''"})
+    void aFileIsReadAsEditorsSaveIt(String encoding, String mark) throws IOException {
+        Path file = Files.write(folder.resolve("saved.yaml"), (mark + "# Stürme\r\nnodes: 4\r\n").getBytes(encoding));
+
+        assertThat(Scenario.of(LAB, ScenarioFile.read(file)).settings().members())
+                .isEqualTo(4);
+    }
+
+    @Test
+    void settingsThatLimitEachOtherAreJudgedTogether() throws IOException {
+        Path file = file("probe-interval: 200ms\nprobe-timeout: 100ms\n");
+
+        assertThat(Scenario.of(LAB, ScenarioFile.read(file)).round()).hasMillis(200);
+    }
+
+    @Test
+    void aFileThatIsTooLargeOrTooDeepIsRefused() throws IOException {
+        assertThatThrownBy(() -> ScenarioFile.read(file("#".repeat(3_000_001))))
+                .hasMessageContaining("larger than 3 MB");
+        assertThatThrownBy(() -> ScenarioFile.read(file("- ".repeat(100_000))))
+                .isInstanceOf(UsageError.class)
+                .hasMessageContaining("nested too deeply");
     }
 
     @Test

@@ -50,9 +50,11 @@ record Chosen(int count, Set<Integer> numbers, String text) {
             if (first > last) {
                 throw new IllegalArgumentException("'" + part + "' begins after its end");
             }
-            for (int number = first; number <= last; number++) {
+            // A range beyond any cluster is refused later anyway: it need not be spelled out.
+            for (int number = first; number < Math.min(last, Scenario.MEMBERS_MAX + 2); number++) {
                 numbers.add(number);
             }
+            numbers.add(last);
         }
         return new Chosen(0, Collections.unmodifiableSet(numbers), text);
     }

@@ -94,12 +94,7 @@ record Fault(Blow blow, List<Chosen> who, Duration from, Duration to) {
         who.forEach(some -> some.requireWithin(members));
         if (to.compareTo(length) > 0) {
             throw new IllegalArgumentException(
-                    "it ends at " + seconds(to) + ", but the run lasts " + seconds(length) + " (for)");
+                    "it ends at " + Quantities.text(to) + ", but the run lasts " + Quantities.text(length) + " (for)");
         }
-    }
-
-    private static String seconds(Duration time) {
-        long millis = time.toMillis();
-        return millis % 1_000 == 0 ? millis / 1_000 + "s" : millis + "ms";
     }
 }

@@ -8,11 +8,14 @@ import java.util.regex.Pattern;
 /** Numbers with their units, as a user writes them. Each throws {@link IllegalArgumentException} for anything else. */
 final class Quantities {
 
-    private static final Pattern DURATION = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,3})?)(ms|s|m|h)");
+    private static final Pattern DURATION = Pattern.compile("([0-9]{1,30}(?:\\.[0-9]{1,30})?)(ms|s|m|h)");
     private static final Pattern RANGE = Pattern.compile("([0-9.]+)(ms|s|m|h)?\\.\\.([0-9.]+(ms|s|m|h))");
-    private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]{1,6})?)%");
-    private static final Pattern SHARE = Pattern.compile("0(?:\\.[0-9]{1,9})?|1(?:\\.0{1,9})?");
+    private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]+)?)%");
+    private static final Pattern SHARE = Pattern.compile("0(?:\\.[0-9]+)?|1(?:\\.0+)?");
+    private static final Pattern JAVA_DURATION =
+            Pattern.compile("(?<= )PT(?=\\d)(\\d{1,12}H)?(\\d{1,2}M)?(\\d{1,2}(\\.\\d{1,3})?S)?(?<=[HMS])");
     private static final int PERCENT_OF_ONE = 100;
+    private static final int WHOLE_MAX = 999_999_999;
 
     private Quantities() {}
 
@@ -32,12 +35,26 @@ final class Quantities {
                     case "m" -> 60_000;
                     default -> 3_600_000;
                 });
+        BigDecimal number = new BigDecimal(parts.group(1));
+        if (number.compareTo(BigDecimal.valueOf(WHOLE_MAX + 1)) >= 0) {
+            throw new IllegalArgumentException("'" + text + "' is too long: at most " + WHOLE_MAX + parts.group(2));
+        }
         try {
-            return Duration.ofMillis(
-                    new BigDecimal(parts.group(1)).multiply(unitMillis).longValueExact());
+            return Duration.ofMillis(number.multiply(unitMillis).longValueExact());
         } catch (ArithmeticException e) {
             throw new IllegalArgumentException("'" + text + "' is not a whole number of milliseconds", e);
         }
+    }
+
+    /** A time as a user writes it. */
+    static String text(Duration time) {
+        long millis = time.toMillis();
+        return millis % 1_000 == 0 ? millis / 1_000 + "s" : millis + "ms";
+    }
+
+    /** A message of a lab's settings, with {@code 500ms} in place of Java's {@code PT0.5S}. */
+    static String asWritten(String message) {
+        return JAVA_DURATION.matcher(message).replaceAll(time -> text(Duration.parse(time.group())));
     }
 
     /** {@code 10..50ms}, {@code 500ms..1s}, or {@code 20ms} for always the same. */
@@ -72,8 +89,14 @@ final class Quantities {
 
     /** A whole number that is not negative. */
     static int whole(String text) {
-        if (!text.matches("[0-9]{1,9}")) {
+        if (text.matches("-[0-9]+")) {
+            throw new IllegalArgumentException("'" + text + "' must not be negative");
+        }
+        if (!text.matches("[0-9]+")) {
             throw new IllegalArgumentException("'" + text + "' is not a whole number");
+        }
+        if (!text.matches("0*[0-9]{1,9}")) {
+            throw new IllegalArgumentException("'" + text + "' is too large: at most " + WHOLE_MAX);
         }
         return Integer.parseInt(text);
     }
@@ -83,7 +106,8 @@ final class Quantities {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("'" + text + "' is not a whole number", e);
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a whole number from " + Long.MIN_VALUE + " to " + Long.MAX_VALUE, e);
         }
     }
 }

@@ -4,8 +4,8 @@ import gossipkit.grading.UsageError;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.tests.simulation.SimulatedLab;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -19,6 +19,10 @@ import java.util.stream.Stream;
  */
 public record Scenario(SimulatedLab<?> lab, SimulationSettings settings, List<Fault> faults, Duration length) {
 
+    /** The most members: each may know each, and what each believes of each is counted, which takes memory. */
+    public static final int MEMBERS_MAX = 5_000;
+
+    private static final Duration LENGTH_MAX = Duration.ofHours(10_000);
     private static final int MEMBERS = 50;
     private static final Duration LENGTH = Duration.ofSeconds(60);
 
@@ -37,18 +41,47 @@ public record Scenario(SimulatedLab<?> lab, SimulationSettings settings, List<Fa
     public static Scenario of(SimulatedLab<?> lab, List<Said> said) {
         SimulationSettings usual = lab.network(SimulationSettings.of(MEMBERS, 1).withEventBudget(Long.MAX_VALUE));
         Scenario scenario = new Scenario(lab, usual.withConfig(lab.settings()), List.of(), LENGTH);
-        List<String> order = Key.all().stream().map(Key::word).toList();
-        List<Said> inOrder = said.stream()
-                .sorted(Comparator.comparing(one -> order.indexOf(one.key().word())))
-                .toList();
-        for (Said one : inOrder) {
-            try {
-                scenario = one.key().read(scenario, one.value().strip());
-            } catch (IllegalArgumentException e) {
-                throw new UsageError(one.where() + ": " + e.getMessage());
+        for (Key key : Key.all()) {
+            for (Said one : holding(key, said)) {
+                scenario = scenario.with(one, said);
             }
         }
         return scenario;
+    }
+
+    private static List<Said> holding(Key key, List<Said> said) {
+        List<Said> all =
+                said.stream().filter(one -> one.key().word().equals(key.word())).toList();
+        return key.isRepeatable() || all.isEmpty() ? all : all.subList(all.size() - 1, all.size());
+    }
+
+    private Scenario with(Said one, List<Said> all) {
+        try {
+            return read(one);
+        } catch (IllegalArgumentException e) {
+            return afterAnotherSetting(one, all)
+                    .orElseThrow(() -> new UsageError(one.where() + ": " + Quantities.asWritten(e.getMessage())));
+        }
+    }
+
+    /** A setting may be limited by one that is read later: a short probe interval by the timeout that goes with it. */
+    private Optional<Scenario> afterAnotherSetting(Said one, List<Said> all) {
+        return SettingKey.all().stream()
+                .flatMap(key -> holding(key, all).stream())
+                .flatMap(other -> tried(other).flatMap(changed -> changed.tried(one)).stream())
+                .findFirst();
+    }
+
+    private Optional<Scenario> tried(Said one) {
+        try {
+            return Optional.of(read(one));
+        } catch (IllegalArgumentException refused) {
+            return Optional.empty();
+        }
+    }
+
+    private Scenario read(Said one) {
+        return one.key().read(this, one.value().strip());
     }
 
     /** The same with another seed. */
@@ -77,6 +110,9 @@ public record Scenario(SimulatedLab<?> lab, SimulationSettings settings, List<Fa
     Scenario withLength(Duration value) {
         if (value.isZero()) {
             throw new IllegalArgumentException("the run must be longer than 0s");
+        }
+        if (value.compareTo(LENGTH_MAX) > 0) {
+            throw new IllegalArgumentException("the run is too long: at most " + LENGTH_MAX.toHours() + "h");
         }
         return new Scenario(lab, settings, faults, value);
     }

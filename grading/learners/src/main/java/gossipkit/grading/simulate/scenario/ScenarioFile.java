@@ -1,20 +1,23 @@
 package gossipkit.grading.simulate.scenario;
 
+import gossipkit.grading.FileErrors;
+import gossipkit.grading.Harmless;
+import gossipkit.grading.TextFile;
 import gossipkit.grading.UsageError;
+import gossipkit.grading.lab.YamlText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -27,6 +30,10 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  */
 public final class ScenarioFile {
 
+    private static final int BYTES_MAX = 3_000_000;
+    private static final int WORD_CHARS_MAX = 60;
+    private static final Pattern NOT_ASCII = Pattern.compile("[\\p{ASCII}&&[^#]]*+(\\P{ASCII})");
+
     private final String name;
     private final List<Said> said = new ArrayList<>();
     private final Set<String> seen = new HashSet<>();
@@ -38,17 +45,37 @@ public final class ScenarioFile {
     /** @throws UsageError if it cannot be read, is not YAML, or says what cannot be said, with the line */
     public static List<Said> read(Path file) {
         ScenarioFile reader = new ScenarioFile(String.valueOf(file.getFileName()));
-        try {
-            String text = Files.readString(file, StandardCharsets.UTF_8);
-            new Compose(LoadSettings.builder().build()).composeString(text).ifPresent(reader::readDocument);
-            return reader.said;
+        String text = text(file);
+        Optional<Node> document = YamlText.parse(reader.name, text);
+        reader.requireAscii(text);
+        document.ifPresent(reader::readDocument);
+        return reader.said;
+    }
+
+    /** The file may be a pipe, whose size is not known beforehand. */
+    private static String text(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(BYTES_MAX + 1);
+            if (bytes.length > BYTES_MAX) {
+                throw new UsageError("the scenario " + file + " is larger than 3 MB: is it the right file?");
+            }
+            return TextFile.decode(bytes);
         } catch (IOException e) {
-            throw new UsageError("cannot read the scenario " + file + ": it has to be a text file in UTF-8");
-        } catch (MarkedYamlEngineException e) {
-            String line = e.getProblemMark().map(ScenarioFile::line).orElse("");
-            throw new UsageError(reader.name + line + ": not YAML: " + e.getProblem());
-        } catch (YamlEngineException e) {
-            throw new UsageError(reader.name + ": not YAML: " + e.getMessage());
+            throw new UsageError("cannot read the scenario " + file + ": " + FileErrors.reason(e));
+        }
+    }
+
+    /** Text copied from a page brings dashes, quotation marks and spaces that only look like the plain ones. */
+    private void requireAscii(String text) {
+        List<String> lines = text.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            Matcher odd = NOT_ASCII.matcher(lines.get(i).stripTrailing());
+            if (odd.lookingAt()) {
+                int character = odd.group(1).codePointAt(0);
+                throw new UsageError("%s, line %d, column %d: replace the character U+%04X (%s). A scenario is a text"
+                                .formatted(name, i + 1, odd.start(1) + 1, character, Character.getName(character))
+                        + " file in UTF-8, with only ASCII outside its comments");
+            }
         }
     }
 
@@ -66,7 +93,8 @@ public final class ScenarioFile {
         return Key.all().stream()
                 .filter(key -> key.word().equals(word))
                 .findFirst()
-                .orElseThrow(() -> wrong(node, "unknown key '" + word + "'; choose from " + words()));
+                .orElseThrow(() -> wrong(
+                        node, "unknown key '" + Harmless.line(word, WORD_CHARS_MAX) + "'; choose from " + words()));
     }
 
     private static String words() {
@@ -88,6 +116,14 @@ public final class ScenarioFile {
         if (!(value instanceof ScalarNode scalar) || scalar.getValue().isBlank()) {
             throw wrong(value, key.word() + " has to be " + key.form());
         }
+        if (key.isRepeatable() && scalar.getValue().startsWith("-")) {
+            throw wrong(value, "put a space after the dash");
+        }
+        // To YAML, an indented line goes on with the value above it.
+        if (scalar.isPlain() && !where(value).equals(end(value))) {
+            throw new UsageError(end(value) + ": this line goes on with the value of " + key.word()
+                    + ": begin a key at the left margin, and an entry of a list with a dash");
+        }
         said.add(new Said(key, scalar.getValue(), where(value) + ": " + key.word()));
     }
 
@@ -97,6 +133,10 @@ public final class ScenarioFile {
 
     private String where(Node node) {
         return name + node.getStartMark().map(ScenarioFile::line).orElse("");
+    }
+
+    private String end(Node node) {
+        return name + node.getEndMark().map(ScenarioFile::line).orElse("");
     }
 
     private static String line(Mark mark) {

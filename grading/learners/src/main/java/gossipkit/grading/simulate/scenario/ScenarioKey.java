@@ -1,16 +1,14 @@
 package gossipkit.grading.simulate.scenario;
 
 import gossipkit.grading.simulate.scenario.Fault.Blow;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** What can be said about a run of any lab: its size and length, the network, and faults. */
 public enum ScenarioKey implements Key {
-    NODES(
-            "N",
-            "Number of members (default 50).",
-            (run, text) -> run.with(all -> all.withMembers(atLeast(1, Quantities.whole(text))))),
+    NODES("N", "Number of members (default 50).", (run, text) -> run.with(all -> all.withMembers(members(text)))),
     SEED("N", "Random seed (default 1).", (run, text) -> run.with(all -> all.withSeed(Quantities.seed(text)))),
     FOR(
             "TIME",
@@ -18,6 +16,9 @@ public enum ScenarioKey implements Key {
             (run, text) -> run.withLength(Quantities.duration(text))),
     LATENCY("MIN..MAX", "How long a message takes, such as 10..50ms (default 1..20ms).", (run, text) -> {
         Quantities.Range range = Quantities.range(text);
+        if (range.max().compareTo(Duration.ofDays(1)) > 0) {
+            throw new IllegalArgumentException("'" + text + "' is too long: at most 24h");
+        }
         return run.with(all -> all.withLatency(range.min(), range.max()));
     }),
     LOSS(
@@ -88,10 +89,14 @@ public enum ScenarioKey implements Key {
         return reader.apply(run, text.strip());
     }
 
-    private static int atLeast(int min, int value) {
-        if (value < min) {
-            throw new IllegalArgumentException(value + " is too few: at least " + min);
+    private static int members(String text) {
+        if (text.matches("[0-9]+") && Double.parseDouble(text) > Scenario.MEMBERS_MAX) {
+            throw new IllegalArgumentException(text + " members are too many: at most " + Scenario.MEMBERS_MAX);
         }
-        return value;
+        int members = Quantities.whole(text);
+        if (members < 1) {
+            throw new IllegalArgumentException(members + " is too few: at least 1");
+        }
+        return members;
     }
 }
