@@ -8,8 +8,8 @@ set "stamp=%root%\grading\target\kit.stamp"
 set "java=java"
 if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java.exe"
 "%java%" -version >nul 2>&1
-if errorlevel 1 (
-  echo kit: no java found: install a JDK, 17 or newer>&2
+if not "%errorlevel%"=="0" (
+  echo kit: no java found, or it does not start: install a JDK, 17 or newer>&2
   exit /b 4
 )
 
@@ -48,5 +48,10 @@ move /y grading\target\kit.stamp.next grading\target\kit.stamp >nul
 popd
 
 :run
-"%java%" -XX:+UseSerialGC -XX:-UsePerfData -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 "-Dgossipkit.home=%root%" -jar "%jar%" %*
-exit /b %errorlevel%
+rem A JVM that cannot start, or that dies, ends with status 1 too. So the kit adds 100 to its own statuses but 0.
+"%java%" -XX:+UseSerialGC -XX:-UsePerfData -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 "-Dgossipkit.home=%root%" -Dgossipkit.statusOffset=100 -jar "%jar%" %*
+set "status=%errorlevel%"
+for %%S in (0 130) do if "%status%"=="%%S" exit /b %%S
+for %%S in (1 2 3 4) do if "%status%"=="10%%S" exit /b %%S
+echo kit: Java ended with status %status% before the kit had a result. It needs a JDK, 17 or newer: see above>&2
+exit /b 4

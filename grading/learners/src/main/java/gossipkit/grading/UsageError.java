@@ -9,4 +9,12 @@ public final class UsageError extends RuntimeException {
     public UsageError(String message) {
         super(message);
     }
+
+    /**
+     * @param message what was wrong, where, and what to do
+     * @param cause what the system said
+     */
+    public UsageError(String message, Throwable cause) {
+        super(message, cause);
+    }
 }

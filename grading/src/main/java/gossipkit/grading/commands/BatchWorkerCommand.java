@@ -1,5 +1,6 @@
 package gossipkit.grading.commands;
 
+import gossipkit.grading.GraderFault;
 import gossipkit.grading.Isolation;
 import gossipkit.grading.batch.BatchWorker;
 import gossipkit.grading.cli.Equipment;
@@ -85,7 +86,15 @@ final class BatchWorkerCommand implements Callable<Integer> {
             Subjects subjects = new Subjects();
             return new BatchWorker(sources -> subjects.load(subjects.compile(sources)), Isolation.NONE, graders);
         }
-        IsolatedSubjects isolated = isolation.unsafe().start(equipment.isolated(), true);
-        return new BatchWorker(isolated::load, isolated.isolation(), graders);
+        try {
+            IsolatedSubjects isolated = isolation.unsafe().start(equipment.isolated(), true);
+            return new BatchWorker(isolated::load, isolated.isolation(), graders);
+        } catch (GraderFault cannotStart) {
+            // Nobody reads what a worker prints: only a report brings the cause, a full disk say, to the user.
+            BatchWorker.Loader failing = sources -> {
+                throw cannotStart;
+            };
+            return new BatchWorker(failing, Isolation.NONE, graders);
+        }
     }
 }

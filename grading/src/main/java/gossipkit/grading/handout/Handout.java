@@ -64,7 +64,7 @@ public final class Handout {
             Files.move(unfinished.path(), target);
             return new Written(files.size(), commit);
         } catch (IOException e) {
-            throw new UsageError("cannot write the handout to " + folder + ": " + e.getMessage());
+            throw new UsageError("cannot write the handout to " + folder + ": " + e.getMessage(), e);
         }
     }
 

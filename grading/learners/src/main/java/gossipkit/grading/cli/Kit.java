@@ -1,13 +1,14 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.UsageError;
 import gossipkit.grading.grade.Grader;
 import gossipkit.grading.grade.KitVersion;
 import gossipkit.grading.lab.Labs;
 import gossipkit.grading.subject.KitFolder;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.ListResourceBundle;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.stream.Stream;
@@ -103,11 +104,28 @@ public final class Kit implements Runnable {
         Optional.ofNullable(kit.getSubcommands().get("simulate")).ifPresent(SimulateCommand::addKeys);
         return kit.setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(Kit::misused)
-                .setExecutionExceptionHandler(Kit::failed);
+                .setExecutionExceptionHandler((e, command, parsed) -> ErrorLine.print(e, command.getErr()));
     }
 
     /** Ends the process with an {@link ExitStatus}. */
     public static void main(String[] arguments) {
+        // Reports must be the same bytes in every locale.
+        Locale.setDefault(Locale.ENGLISH);
+        PrintWriter err = new PrintWriter(System.err, true);
+        StandardOutput out = new StandardOutput();
+        int status;
+        try {
+            LauncherScript.follow();
+            status = commandLineFor(arguments).setOut(out.writer()).execute(arguments);
+        } catch (RuntimeException | Error e) {
+            // The JVM would end with status 1, which means "not passed".
+            status = ErrorLine.print(e, err);
+        }
+        // Threads that hang in a subject must not keep the process alive.
+        System.exit(LauncherScript.encode(out.finish(status, err)));
+    }
+
+    private static CommandLine commandLineFor(String[] arguments) {
         List<Object> all = commands(Equipment.ofKit());
         // Reading the options of all commands takes half a second.
         List<Object> named = all.stream()
@@ -117,8 +135,7 @@ public final class Kit implements Runnable {
                                 .name()
                                 .equals(arguments[0]))
                 .toList();
-        // Threads that hang in a subject must not keep the process alive.
-        System.exit(commandLine(named.isEmpty() ? all : named, KitFolder.find()).execute(arguments));
+        return commandLine(named.isEmpty() ? all : named, KitFolder.find());
     }
 
     @Override
@@ -127,7 +144,7 @@ public final class Kit implements Runnable {
     }
 
     private static int misused(ParameterException e, String[] arguments) {
-        e.getCommandLine().getErr().println("kit: " + unknownCommand(e).orElseGet(() -> firstLine(e)));
+        e.getCommandLine().getErr().println("kit: " + unknownCommand(e).orElseGet(() -> ErrorLine.firstLine(e)));
         return ExitStatus.USAGE.code();
     }
 
@@ -139,24 +156,6 @@ public final class Kit implements Runnable {
                 ? Optional.of("this kit has no command \""
                         + unmatched.getUnmatched().get(0) + "\": grading/kit -h lists those that it has")
                 : Optional.empty();
-    }
-
-    private static int failed(Exception e, CommandLine command, CommandLine.ParseResult parsed) {
-        boolean misuse = e instanceof UsageError;
-        String message = misuse
-                ? firstLine(e)
-                : "the grader itself failed: " + firstLine(e) + " (--debug shows the stack trace)";
-        command.getErr().println("kit: " + message);
-        if (Boolean.getBoolean(Grader.DEBUG_PROPERTY)) {
-            e.printStackTrace(command.getErr());
-        }
-        return misuse ? ExitStatus.USAGE.code() : ExitStatus.FAULT.code();
-    }
-
-    private static String firstLine(Exception e) {
-        return Optional.ofNullable(e.getMessage())
-                .flatMap(text -> text.lines().findFirst())
-                .orElse(e.toString());
     }
 
     static final class Version implements IVersionProvider {

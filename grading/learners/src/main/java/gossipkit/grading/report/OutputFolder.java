@@ -1,7 +1,9 @@
 package gossipkit.grading.report;
 
+import gossipkit.grading.FileErrors;
 import gossipkit.grading.UsageError;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,10 +26,10 @@ public final class OutputFolder {
         try {
             Files.createDirectories(folder);
         } catch (IOException e) {
-            throw unwritable(folder);
+            throw unwritable(folder, e);
         }
         if (!Files.isWritable(folder)) {
-            throw unwritable(folder);
+            throw unwritable(folder, new AccessDeniedException(folder.toString()));
         }
     }
 
@@ -48,7 +50,7 @@ public final class OutputFolder {
             }
             return Files.createDirectories(folder);
         } catch (IOException e) {
-            throw unwritable(folder);
+            throw unwritable(folder, e);
         }
     }
 
@@ -92,7 +94,7 @@ public final class OutputFolder {
                 Files.deleteIfExists(unfinished);
             }
         } catch (IOException e) {
-            throw unwritable(file);
+            throw unwritable(file, e);
         }
     }
 
@@ -105,7 +107,7 @@ public final class OutputFolder {
         try {
             Files.deleteIfExists(folder.resolve(name));
         } catch (IOException e) {
-            throw unwritable(folder.resolve(name));
+            throw unwritable(folder.resolve(name), e);
         }
     }
 
@@ -125,7 +127,9 @@ public final class OutputFolder {
         }
     }
 
-    private static UsageError unwritable(Path path) {
-        return new UsageError("cannot write to " + path + ": choose another folder with --out");
+    /** The error for a place that cannot be written to. */
+    public static UsageError unwritable(Path path, IOException why) {
+        String advice = FileErrors.isDiskFull(why) ? "" : "; choose another folder with --out";
+        return new UsageError("cannot write to " + path + ": " + FileErrors.reason(why) + advice, why);
     }
 }

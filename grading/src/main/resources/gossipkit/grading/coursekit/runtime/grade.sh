@@ -1,12 +1,22 @@
 #!/usr/bin/env bash
 # Grades one submission, a folder, zip or .java file, and writes the reports to a folder:
 #   grade.sh SUBMISSION OUT [OPTIONS OF KIT GRADE]
-# It needs a JDK, 17 or newer, and neither Maven nor a network. Exit status: as of kit grade (0 passed, 1 below the pass
-# mark, 3 not gradable, 2 wrong usage, 4 the grader itself failed).
-set -euo pipefail
+# It needs a JDK, 17 or newer, and neither Maven nor a network. Exit status: as of kit grade (0 passed, 1 not passed,
+# 3 not gradable, 2 wrong usage, 4 the grader or the machine failed).
+set -uo pipefail
 
-# Others can read an environment: the secret goes to Java through a pipe.
-export -n GOSSIPKIT_HIDDEN_SEED
+fail() {
+  echo "grade.sh: $1" >&2
+  exit 4
+}
+
+# Others can read the environment that a process began with: this script begins again, with the secret in a pipe.
+if [ -n "${GOSSIPKIT_HIDDEN_SEED+set}" ]; then
+  export -n GOSSIPKIT_HIDDEN_SEED
+  exec 9< <(printf '%s' "$GOSSIPKIT_HIDDEN_SEED") || fail "the hidden seed cannot be passed on"
+  GOSSIPKIT_SEED_PIPE=/dev/fd/9 exec "$BASH" "${BASH_SOURCE[0]}" "$@"
+fi
+export -n GOSSIPKIT_SEED_PIPE
 
 if [ $# -lt 2 ]; then
   echo "usage: grade.sh SUBMISSION OUT [OPTIONS OF KIT GRADE]" >&2
@@ -15,26 +25,34 @@ fi
 submission=$1
 out=$2
 shift 2
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
-command -v java >/dev/null || {
-  echo "grade.sh: no java found: install a JDK, 17 or newer" >&2
-  exit 4
-}
 
-# In the locale C, which containers have, Java cannot read names of files with umlauts.
-case "${LC_ALL:-${LC_CTYPE:-${LANG:-C}}}" in
-  C | POSIX) export LC_ALL=C.UTF-8 2>/dev/null ;;
-esac
+here=$(CDPATH='' cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P) || fail "its own folder cannot be read"
+command -v java >/dev/null || fail "no java found: install a JDK, 17 or newer"
 
-flags=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData)
-if [ -e "$here/hidden-seed" ]; then
-  flags+=("-Dgossipkit.hiddenSeed=$here/hidden-seed")
-elif [ -n "${GOSSIPKIT_HIDDEN_SEED+set}" ]; then
-  exec 9< <(printf '%s' "$GOSSIPKIT_HIDDEN_SEED")
-  flags+=(-Dgossipkit.hiddenSeed=/dev/fd/9)
+# In the locale C, which containers have, or in one that is not installed, Java cannot open a path with an umlaut.
+if [ "$(LC_ALL=C.UTF-8 locale charmap 2>&1)" = UTF-8 ] || [ "$(locale charmap 2>&1)" != UTF-8 ]; then
+  { export LC_ALL=C.UTF-8; } 2>/dev/null
 fi
 
-exec java "${flags[@]}" \
+# Platforms limit memory, and Java would size its first heap by the whole server.
+flags=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xms32m)
+if [ -e "$here/hidden-seed" ]; then
+  flags+=("-Dgossipkit.hiddenSeed=$here/hidden-seed")
+elif [ -n "${GOSSIPKIT_SEED_PIPE:-}" ]; then
+  flags+=("-Dgossipkit.hiddenSeed=$GOSSIPKIT_SEED_PIPE")
+fi
+if [[ "${TMPDIR:-}" == /* && "$TMPDIR" != *:* && -d "$TMPDIR" && -w "$TMPDIR" ]]; then
+  flags+=("-Djava.io.tmpdir=$TMPDIR")
+fi
+
+# A JVM that cannot start, or that dies, ends with status 1 too. So the kit adds 100 to its own statuses but 0.
+java "${flags[@]}" -Dgossipkit.statusOffset=100 \
   -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 \
   "-Dgossipkit.home=$here" -cp "$here/grading/lib/*" gossipkit.grading.cli.Kit \
   grade "$submission" --isolation process --out "$out" "$@"
+status=$?
+case "$status" in
+  0 | 129 | 130 | 143) exit "$status" ;;
+  10[1-4]) exit $((status - 100)) ;;
+  *) fail "Java ended with status $status before the kit had a result. It needs a JDK, 17 or newer, and enough memory" ;;
+esac

@@ -1,0 +1,48 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.FileErrors;
+import gossipkit.grading.UsageError;
+import gossipkit.grading.grade.Grader;
+import java.io.PrintWriter;
+import java.util.Optional;
+
+/** Turns whatever ended a command into one line for the user, and an exit status. */
+final class ErrorLine {
+
+    private ErrorLine() {}
+
+    /** Prints the line, and returns the status. */
+    static int print(Throwable failure, PrintWriter err) {
+        err.println("kit: " + text(failure));
+        if (Boolean.getBoolean(Grader.DEBUG_PROPERTY)) {
+            failure.printStackTrace(err);
+        }
+        err.flush();
+        boolean misuse = failure instanceof UsageError && !FileErrors.isDiskFull(failure);
+        return (misuse ? ExitStatus.USAGE : ExitStatus.FAULT).code();
+    }
+
+    private static String text(Throwable failure) {
+        if (FileErrors.isDiskFull(failure)) {
+            // Only the errors about the user's own files name their place.
+            String place = failure instanceof UsageError
+                    ? ""
+                    : " (temporary files go to " + System.getProperty("java.io.tmpdir") + ", or to TMPDIR)";
+            return "the disk is full: " + firstLine(failure) + ". Free some space and run the command again" + place;
+        }
+        if (failure instanceof UsageError) {
+            return firstLine(failure);
+        }
+        if (failure instanceof OutOfMemoryError) {
+            return "the kit ran out of memory: " + firstLine(failure);
+        }
+        String what = failure instanceof Error ? failure.toString() : firstLine(failure);
+        return "the grader itself failed: " + what + " (--debug shows the stack trace)";
+    }
+
+    static String firstLine(Throwable failure) {
+        return Optional.ofNullable(failure.getMessage())
+                .flatMap(text -> text.lines().findFirst())
+                .orElse(failure.toString());
+    }
+}

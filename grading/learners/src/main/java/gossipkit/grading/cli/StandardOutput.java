@@ -1,0 +1,65 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.FileErrors;
+import gossipkit.grading.UsageError;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+
+/** The standard output of the commands. Unlike {@code System.out}, it remembers that something was not written. */
+final class StandardOutput extends OutputStream {
+
+    /** A reader such as {@code head} has seen enough: nothing is lost. */
+    private static final Pattern READER_LEFT =
+            Pattern.compile("(?i)broken pipe|pipe is being closed|pipe has been ended");
+
+    private final OutputStream out = new FileOutputStream(FileDescriptor.out);
+    private final PrintWriter writer = new PrintWriter(new OutputStreamWriter(this, charset()), true);
+    private volatile IOException failure;
+
+    /** The console of Windows has an encoding of its own. */
+    private static Charset charset() {
+        String console = System.getProperty("sun.stdout.encoding");
+        return console != null && Charset.isSupported(console) ? Charset.forName(console) : StandardCharsets.UTF_8;
+    }
+
+    PrintWriter writer() {
+        return writer;
+    }
+
+    @Override
+    public void write(int b) throws IOException {
+        write(new byte[] {(byte) b}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) throws IOException {
+        try {
+            out.write(bytes, from, length);
+        } catch (IOException e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    /**
+     * Writes what is still buffered.
+     *
+     * @param status that of the command
+     * @return that status, or a fault if some output is lost
+     */
+    int finish(int status, PrintWriter err) {
+        writer.flush();
+        if (failure == null || READER_LEFT.matcher(FileErrors.reason(failure)).find()) {
+            return status;
+        }
+        ErrorLine.print(new UsageError("cannot write to standard output: " + FileErrors.reason(failure), failure), err);
+        return ExitStatus.FAULT.code();
+    }
+}
