@@ -16,7 +16,10 @@ SOURCES = Path("exercise/src/main/java/gossipkit/exercise/@lab@")
 RESULT = Path("result.json")
 RELEASE_BODY = Path("release-body.md")
 # Passed, not passed, not gradable. Any other exit status is a fault of the grader, and nobody's score.
-STATUSES_WITH_SCORE = (0, 1, 3)
+STATUSES_WITH_REPORT = (0, 1, 3)
+VERDICTS_WITH_SCORE = ("GRADED", "NOT_COMPILED", "NOT_FOUND", "FORBIDDEN")
+NOT_GRADABLE = 3
+FAULT = 4
 # GitHub refuses a release with more than 125,000 characters.
 BODY_CHARS_MAX = 120_000
 FROM_RUNNER = {
@@ -37,8 +40,8 @@ def grade(scratch):
     # GitHub's runners allow no sandbox, and there is nothing secret in this kit.
     command = ["bash", scratch / "gossip-kit/grade.sh", SOURCES if SOURCES.is_dir() else ".", reports, "--unsafe"]
     status = subprocess.call(command)
-    if status not in STATUSES_WITH_SCORE or not (reports / "report.json").exists():
-        sys.exit("The grader itself failed. This is not your fault: please tell your instructor.")
+    if status not in STATUSES_WITH_REPORT:
+        raise RuntimeError(f"grade.sh ended with status {status}")
     return reports
 
 
@@ -70,15 +73,37 @@ def shortened(markdown):
     return markdown[:last_failure] + "There are more failures: `grading/kit grade @subject@` shows all.\n"
 
 
+def set_commit_status(report):
+    """Without these lines, Classroom 50 shows red for any task that lacks a point, also in a lab that is passed."""
+    outputs = os.environ.get("GITHUB_OUTPUT")
+    if not outputs:
+        return
+    status, words = ("success", "passed") if report["passed"] else ("failure", "not passed")
+    with open(outputs, "a", encoding="utf-8") as file:
+        file.write(f"status={status}\nsummary={words}: {report['score']:.1f} of {report['maxScore']}\n")
+
+
 def main():
+    """Returns the exit status."""
     # A learner may have committed files, or links, with these names.
     RESULT.unlink(missing_ok=True)
     RELEASE_BODY.unlink(missing_ok=True)
     with tempfile.TemporaryDirectory() as scratch:
         reports = grade(Path(scratch))
         report = json.loads((reports / "report.json").read_text("utf-8"))
+        if report["verdict"] not in VERDICTS_WITH_SCORE:
+            print("There is no score for this submission: see above.", file=sys.stderr)
+            return NOT_GRADABLE
         RELEASE_BODY.write_text(shortened((reports / "report.md").read_text("utf-8")), "utf-8")
         RESULT.write_text(json.dumps(result(report), indent=2) + "\n", "utf-8")
+    set_commit_status(report)
+    return 0
 
 
-main()
+try:
+    sys.exit(main())
+except Exception as fault:
+    # Python would end with status 1, which means "not passed".
+    print(f"The grader itself failed: {fault!r}", file=sys.stderr)
+    print("This is not your fault: please tell your instructor.", file=sys.stderr)
+    sys.exit(FAULT)

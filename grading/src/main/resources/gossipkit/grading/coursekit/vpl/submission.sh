@@ -1,7 +1,9 @@
 set -uo pipefail
 # VPL starts this in a jail without other submissions, where no further sandbox works: hence --unsafe below.
 kit=${GOSSIP_KIT:-/opt/gossip-kit}
-out=$(mktemp -d)
+out=$(mktemp -d) || exit 4
 trap 'rm -rf "$out"' EXIT
-mkdir "$out/submission"
-cp -- *.java "$out/submission/"
+# The learner's files lie among those of VPL, and may be in folders.
+mkdir "$out/submission" &&
+  find . -samefile "$out" -prune -o -type f \( -iname '*.java' -o -iname '*.java.txt' \) \
+    -exec cp --parents -t "$out/submission" -- {} + || exit 4

@@ -1,23 +1,61 @@
 #!/usr/bin/env bash
 # Moodle's VPL runs this for "Evaluate", and then the vpl_execution that it leaves: the report as a comment, and the
 # grade. A line of the report begins with ">", so that nothing in it is taken for a grade.
-cat >vpl_execution <<'END'
-#!/usr/bin/env bash
+
+# VPL stores the printed grade as it is, so the score is scaled to the range of the activity, which this file has.
+# shellcheck source=/dev/null
+[ ! -f vpl_environment.sh ] || . ./vpl_environment.sh
+printf '#!/usr/bin/env bash\nlowest=%q\nhighest=%q\n' "${VPL_GRADEMIN:-0}" "${VPL_GRADEMAX:-}" >vpl_execution || exit 4
+
+cat >>vpl_execution <<'END' || exit 4
 @submission@
+
+comment() {
+  printf '<|--\n%b' "$1"
+  sed 's/^/>/' "$2"
+  echo '--|>'
+}
+
+fail() {
+  comment '-The grader itself failed. That is not your fault: tell your teacher.\n' "$out/log"
+  exit 4
+}
+
+field() {
+  sed -n "s/^  \"$1\" *: *\"\{0,1\}\([A-Z_0-9.]*\).*/\1/p" "$out/grade/report.json"
+}
+
+scaled() {
+  LC_ALL=C awk -v score="$(field score)" -v full="$(field maxScore)" -v low="${lowest//,/}" -v high="${highest//,/}" '
+    BEGIN {
+      if (high == "") high = full
+      if (score == "" || full + 0 <= 0 || high + 0 <= low + 0) exit 1
+      grade = sprintf("%.5f", low + (high - low) * score / full)
+      sub(/0+$/, "", grade)
+      sub(/\.$/, ".0", grade)
+      print grade
+    }'
+}
+
 "$kit/grade.sh" "$out/submission" "$out/grade" --unsafe >"$out/log" 2>&1
-status=$?
-case "$status" in
-  0 | 1 | 3) ;;
+case $? in
+  0 | 1 | 3) [ -f "$out/grade/report.json" ] || fail ;;
+  *) fail ;;
+esac
+
+case "$(field verdict)" in
+  GRADED | NOT_COMPILED | NOT_FOUND | FORBIDDEN) ;;
   *)
-    printf '<|--\n-The grader itself failed. That is not your fault: tell your teacher.\n'
-    sed 's/^/>/' "$out/log"
-    printf -- '--|>\n'
-    exit "$status"
+    comment '-There is no grade for this submission.\n' "$out/grade/report.txt"
+    exit 0
     ;;
 esac
-echo '<|--'
-sed 's/^/>/' "$out/grade/report.txt"
-echo '--|>'
-echo "Grade :=>> $(sed -n 's/^  "score" *: *\([0-9.]*\),*$/\1/p' "$out/grade/report.json" | head -n 1)"
+
+if ! grade=$(scaled); then
+  echo "The score cannot be scaled to the grades of this activity, which go from $lowest to $highest." >"$out/log"
+  fail
+fi
+comment '' "$out/grade/report.txt"
+echo "Grade :=>> $grade"
 END
-chmod +x vpl_execution
+chmod +x vpl_execution || exit 4
