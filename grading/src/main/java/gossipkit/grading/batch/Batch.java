@@ -46,10 +46,11 @@ public final class Batch {
      * Grades what has no grade yet, and writes all results.
      *
      * @param listener told whenever a submission has its report
+     * @param notices told what the user should know, such as why a kept grade cannot be used
      * @throws gossipkit.grading.UsageError if there are no submissions, or the results cannot be written
      * @throws Graders.Stopped if this process is ending
      */
-    public BatchResult run(Graders graders, Consumer<BatchProgress> listener) {
+    public BatchResult run(Graders graders, Consumer<BatchProgress> listener, Consumer<String> notices) {
         Submissions submissions = Submissions.in(order.folder(), order.out());
         Gradebook gradebook = course.gradebook().apply(submissions.all());
         Gathering gathering = new Gathering(starter());
@@ -57,14 +58,15 @@ public final class Batch {
                 .forEach(known ->
                         gathering.compareWith(known.name(), known.files().values()));
         OutputFolder out = new OutputFolder(order.out());
-        try (GradeStore store = new GradeStore(order)) {
+        try (GradeStore store = new GradeStore(order, notices)) {
             int total = submissions.all().size();
-            ReportWriter reports =
-                    new ReportWriter(order, grader, store, gathering, gradebook, course.comments(), total, listener);
+            ReportWriter reports = new ReportWriter(
+                    order, grader, store, gathering, gradebook, course.comments(), total, listener, notices);
             List<Job> jobs = new ArrayList<>();
             for (Job job : jobs(submissions.all(), gathering, reports)) {
-                store.find(job.key()).ifPresentOrElse(graded -> reports.write(job, graded), () -> jobs.add(job));
+                store.find(job).ifPresentOrElse(graded -> reports.write(job, graded), () -> jobs.add(job));
             }
+            store.tellIfOutdated(jobs);
             reports.workBegins();
             if (!jobs.isEmpty()) {
                 graders.grade(jobs, reports);

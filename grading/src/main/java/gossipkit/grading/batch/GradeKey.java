@@ -30,4 +30,9 @@ public record GradeKey(String sources, String suite, Seed seed, String isolation
     public String fileName() {
         return sources + "-" + suite.substring(0, 16) + "-" + seed + "-" + isolation + ".json";
     }
+
+    /** What such a name has in common with the names that other versions of the kit give the same grade. */
+    static String withoutSuite(String fileName) {
+        return fileName.replaceFirst("-[0-9a-f]{16}-", "-");
+    }
 }

@@ -7,21 +7,27 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The grades that a batch keeps for the next call, a file for each key. Only one batch at a time can have it open. */
 final class GradeStore implements AutoCloseable {
 
     private final Path out;
-    private final Path folder;
-    private final OutputFolder files;
+    private final KeptFolder kept;
     private final FileChannel lockFile;
 
-    /** @throws UsageError if the folder for results cannot be written to, or another batch is writing to it */
-    GradeStore(BatchOrder order) {
+    /**
+     * @param notices told why kept grades cannot be used
+     * @throws UsageError if the folder for results cannot be written to, or another batch is writing to it
+     */
+    GradeStore(BatchOrder order, Consumer<String> notices) {
         this.out = order.out();
-        this.folder = order.seed().hidden() ? order.privateOut().resolve(BatchOrder.KEPT) : order.kept();
-        this.files = new OutputFolder(folder);
+        Path folder = order.seed().hidden() ? order.privateOut().resolve(BatchOrder.KEPT) : order.kept();
+        this.kept = new KeptFolder(folder, notices);
         this.lockFile = lock(out);
     }
 
@@ -35,7 +41,7 @@ final class GradeStore implements AutoCloseable {
             }
             file.close();
         } catch (IOException e) {
-            throw new UsageError("cannot write to " + out + ": choose another folder with --out");
+            throw OutputFolder.unwritable(out, e);
         }
         throw new UsageError("another batch is writing to " + out + ": wait for it, or choose another folder");
     }
@@ -48,14 +54,29 @@ final class GradeStore implements AutoCloseable {
         }
     }
 
-    /** The grade that an earlier call has kept under that key, if it is there and can be read. */
-    Optional<TimedReport> find(GradeKey key) {
-        return WireText.readFile(folder.resolve(key.fileName()), TimedReport.class);
+    /** The grade that an earlier call has kept for that job, if it is there and intact. */
+    Optional<TimedReport> find(Job job) {
+        return kept.find(job.key().fileName(), TimedReport.class, job.names());
+    }
+
+    /** Says so if these jobs have to be graded because the kit has changed since an earlier call. */
+    void tellIfOutdated(List<Job> open) {
+        Set<String> names = Set.copyOf(kept.names());
+        Set<String> ofAnySuite = names.stream().map(GradeKey::withoutSuite).collect(Collectors.toSet());
+        long count = open.stream()
+                .filter(job -> !names.contains(job.key().fileName()))
+                .filter(job ->
+                        ofAnySuite.contains(GradeKey.withoutSuite(job.key().fileName())))
+                .mapToLong(job -> job.submissions().size())
+                .sum();
+        if (count > 0) {
+            kept.tellOutdated(count == 1 ? "1 submission" : count + " submissions");
+        }
     }
 
     /** Keeps it for later calls. */
     void keep(GradeKey key, TimedReport graded) {
-        files.write(key.fileName(), WireText.of(graded));
+        kept.keep(key.fileName(), graded);
     }
 
     @Override
@@ -63,7 +84,7 @@ final class GradeStore implements AutoCloseable {
         try {
             lockFile.close();
         } catch (IOException e) {
-            throw new UsageError("cannot write to " + out + ": " + e.getMessage());
+            throw OutputFolder.unwritable(out, e);
         }
     }
 }

@@ -14,6 +14,9 @@ public interface Graders {
 
         /** Nobody can grade that one. */
         void ungradable(Job job, Ungradable why);
+
+        /** Something that the user should know, in a line. */
+        void notice(String text);
     }
 
     /** The process is about to end, and the batch with it: what happens to workers now means nothing. */

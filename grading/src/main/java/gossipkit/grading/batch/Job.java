@@ -1,5 +1,6 @@
 package gossipkit.grading.batch;
 
+import gossipkit.grading.Harmless;
 import gossipkit.grading.Seed;
 import gossipkit.grading.Verdict;
 import gossipkit.grading.classreport.Entry;
@@ -8,16 +9,23 @@ import gossipkit.grading.subject.SubjectSources;
 import gossipkit.grading.subject.Submission;
 import gossipkit.grading.subject.Ungradable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A grade that is wanted, for one submission or for several that are identical. */
 public final class Job {
+
+    private static final int NAMES_CHARS_MAX = 200;
 
     private final Lab lab;
     private final GradeKey key;
     private final Seed seed;
     private final Entry.Sources compared;
     private final List<Submission> submissions = new ArrayList<>();
+    private final Map<String, Ungradable> lost = new HashMap<>();
 
     /**
      * @param key decides the grade
@@ -52,18 +60,54 @@ public final class Job {
         return submissions;
     }
 
+    /** The names of its submissions, for a line on the screen. */
+    public String names() {
+        return Harmless.line(
+                submissions.stream().map(Submission::name).collect(Collectors.joining(", ")), NAMES_CHARS_MAX);
+    }
+
+    /** Why that submission has no share in the grade, if {@link #request} found it gone or changed. */
+    Optional<Ungradable> lost(Submission submission) {
+        return Optional.ofNullable(lost.get(submission.name()));
+    }
+
     /**
-     * Reads the submission again, so that not all of them are in memory all the time.
+     * Reads the submissions again, so that not all of them are in memory all the time. One that is gone or changed does
+     * not affect the others.
      *
-     * @throws Ungradable if it cannot be read any more, or was changed
+     * @throws Ungradable if all are gone or changed
      */
     public GradeRequest request() throws Ungradable {
-        Submission first = submissions.get(0);
-        SubjectSources sources = first.read(lab);
-        if (!GradeKey.hash(sources).equals(key.sources())) {
-            throw new Ungradable(
-                    Verdict.GRADER_ERROR, first.name(), "the submission changed while the batch was running");
+        lost.clear();
+        SubjectSources sources = null;
+        for (Submission submission : submissions) {
+            try {
+                sources = readAgain(submission);
+            } catch (Ungradable why) {
+                lost.put(submission.name(), why);
+            }
+        }
+        if (sources == null) {
+            throw lost(submissions.get(0)).orElseThrow();
         }
         return new GradeRequest(key, sources.lab().id(), sources.files());
+    }
+
+    /** It could be read when the batch began, so nothing that is wrong now is its author's mistake. */
+    private SubjectSources readAgain(Submission submission) throws Ungradable {
+        SubjectSources sources;
+        try {
+            sources = submission.read(lab);
+        } catch (Ungradable why) {
+            throw new Ungradable(
+                    Verdict.GRADER_ERROR,
+                    submission.name(),
+                    "the submission was removed or became unreadable while the batch was running");
+        }
+        if (!GradeKey.hash(sources).equals(key.sources())) {
+            throw new Ungradable(
+                    Verdict.GRADER_ERROR, submission.name(), "the submission changed while the batch was running");
+        }
+        return sources;
     }
 }

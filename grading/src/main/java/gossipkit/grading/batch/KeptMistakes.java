@@ -9,7 +9,6 @@ import gossipkit.grading.classreport.KnownMistakes.KnownMistake;
 import gossipkit.grading.grade.Grader;
 import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.MutantRun;
-import gossipkit.grading.report.OutputFolder;
 import gossipkit.grading.subject.KnownMutant;
 import gossipkit.grading.subject.KnownMutants;
 import gossipkit.grading.subject.SubjectSources;
@@ -18,6 +17,7 @@ import gossipkit.grading.subject.Ungradable;
 import gossipkit.grading.suite.Progress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -30,16 +30,20 @@ public final class KeptMistakes {
     private final Subjects subjects = new Subjects();
     private final Grader grader;
     private final Progress progress;
+    private final Consumer<String> notices;
 
     /**
      * @param mutants the catalogue; submissions are compared with mistakes in the exercise itself
      * @param grader need not explain failures
      * @param progress told about each that is done
+     * @param notices told why kept results cannot be used
      */
-    public KeptMistakes(Supplier<List<KnownMutant>> mutants, Grader grader, Progress progress) {
+    public KeptMistakes(
+            Supplier<List<KnownMutant>> mutants, Grader grader, Progress progress, Consumer<String> notices) {
         this.mutants = mutants;
         this.grader = grader;
         this.progress = progress;
+        this.notices = notices;
     }
 
     /**
@@ -58,9 +62,16 @@ public final class KeptMistakes {
             return KnownMistakes.absent(none.getMessage());
         }
         String file = "mutants-" + hash(catalogue) + "-" + seed + ".json";
-        return WireText.readFile(kept.resolve(file), KnownMistakes.class).orElseGet(() -> {
+        KeptFolder folder = new KeptFolder(kept, notices);
+        List<String> earlier = folder.names().stream()
+                .filter(name -> name.matches("mutants-[0-9a-f]+-" + seed + "\\.json"))
+                .toList();
+        if (!earlier.isEmpty() && !earlier.contains(file)) {
+            folder.tellOutdated("the mutants");
+        }
+        return folder.find(file, KnownMistakes.class, "the mutants").orElseGet(() -> {
             KnownMistakes found = grade(catalogue, seed.value());
-            new OutputFolder(kept).write(file, WireText.of(found));
+            folder.keep(file, found);
             return found;
         });
     }

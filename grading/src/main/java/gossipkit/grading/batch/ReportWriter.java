@@ -38,6 +38,7 @@ final class ReportWriter implements Graders.Answers {
     private final Comments comments;
     private final int total;
     private final Consumer<BatchProgress> listener;
+    private final Consumer<String> notices;
     private final List<Grade> grades = new ArrayList<>();
     private int before;
 
@@ -47,6 +48,7 @@ final class ReportWriter implements Graders.Answers {
      * @param gathering for the class report
      * @param total how many submissions there are
      * @param listener told whenever one has its report
+     * @param notices told what the user should know
      */
     ReportWriter(
             BatchOrder order,
@@ -56,7 +58,8 @@ final class ReportWriter implements Graders.Answers {
             Gradebook gradebook,
             Comments comments,
             int total,
-            Consumer<BatchProgress> listener) {
+            Consumer<BatchProgress> listener,
+            Consumer<String> notices) {
         this.order = order;
         this.grader = grader;
         this.store = store;
@@ -65,6 +68,12 @@ final class ReportWriter implements Graders.Answers {
         this.comments = comments;
         this.total = total;
         this.listener = listener;
+        this.notices = notices;
+    }
+
+    @Override
+    public void notice(String text) {
+        notices.accept(text);
     }
 
     @Override
@@ -97,7 +106,12 @@ final class ReportWriter implements Graders.Answers {
     }
 
     private void write(Job job, GradeReport report, OptionalLong millis) {
-        job.submissions().forEach(submission -> write(submission, report, Optional.of(job.compared()), millis));
+        for (Submission submission : job.submissions()) {
+            job.lost(submission)
+                    .ifPresentOrElse(
+                            why -> ungradable(submission, why),
+                            () -> write(submission, report, Optional.of(job.compared()), millis));
+        }
     }
 
     private void write(Submission submission, GradeReport full, Optional<Entry.Sources> compared, OptionalLong millis) {

@@ -6,10 +6,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import gossipkit.grading.GraderFault;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
 
 /** What processes of one and the same kit tell each other, and what one call leaves to the next: one line of JSON. */
 public final class WireText {
@@ -35,14 +31,5 @@ public final class WireText {
     /** The other way round. */
     public static <T extends Record> T read(String line, Class<T> kind) throws JsonProcessingException {
         return MAPPER.readValue(line, kind);
-    }
-
-    /** What an earlier call left in that file, if it is there and not damaged. */
-    static <T extends Record> Optional<T> readFile(Path file, Class<T> kind) {
-        try {
-            return Optional.of(read(Files.readString(file), kind));
-        } catch (IOException damagedOrNotThere) {
-            return Optional.empty();
-        }
     }
 }

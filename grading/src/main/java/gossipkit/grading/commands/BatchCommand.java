@@ -158,7 +158,8 @@ final class BatchCommand implements Callable<Integer> {
                 ProgressLine mutants = new ProgressLine(spec.commandLine().getErr(), "mutants")) {
             Batch batch =
                     new Batch(order, course(order), equipment.grader(order.lab()), () -> mistakes(order, mutants));
-            BatchResult result = batch.run(graders, progress -> submissions.show(progress.text(submissions.elapsed())));
+            BatchResult result = batch.run(
+                    graders, progress -> submissions.show(progress.text(submissions.elapsed())), this::notice);
             submissions.close();
             mutants.close();
             show(result, order);
@@ -184,7 +185,8 @@ final class BatchCommand implements Callable<Integer> {
         KeptMistakes all = new KeptMistakes(
                 () -> KnownMutants.of(order.lab(), equipment.mutants().get()),
                 equipment.outcomes(order.lab()),
-                progress);
+                progress,
+                this::notice);
         Map<String, String> names =
                 new LearnersView(hidden.shown(), true).names(equipment.checks().apply(order.lab()));
         return all.known(order.seed(), order.kept()).named(names);
@@ -199,6 +201,12 @@ final class BatchCommand implements Callable<Integer> {
             throw new UsageError("there is no folder beside " + folder + ": name a folder for the results with --out");
         }
         return folder.resolve("..").resolve(last + OUT_SUFFIX).normalize();
+    }
+
+    private void notice(String text) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("kit: " + text);
+        err.flush();
     }
 
     private void tellOfInterruption() {

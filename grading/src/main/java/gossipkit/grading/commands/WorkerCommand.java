@@ -63,8 +63,12 @@ final class WorkerCommand implements Callable<Integer> {
                         workers.count(),
                         WorkerPool.LIMIT,
                         () -> tellOfEnd(graded.get()));
-                QueueWorker worker =
-                        new QueueWorker(open, pool, hidden, report -> progress.show("" + graded.incrementAndGet()))) {
+                QueueWorker worker = new QueueWorker(
+                        open,
+                        pool,
+                        hidden,
+                        report -> progress.show("" + graded.incrementAndGet()),
+                        notice -> err.println("kit: " + notice))) {
             err.println("kit: waiting for submissions at " + address + ", parallel graders: " + workers.count()
                     + "; stop with Ctrl-C");
             err.println("kit: it grades batches with public seeds"

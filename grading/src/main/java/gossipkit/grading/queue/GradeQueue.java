@@ -4,7 +4,6 @@ import com.github.kagkarlsson.scheduler.Clock;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool.PoolInitializationException;
-import gossipkit.grading.GraderFault;
 import gossipkit.grading.Resource;
 import gossipkit.grading.UsageError;
 import java.sql.Connection;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 /** The database that jobs and grades lie in, with its tables. */
@@ -24,6 +24,17 @@ public final class GradeQueue implements AutoCloseable {
     static final String JOBS = "gossipkit_jobs";
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+    /** Without it, a connection to a server that has gone silent would wait for ever. The URL can override it. */
+    private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(30);
+
+    private static final String INSUFFICIENT_PRIVILEGE = "42501";
+    private static final String MISSING_RIGHTS = """
+            select quote_ident(current_user)
+            from unnest(array['gossipkit_jobs', 'gossipkit_reports']) as tables (name),
+                 unnest(array['select', 'insert', 'update', 'delete']) as rights (action)
+            where not has_table_privilege(name, action) and (name, action) <> ('gossipkit_reports', 'update')
+            """;
+
     /** Any number will do, as long as nobody else in the database locks it. */
     private static final long SCHEMA_LOCK = 7_204_651_966_033_157L;
 
@@ -63,6 +74,8 @@ public final class GradeQueue implements AutoCloseable {
         config.setMaximumPoolSize(connections);
         config.setMinimumIdle(1);
         config.setConnectionTimeout(PATIENCE.toMillis());
+        config.addDataSourceProperty("socketTimeout", Long.toString(SOCKET_TIMEOUT.toSeconds()));
+        config.addDataSourceProperty("tcpKeepAlive", "true");
         return new HikariDataSource(config);
     }
 
@@ -73,13 +86,35 @@ public final class GradeQueue implements AutoCloseable {
             connection.setAutoCommit(false);
             // Two that make a table at the same moment would get in each other's way.
             statement.execute("select pg_advisory_xact_lock(" + SCHEMA_LOCK + ")");
-            statement.execute(Resource.text(GradeQueue.class, "schema.sql"));
+            createTables(statement);
+            requireRights(statement);
             ResultSet now = statement.executeQuery("select clock_timestamp()");
             now.next();
             Instant there = now.getObject(1, OffsetDateTime.class).toInstant();
             Duration ahead = Duration.between(Instant.now(), there);
             connection.commit();
             return ahead;
+        }
+    }
+
+    private static void createTables(Statement statement) throws SQLException {
+        try {
+            statement.execute(Resource.text(GradeQueue.class, "schema.sql"));
+        } catch (SQLException e) {
+            if (INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
+                throw new SQLException("its tables are missing, and this role may not create them: run the command"
+                        + " once with a role that may");
+            }
+            throw e;
+        }
+    }
+
+    /** The scheduler would fail without a word, again and again. */
+    private static void requireRights(Statement statement) throws SQLException {
+        ResultSet missing = statement.executeQuery(MISSING_RIGHTS);
+        if (missing.next()) {
+            throw new SQLException("this role lacks rights. Let the owner of the tables run: grant select, insert,"
+                    + " update, delete on gossipkit_jobs, gossipkit_reports to " + missing.getString(1));
         }
     }
 
@@ -104,9 +139,9 @@ public final class GradeQueue implements AutoCloseable {
         return () -> Instant.now().plus(ahead);
     }
 
-    /** That fault, in the grader's words. */
-    GraderFault lost(SQLException e) {
-        return new GraderFault("the queue " + address + " is lost: " + e.getMessage(), e);
+    /** Repeats statements while the server is away. */
+    Retry retry(Consumer<String> notices) {
+        return new Retry(address, Retry.OUTAGE_MAX, notices);
     }
 
     @Override

@@ -1,20 +1,22 @@
 package gossipkit.grading.queue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import gossipkit.grading.GraderFault;
 import gossipkit.grading.Verdict;
+import gossipkit.grading.batch.Checksummed;
 import gossipkit.grading.batch.GradeKey;
 import gossipkit.grading.batch.Graders;
 import gossipkit.grading.batch.Job;
 import gossipkit.grading.batch.TimedReport;
-import gossipkit.grading.batch.WireText;
 import gossipkit.grading.subject.Ungradable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 /** The table of what became of the jobs: what is set down first for a key stays, whoever else has graded it too. */
@@ -26,7 +28,7 @@ final class GradeTable {
             """;
     private static final String FORGET = """
             delete from gossipkit_reports
-            where submission_hash = any (?) and suite_hash = ? and seed = ? and isolation = ? and fault is not null
+            where submission_hash = any (?) and suite_hash = ? and seed = ? and isolation = ?
             """;
     private static final String FIND = """
             select submission_hash, report, fault from gossipkit_reports
@@ -42,7 +44,7 @@ final class GradeTable {
 
     /** Sets down a report. */
     void graded(GradeKey key, TimedReport graded, String by) throws SQLException {
-        insert(key, WireText.of(graded), null, by);
+        insert(key, Checksummed.write(key.fileName(), graded), null, by);
     }
 
     /** Sets down that nobody could grade it. */
@@ -51,13 +53,26 @@ final class GradeTable {
     }
 
     /**
-     * Forgets of which of those jobs nobody could, so that they are tried again.
+     * Deletes the faults and the damaged reports of those jobs, so that they are graded again.
      *
-     * @param keys of one suite, seed and isolation
+     * @param jobs of one suite, seed and isolation
      */
-    void forgetFaults(Collection<GradeKey> keys) throws SQLException {
+    void forgetUnusable(Map<GradeKey, Job> jobs, Graders.Answers answers) throws SQLException {
+        List<GradeKey> unusable = new ArrayList<>();
+        forEachRow(jobs.keySet(), row -> {
+            if (row.graded().isEmpty()) {
+                unusable.add(row.key());
+                if (row.fault().isEmpty()) {
+                    answers.notice("a report in the table gossipkit_reports is damaged or was edited: grading "
+                            + jobs.get(row.key()).names() + " again");
+                }
+            }
+        });
+        if (unusable.isEmpty()) {
+            return;
+        }
         try (Connection connection = database.getConnection();
-                PreparedStatement forget = about(connection, FORGET, keys)) {
+                PreparedStatement forget = about(connection, FORGET, unusable)) {
             forget.executeUpdate();
         }
     }
@@ -68,30 +83,35 @@ final class GradeTable {
      * @param jobs of one suite, seed and isolation; loses those that are done
      */
     void collect(Map<GradeKey, Job> jobs, Graders.Answers answers) throws SQLException {
-        GradeKey any = jobs.keySet().iterator().next();
+        forEachRow(jobs.keySet(), row -> {
+            Job job = jobs.remove(row.key());
+            if (row.graded().isPresent()) {
+                answers.graded(job, row.graded().get());
+            } else {
+                String reason = row.fault().orElse("its report in the queue is damaged");
+                answers.ungradable(
+                        job, new Ungradable(Verdict.GRADER_ERROR, row.key().sources(), reason));
+            }
+        });
+    }
+
+    /** A row has neither a grade nor a fault if its report is damaged. */
+    private record Row(GradeKey key, Optional<TimedReport> graded, Optional<String> fault) {}
+
+    private void forEachRow(Collection<GradeKey> keys, Consumer<Row> action) throws SQLException {
+        if (keys.isEmpty()) {
+            return;
+        }
+        GradeKey any = keys.iterator().next();
         try (Connection connection = database.getConnection();
-                PreparedStatement find = about(connection, FIND, jobs.keySet());
+                PreparedStatement find = about(connection, FIND, keys);
                 ResultSet rows = find.executeQuery()) {
             while (rows.next()) {
                 GradeKey key = new GradeKey(rows.getString(1), any.suite(), any.seed(), any.isolation());
-                pass(jobs.remove(key), rows.getString(2), rows.getString(3), answers);
+                Optional<TimedReport> graded = Optional.ofNullable(rows.getString(2))
+                        .flatMap(line -> Checksummed.read(key.fileName(), line, TimedReport.class));
+                action.accept(new Row(key, graded, Optional.ofNullable(rows.getString(3))));
             }
-        }
-    }
-
-    private static void pass(Job job, String report, String fault, Graders.Answers answers) {
-        if (fault != null) {
-            answers.ungradable(
-                    job, new Ungradable(Verdict.GRADER_ERROR, job.key().sources(), fault));
-            return;
-        }
-        try {
-            answers.graded(job, WireText.read(report, TimedReport.class));
-        } catch (JsonProcessingException e) {
-            throw new GraderFault(
-                    "the queue holds something that is no report, for "
-                            + job.key().sources(),
-                    e);
         }
     }
 

@@ -16,7 +16,6 @@ import gossipkit.grading.batch.TimedReport;
 import gossipkit.grading.batch.WorkerPool;
 import gossipkit.grading.report.GradeReport;
 import gossipkit.grading.subject.Ungradable;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +36,7 @@ public final class QueueWorker implements AutoCloseable {
     private static final int ATTEMPTS = 3;
 
     private final GradeTable grades;
+    private final Retry retry;
     private final WorkerPool pool;
     private final String name = new SchedulerName.Hostname().getName() + ":"
             + ProcessHandle.current().pid();
@@ -50,8 +50,15 @@ public final class QueueWorker implements AutoCloseable {
      * @param pool grades; stays the caller's to close, later
      * @param hidden the hidden seed that it knows, if any; it leaves what has another to those who know that
      * @param listener told of each grade that is in the queue's table
+     * @param notices told when a grade has to wait for the server
      */
-    public QueueWorker(GradeQueue queue, WorkerPool pool, Optional<Seed> hidden, Consumer<GradeReport> listener) {
+    public QueueWorker(
+            GradeQueue queue,
+            WorkerPool pool,
+            Optional<Seed> hidden,
+            Consumer<GradeReport> listener,
+            Consumer<String> notices) {
+        this.retry = queue.retry(notices);
         this.grades = queue.grades();
         this.pool = pool;
         this.listener = listener;
@@ -94,12 +101,11 @@ public final class QueueWorker implements AutoCloseable {
             if (report.verdict() == Verdict.GRADER_ERROR) {
                 throw new GraderFault(report.reason().orElseThrow());
             }
-            grades.graded(wanted.key(), wanted.key().seed().hidden() ? graded.withoutSeed() : graded, name);
+            TimedReport saved = wanted.key().seed().hidden() ? graded.withoutSeed() : graded;
+            retry.run(() -> grades.graded(wanted.key(), saved, name));
             listener.accept(report);
         } catch (Ungradable why) {
             throw new GraderFault(why.reason());
-        } catch (SQLException e) {
-            throw new GraderFault("the grade could not be saved", e);
         }
     }
 
@@ -111,11 +117,7 @@ public final class QueueWorker implements AutoCloseable {
         }
         GradeRequest wanted = (GradeRequest) failure.getExecution().taskInstance.getData();
         String fault = failure.getCause().map(Throwable::getMessage).orElse("its worker stopped responding");
-        try {
-            grades.failed(wanted.key(), fault + ", at the last of " + ATTEMPTS + " attempts", name);
-        } catch (SQLException e) {
-            throw new GraderFault("the failure could not be saved", e);
-        }
+        retry.run(() -> grades.failed(wanted.key(), fault + ", at the last of " + ATTEMPTS + " attempts", name));
         job.remove();
     }
 

@@ -8,19 +8,14 @@ import gossipkit.grading.batch.GradeRequest;
 import gossipkit.grading.batch.Graders;
 import gossipkit.grading.batch.Job;
 import gossipkit.grading.subject.Ungradable;
-import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
 /** Graders on any number of machines: leaves jobs in the queue, and collects what workers make of them. */
 public final class QueuedGraders implements Graders {
-
-    private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
     private final GradeQueue queue;
     private final GradeTable grades;
@@ -47,25 +42,24 @@ public final class QueuedGraders implements Graders {
     /**
      * {@inheritDoc}
      *
-     * @throws gossipkit.grading.GraderFault if the queue is lost: workers go on, and another call collects
+     * @throws gossipkit.grading.GraderFault if the queue stays away: workers go on, and another call collects
      */
     @Override
     public void grade(List<Job> wanted, Answers answers) {
         Map<GradeKey, Job> open = new LinkedHashMap<>();
         wanted.forEach(job -> open.put(job.key(), job));
+        Retry retry = queue.retry(answers::notice);
         try (ShutdownHook end = new ShutdownHook(interrupted)) {
-            grades.forgetFaults(open.keySet());
-            grades.collect(open, answers);
-            leaveAll(open, answers);
-            while (!open.isEmpty()) {
-                TimeUnit.NANOSECONDS.sleep(LOOK_EVERY.toNanos());
-                grades.collect(open, answers);
+            retry.run(() -> grades.forgetUnusable(open, answers));
+            retry.run(() -> grades.collect(open, answers));
+            retry.run(() -> leaveAll(open, answers));
+            if (!open.isEmpty()) {
+                waiting.accept(open.size());
             }
-        } catch (SQLException e) {
-            throw queue.lost(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Stopped();
+            while (!open.isEmpty()) {
+                Retry.pause();
+                retry.run(() -> grades.collect(open, answers));
+            }
         }
     }
 
@@ -81,9 +75,6 @@ public final class QueuedGraders implements Graders {
                 open.remove(job.key());
                 answers.ungradable(job, why);
             }
-        }
-        if (!open.isEmpty()) {
-            waiting.accept(open.size());
         }
     }
 

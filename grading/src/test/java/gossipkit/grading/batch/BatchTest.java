@@ -123,9 +123,12 @@ class BatchTest {
         List<String> before = rows();
         try (Stream<Path> kept = Files.list(out.resolve("kept"))) {
             Path grade = kept.findFirst().orElseThrow();
-            String marked = Files.readString(grade).replace("\"tenths\":0", "\"tenths\":50");
+            String name = grade.getFileName().toString();
+            TimedReport today = Checksummed.read(name, Files.readString(grade), TimedReport.class)
+                    .orElseThrow();
+            String marked = WireText.of(today).replace("\"tenths\":0", "\"tenths\":50");
             assertThat(marked).contains("\"tenths\":50");
-            Files.writeString(grade, marked);
+            Files.writeString(grade, Checksummed.write(name, WireText.read(marked, TimedReport.class)));
         }
 
         assertThat(run().gradedNow()).isZero();
@@ -248,7 +251,7 @@ class BatchTest {
     @Test
     void onlyOneBatchAtATimeWritesToAFolder() throws IOException {
         handIn("alice", "hers");
-        try (GradeStore other = new GradeStore(FakeBatch.order(submissions, out))) {
+        try (GradeStore other = new GradeStore(FakeBatch.order(submissions, out), notice -> {})) {
             assertThat(other).isNotNull();
             assertThatThrownBy(this::run)
                     .isInstanceOf(UsageError.class)

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -72,9 +73,15 @@ public final class FakeBatch {
 
     /** Runs one here, whose submissions are graded by those. */
     public static BatchResult run(BatchOrder order, Graders graders) {
+        return run(order, graders, notice -> {});
+    }
+
+    /** The same, with a listener for its notices. */
+    public static BatchResult run(BatchOrder order, Graders graders, Consumer<String> notices) {
         Course course =
                 new Course(all -> new Gradebook(Roster.of(all), Optional.empty(), all, 70), Comments.NONE, List.of());
-        return new Batch(order, course, grader(), () -> KnownMistakes.absent("none")).run(graders, progress -> {});
+        return new Batch(order, course, grader(), () -> KnownMistakes.absent("none"))
+                .run(graders, progress -> {}, notices);
     }
 
     /** What the workers were given, in that order. */

@@ -34,6 +34,7 @@ class KeptMistakesTest {
                     .toList();
 
     private final List<Integer> graded = new ArrayList<>();
+    private final List<String> notices = new ArrayList<>();
 
     @TempDir
     private Path kept;
@@ -60,13 +61,22 @@ class KeptMistakesTest {
     }
 
     @Test
-    void asksAgainIfWhatWasKeptIsSpoiled() throws IOException {
+    void asksAgainIfWhatWasKeptIsEditedOrOutdated() throws IOException {
         KnownMistakes first = known(1);
+        Path file;
         try (Stream<Path> files = Files.list(kept)) {
-            Files.writeString(files.findFirst().orElseThrow(), "{\"all\":");
+            file = files.findFirst().orElseThrow();
         }
 
+        Files.writeString(file, Files.readString(file).replace("leave.", "other."));
         assertThat(known(1)).isEqualTo(first);
+        Files.move(file, kept.resolve("mutants-0123-1.json"));
+        assertThat(known(1)).isEqualTo(first);
+
+        assertThat(notices)
+                .satisfiesExactly(
+                        edited -> assertThat(edited).startsWith(file + " is damaged or was edited"),
+                        outdated -> assertThat(outdated).contains("another version of the kit"));
     }
 
     @Test
@@ -87,7 +97,10 @@ class KeptMistakesTest {
     private KeptMistakes mistakes(Supplier<List<KnownMutant>> catalogue) {
         CheckCatalogue checks = Swim.checks(LeaveChecks.class);
         return new KeptMistakes(
-                catalogue, new Grader(checks, SuiteSettings.outcomesOnly()), (done, total) -> graded.add(done));
+                catalogue,
+                new Grader(checks, SuiteSettings.outcomesOnly()),
+                (done, total) -> graded.add(done),
+                notices::add);
     }
 
     private String id(int number) {

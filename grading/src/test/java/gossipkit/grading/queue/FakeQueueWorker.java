@@ -17,7 +17,8 @@ final class FakeQueueWorker {
         try (GradeQueue queue = GradeQueue.open(new QueueAddress(arguments[0]), 4);
                 WorkerPool pool =
                         new WorkerPool(folder -> FakeBatch.worker(folder, desk), 1, WorkerPool.LIMIT, () -> {});
-                QueueWorker worker = new QueueWorker(queue, pool, Optional.empty(), report -> {})) {
+                QueueWorker worker =
+                        new QueueWorker(queue, pool, Optional.empty(), report -> {}, System.out::println)) {
             System.out.println("at work");
             new CountDownLatch(1).await();
         }
