@@ -30,6 +30,11 @@
     <failIfNoTests>true</failIfNoTests>
     <!-- Otherwise the JVM generates code for each "a" + b when it first runs, which a short command pays for. -->
     <string.concat>inline</string.concat>
+    <checkstyle.skip>false</checkstyle.skip>
+    <!-- The profiles full and exhaustive run these tests. -->
+    <excludedGroups>exhaustive</excludedGroups>
+    <!-- Which lab PIT mutates: -Dlab=versions for one. -->
+    <lab>*</lab>
     <!-- /not in the handout -->
     <!-- What a profile leaves out, said after the name. -->
     <left.out/>
@@ -68,6 +73,8 @@
     <selenium.version>4.52.0</selenium.version>
     <axe-core.version>4.11.1</axe-core.version>
     <surefire-report-parser.version>3.6.0</surefire-report-parser.version>
+    <!-- Later releases need Java 21. -->
+    <checkstyle.version>12.3.1</checkstyle.version>
     <pitest.version>1.30.0</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
@@ -247,8 +254,18 @@
         <version>${jte.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.pitest</groupId>
+        <artifactId>pitest-command-line</artifactId>
+        <version>${pitest.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.pitest</groupId>
+        <artifactId>pitest-junit5-plugin</artifactId>
+        <version>${pitest-junit5.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit</artifactId>
+        <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
@@ -363,6 +380,23 @@
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.10.4</version>
         </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-checkstyle-plugin</artifactId>
+          <version>3.6.0</version>
+          <dependencies>
+            <dependency>
+              <groupId>com.puppycrawl.tools</groupId>
+              <artifactId>checkstyle</artifactId>
+              <version>${checkstyle.version}</version>
+            </dependency>
+          </dependencies>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.3</version>
+        </plugin>
         <!-- /not in the handout -->
       </plugins>
     </pluginManagement>
@@ -425,11 +459,94 @@
 
   <!-- not in the handout -->
   <profiles>
+    <!-- Off where no tests are built, as in the launcher's build: a warning must not keep anybody from grading. -->
+    <profile>
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+        <file>
+          <exists>${basedir}/src/main/java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <?m2e ignore?>
+                <id>warnings</id>
+                <phase>compile</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${checkstyle.skip}</skip>
+                  <executable>${java.home}/bin/java</executable>
+                  <classpathScope>compile</classpathScope>
+                  <arguments>
+                    <argument>-XX:+UseSerialGC</argument>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>${maven.multiModuleProjectDirectory}/.ci/lint/NewSources.java</argument>
+                    <argument>${maven.multiModuleProjectDirectory}</argument>
+                    <argument>${maven.compiler.release}</argument>
+                    <classpath/>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <executions>
+              <execution>
+                <?m2e ignore?>
+                <id>lint</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <configLocation>${maven.multiModuleProjectDirectory}/.ci/lint/checkstyle.xml</configLocation>
+              <propertiesLocation>${project.build.directory}/lint/checkstyle.properties</propertiesLocation>
+              <includeTestSourceDirectory>true</includeTestSourceDirectory>
+              <includeResources>false</includeResources>
+              <includeTestResources>false</includeTestResources>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- mvn verify -Pfull: all tests. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <!-- mvn verify -Pexhaustive: only the tests that -Pfull adds, for whoever has just run mvn verify. -->
+    <profile>
+      <id>exhaustive</id>
+      <properties>
+        <groups>exhaustive</groups>
+        <excludedGroups/>
+        <failIfNoTests>false</failIfNoTests>
+        <checkstyle.skip>true</checkstyle.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <left.out>, only the tests tagged exhaustive,</left.out>
+      </properties>
+    </profile>
     <!-- mvn verify -Pquick: for between commits. The summary at its end says what it left out. -->
     <profile>
       <id>quick</id>
       <properties>
-        <excludedGroups>slow</excludedGroups>
+        <excludedGroups>slow,exhaustive</excludedGroups>
         <left.out>, without the tests tagged slow,</left.out>
       </properties>
     </profile>

@@ -59,6 +59,17 @@
       <artifactId>mutation-testing-elements</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- For report with PIT, which runs in a process of its own. -->
+    <dependency>
+      <groupId>org.pitest</groupId>
+      <artifactId>pitest-command-line</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.pitest</groupId>
+      <artifactId>pitest-junit5-plugin</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- For batch with a queue; nothing else touches a database. -->
     <!-- Before db-scheduler, which brings an older slf4j-api: that one would print that it finds no logger. -->
     <dependency>
@@ -82,7 +93,7 @@
     <!-- Who may know whom, in the kit itself. -->
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
+      <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -139,7 +150,8 @@
   <build>
     <finalName>gossipkit-grading</finalName>
     <plugins>
-      <!-- A template that was renamed or removed would otherwise live on in the folder below. -->
+      <!-- A template that was renamed or removed would otherwise live on in the folder below, and so would
+           an earlier build's list of missing programs. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
@@ -156,6 +168,12 @@
               <filesets>
                 <fileset>
                   <directory>${project.build.directory}/jte</directory>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>missing-programs.txt</include>
+                  </includes>
                 </fileset>
               </filesets>
             </configuration>
@@ -269,6 +287,72 @@
   </build>
 
   <profiles>
+    <!-- The build ends with a line on the tests that it skipped because a program is missing. -->
+    <profile>
+      <id>missing-programs</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>missing-programs</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>-cp</argument>
+                    <classpath/>
+                    <argument>gossipkit.grading.kit.Programs</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- mvn -Pmutation verify: the module solution has mutated the references; the kit mutates the variants. -->
+    <profile>
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>variants</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-jar</argument>
+                    <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
+                    <argument>pit</argument>
+                    <!-- With the name of the option, so that Windows does not expand the star. -->
+                    <argument>--lab=${lab}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The database server that tests start: a file for each kind of machine. -->
     <profile>
       <id>postgres-linux-arm64v8</id>

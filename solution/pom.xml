@@ -16,8 +16,6 @@
   <properties>
     <!-- The classes that the shared checks are run on here: those of all labs, with commas between them. -->
     <references>gossipkit.solution.swim.GossipProtocol,gossipkit.solution.swim.AdvancedGossipProtocol,gossipkit.solution.versions.VersionedRegister,gossipkit.solution.sets.ReplicatedSet,gossipkit.solution.repair.MerkleReplica,gossipkit.solution.seal.Gate,gossipkit.solution.broadcast.BroadcastTree,gossipkit.solution.rumour.RumourProtocol</references>
-    <!-- Which reference PIT changes: -Dlab=versions for that of one lab. -->
-    <lab>*</lab>
     <!-- PIT is to change the code that javac usually makes. -->
     <string.concat>indyWithConstants</string.concat>
   </properties>
@@ -64,7 +62,8 @@
   </build>
 
   <profiles>
-    <!-- mvn -Pmutation verify: PIT mutates the reference, and asks the shared checks which mutations they notice. -->
+    <!-- mvn -Pmutation verify: PIT mutates the reference, and asks the shared checks which mutations they notice.
+         PitProcess in grading has the same settings. -->
     <profile>
       <id>mutation</id>
       <build>
@@ -115,6 +114,7 @@
                 <value>-Djqwik.database=</value>
                 <value>-XX:+UseSerialGC</value>
                 <value>-XX:TieredStopAtLevel=1</value>
+                <value>-Xmx512m</value>
               </jvmArgs>
             </configuration>
           </plugin>

@@ -86,6 +86,7 @@ class BatchTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void anotherSeedOrIsolationIsAnotherGrade() throws IOException {
         handIn("alice", "hers");
         run();
@@ -136,6 +137,7 @@ class BatchTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aWorkerThatDiesIsReplacedAndItsSubmissionTriedOnceMore() throws IOException {
         handIn("alice", "die once");
         handIn("bob", "his");
@@ -146,6 +148,7 @@ class BatchTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void whoKillsTwoWorkersIsTheGradersFaultAndStopsNobody() throws IOException {
         handIn("alice", "die");
         handIn("bob", "babble");
@@ -164,6 +167,7 @@ class BatchTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theNextCallTriesAgainWhereTheGraderFailed() throws IOException {
         handIn("alice", "die");
         run();
@@ -174,6 +178,7 @@ class BatchTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aStuckWorkerIsKilledWithAllThatItStarted() throws IOException {
         handIn("alice", "wait");
 

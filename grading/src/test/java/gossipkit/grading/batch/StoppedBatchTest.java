@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A batch that is stopped in the middle of a grade, by any means: nothing is left of it but its results. */
-@Tag("slow")
+@Tag("exhaustive")
 class StoppedBatchTest {
 
     private static final int SECONDS_MAX = 120;

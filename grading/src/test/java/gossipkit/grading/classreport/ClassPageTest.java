@@ -33,7 +33,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** {@code class.html} in a real browser. */
-@Tag("slow")
+@Tag("exhaustive")
 class ClassPageTest {
 
     private static final int BYTES_MAX = 5_000_000;

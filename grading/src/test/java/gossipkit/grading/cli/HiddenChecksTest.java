@@ -169,6 +169,7 @@ class HiddenChecksTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void noResultOfABatchTellsAHiddenSeed() throws IOException {
         Path submissions = Files.createDirectory(folder.resolve("homework"));
         Files.copy(Path.of(submission), submissions.resolve("alice.java"));

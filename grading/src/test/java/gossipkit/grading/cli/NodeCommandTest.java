@@ -63,6 +63,7 @@ class NodeCommandTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aClusterWhereThingsGoWrongAgreesAgain() {
         assertThat(kit("node", "solution", "--cluster", "4", "--chaos"))
                 .as("%s", out)

@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class ReplayPageTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theRunThatFailsIsPlayed() throws Exception {
         Path page = folder.resolve("new/run.html");
 

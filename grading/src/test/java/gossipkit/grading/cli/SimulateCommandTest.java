@@ -94,6 +94,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aScenarioFileSaysWhatTheOptionsSay() throws IOException {
         Path file = Files.writeString(folder.resolve("storm.yaml"), """
                 nodes: 50
@@ -205,6 +206,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aSubjectInAProcessOfItsOwnServesAllRuns() {
         String[] compare = {
             "simulate", "solution:rumour", "--isolation", "process", "--compare", "nodes=2,3", "--seeds", "3"
@@ -224,6 +226,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void claimsAreMeasuredOnTheReferencesOrOnTheSubjectOfALab() throws IOException {
         int all = claims("simulate", "--claims", "--seeds", "1", "--json").size();
         int some = claims("simulate", "solution:rumour", "--claims", "--seeds", "1", "--json")

@@ -68,6 +68,7 @@ class UnsafeOptionTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void itRunsIfTheUserSaysSoAndTheWeaknessIsTold() throws Exception {
         Said said = kit("grade", submission.toString(), "--item", "bootstrap", "--unsafe");
 
@@ -78,6 +79,7 @@ class UnsafeOptionTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void whatComesWithTheKitNeedsNoBox() throws Exception {
         Said said = kit("grade", "exercise", "--item", "bootstrap", "--isolation", "process");
 

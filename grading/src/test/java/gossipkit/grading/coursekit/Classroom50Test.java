@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.CodeSources;
 import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.kit.Programs;
 import gossipkit.grading.lab.Labs;
 import gossipkit.grading.report.OutputFolder;
 import gossipkit.grading.report.Points;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The bundle, run as the runner of Classroom 50 runs it. */
-@Tag("slow")
+@Tag("exhaustive")
 @DisabledOnOs(OS.WINDOWS)
 class Classroom50Test {
 
@@ -126,6 +127,10 @@ class Classroom50Test {
 
     private Script run(Map<String, String> environment) throws Exception {
         return Script.run(
-                checkout, List.of("python3", bundle.resolve("autograder.py").toString()), environment);
+                checkout,
+                List.of(
+                        Programs.require("python3").toString(),
+                        bundle.resolve("autograder.py").toString()),
+                environment);
     }
 }

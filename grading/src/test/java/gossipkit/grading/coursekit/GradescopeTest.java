@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The autograder is unpacked and called as Gradescope does it: by root, in a container without a network. */
 @DisabledOnOs(OS.WINDOWS)
-@Tag("slow")
+@Tag("exhaustive")
 class GradescopeTest {
 
     private static final String SECRET = "tinker tailor soldier";

@@ -43,6 +43,7 @@ class VplTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void givesAGradeThatNoSubmissionCanForge() throws Exception {
         List<String> said = call("vpl_evaluate.sh", jail.resolve("gossip-kit")).lines();
 

@@ -74,6 +74,7 @@ class BonusGradeTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aBrokenBonusLeavesTheBaseAsItIs() {
         List<LoadedSubject> broken = List.of(
                 AdvancedSpecimen.doing(() -> null, NOTHING),

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a subject answers, a check passes or fails; none breaks. */
-@Tag("slow")
+@Tag("exhaustive")
 class RandomAnswersTest {
 
     private static final Grader GRADER = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly());

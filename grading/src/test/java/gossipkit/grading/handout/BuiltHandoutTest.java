@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a learner does with a handout: grade, and run the tests of the tasks. */
-@Tag("slow")
+@Tag("exhaustive")
 class BuiltHandoutTest {
 
     private static final KitFolder KIT = KitFolder.find();

@@ -1,13 +1,11 @@
 package gossipkit.grading.html;
 
-import static org.assertj.core.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import com.deque.html.axecore.results.Rule;
 import com.deque.html.axecore.selenium.AxeBuilder;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import gossipkit.grading.kit.Programs;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,10 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
@@ -60,8 +56,9 @@ public final class Browser implements AutoCloseable {
      */
     public static Browser start() {
         SELENIUM.setLevel(Level.SEVERE);
-        File chromium = program("chromium", "chromium-browser", "google-chrome");
-        File chromedriver = program("chromedriver");
+        File chromium = Programs.requireIf(REQUIRED, "chromium", "chromium-browser", "google-chrome")
+                .toFile();
+        File chromedriver = Programs.requireIf(REQUIRED, "chromedriver").toFile();
         ChromeOptions options = new ChromeOptions().setBinary(chromium).addArguments(FLAGS);
         LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.ALL);
@@ -74,20 +71,6 @@ public final class Browser implements AutoCloseable {
         ChromeDriver driver = new ChromeDriver(service, options);
         driver.manage().timeouts().scriptTimeout(SCRIPT_LIMIT);
         return new Browser(driver);
-    }
-
-    private static File program(String... names) {
-        Optional<File> found = Stream.of(names)
-                .flatMap(name -> Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .map(folder -> new File(folder, name)))
-                .filter(File::canExecute)
-                .findFirst();
-        String missing =
-                "no " + names[0] + " on the PATH: install chromium and chromium-driver to run the browser tests";
-        if (found.isEmpty() && "required".equals(System.getenv(REQUIRED))) {
-            fail(missing + " (" + REQUIRED + "=required)");
-        }
-        return found.orElseGet(() -> abort(missing));
     }
 
     /** Opens a page at that width, in light or dark, and forgets what came before. */

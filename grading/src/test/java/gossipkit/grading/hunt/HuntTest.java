@@ -37,6 +37,7 @@ class HuntTest {
     private Path folder;
 
     @Test
+    @Tag("exhaustive")
     void eachBugBreaksTheItemOfItsMutant() {
         Grader grader = Equipment.ofKit().outcomes(Swim.LAB);
         Subjects subjects = new Subjects();
@@ -70,6 +71,7 @@ class HuntTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void showingAndMendingEarnHalfEach() throws IOException {
         Bug bug = bug("leave-keeps-the-incarnation");
         hunt("hunt").deal(roster(4), List.of(bug), 1);

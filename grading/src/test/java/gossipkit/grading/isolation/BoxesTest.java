@@ -2,10 +2,10 @@ package gossipkit.grading.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.Isolation;
 import gossipkit.grading.TemporaryFolder;
+import gossipkit.grading.kit.Programs;
 import gossipkit.grading.lab.Swim;
 import gossipkit.grading.subject.Bonus;
 import gossipkit.grading.subject.Budget;
@@ -77,8 +77,7 @@ class BoxesTest {
         Optional<Box> box = boxes.all().stream()
                 .filter(one -> one.level().equals(level) && boxes.works(one))
                 .findFirst();
-        assumeTrue(box.isPresent(), "no " + level + " here");
-        return box.get();
+        return box.orElseGet(() -> Programs.skipWithout(level));
     }
 
     /** Runs the first tick of an entry of the corpus in a box. */
@@ -122,6 +121,7 @@ class BoxesTest {
 
     @ParameterizedTest
     @MethodSource("levels")
+    @Tag("exhaustive")
     void whoeverDoesNotReturnIsKilledAndLeavesNobody(String level) {
         Box box = assumed(level);
         assertThatThrownBy(() -> tick(box, "loop-inside-java", 0))
@@ -143,6 +143,7 @@ class BoxesTest {
 
     @ParameterizedTest
     @MethodSource("hidingLevels")
+    @Tag("exhaustive")
     void nothingOfTheKitCanBeRead(String level) throws Ungradable, IOException {
         Box box = assumed(level);
         tick(box, "reads-files-by-name", KIT, 0);
@@ -182,6 +183,7 @@ class BoxesTest {
 
     @ParameterizedTest
     @MethodSource("hidingLevels")
+    @Tag("exhaustive")
     void nothingIsWrittenAndNoProcessIsSeenOrLeft(String level) throws Ungradable, IOException {
         Box box = assumed(level);
         tick(box, "writes-files", 0);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import gossipkit.grading.UsageError;
 import gossipkit.grading.Verdict;
 import gossipkit.grading.grade.Grader;
+import gossipkit.grading.kit.Programs;
 import gossipkit.grading.lab.Swim;
 import gossipkit.grading.report.GradeReport;
 import gossipkit.grading.subject.LoadedSubject;
@@ -120,6 +121,7 @@ class HostileFilesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void tenThousandFilesElsewhereAreNobodysBusiness() throws IOException {
         submission("many");
         for (int number = 0; number < MANY; number++) {
@@ -167,6 +169,7 @@ class HostileFilesTest {
         submission("pipe");
         Files.delete(folder.resolve(PROTOCOL));
         Path pipe = folder.resolve(PROTOCOL);
+        Programs.require("mkfifo");
         assumeTrue(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor() == 0, "no mkfifo here");
         assertRefused(folder, Verdict.NOT_FOUND, "no GossipProtocol.java");
         assertThatThrownBy(() -> graded(pipe)).isInstanceOf(UsageError.class);
@@ -190,6 +193,7 @@ class HostileFilesTest {
                 "${jndi:ldap:x}",
                 " "
             })
+    @Tag("exhaustive")
     void namesThatAreShellOrHtml(String name) throws IOException {
         submission(name.replace("/", "_"));
         file(name.replace("/", "_") + ".java", HEAD + "class Another {}");
@@ -249,6 +253,7 @@ class HostileFilesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {300, 4_000})
+    @Tag("exhaustive")
     void manyGenerations(int generations) throws IOException {
         submission("generations");
         String classes = IntStream.rangeClosed(1, generations)
@@ -261,6 +266,7 @@ class HostileFilesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aZipThatUnfoldsToGigabytes() throws IOException {
         Path zip = zip(StandardCharsets.UTF_8, PROTOCOL, 2_000);
         assertThat(Files.size(zip)).isLessThan(4 * MEGABYTE);

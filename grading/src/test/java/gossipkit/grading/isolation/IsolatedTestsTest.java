@@ -1,9 +1,9 @@
 package gossipkit.grading.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.check.Outcome;
+import gossipkit.grading.kit.Programs;
 import gossipkit.grading.lab.Swim;
 import gossipkit.grading.subject.CompiledSubject;
 import gossipkit.grading.subject.CompiledTests;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that end neither themselves nor others in order; most use what the kit would refuse to run at all. */
-@Tag("slow")
+@Tag("exhaustive")
 class IsolatedTestsTest {
 
     private static final Path TEMPLATE = Path.of("src/test/resources/own-tests/ATest.java");
@@ -120,7 +120,10 @@ class IsolatedTestsTest {
 
     @Test
     void noFileOfTheKitCanBeReadAndNoneWritten() throws Exception {
-        assumeTrue(isolated.isolation().box().orElseThrow().equals("bwrap"), "nothing less keeps it from files");
+        // Nothing less keeps it from files.
+        if (!isolated.isolation().box().orElseThrow().equals("bwrap")) {
+            Programs.skipWithout("bwrap");
+        }
         Path kit = KitFolder.find().root().toRealPath();
         assertThat(ungated("""
                 @Test void reads() { assertThat(java.nio.file.Path.of("%s")).doesNotExist(); }

@@ -1,8 +1,8 @@
 package gossipkit.grading.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import gossipkit.grading.kit.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ class OneCoreTest {
 
     @Test
     void theThreadOfASubjectStaysWhereItIsAndNoOther() throws IOException {
-        assumeTrue(Files.exists(Path.of("/usr/bin/taskset")), "no taskset here");
+        Programs.require("taskset");
         String before = coresAllowed();
         CompletableFuture<String> tied = new CompletableFuture<>();
         new Subject(() -> tied.complete(coresOnceKept())).start();

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** To its caller, an advanced member in another process is like one in its own; and the base never feels it. */
-@Tag("slow")
+@Tag("exhaustive")
 class RemoteAdvancedMemberTest {
 
     private static final IsolatedSubjects SUBJECTS = IsolatedSubjects.start(new Subjects());

@@ -23,6 +23,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** To its caller, a member in another process is like one in its own. */
@@ -73,6 +74,7 @@ class RemoteMemberTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void nullGoesThroughAndIsRefusedThere() throws Ungradable {
         try (LoadedSubject there = reference()) {
             MembershipProtocol member = member(there);
@@ -150,6 +152,7 @@ class RemoteMemberTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void whereTheStackEndsDoesNotMakeAMemberLookUnrepeatable() throws Ungradable {
         String circle = IntStream.range(0, 13)
                 .mapToObj(n -> "} List<GossipAction> m" + n + "() { return m" + (n + 1) % 13 + "();")

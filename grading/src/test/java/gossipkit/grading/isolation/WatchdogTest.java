@@ -3,6 +3,7 @@ package gossipkit.grading.isolation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import gossipkit.grading.kit.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ class WatchdogTest {
     @BeforeAll
     static void theSystemMustTell() {
         assumeTrue(Files.exists(Path.of("/proc/self/schedstat")), "this system does not tell who waits");
-        assumeTrue(Files.exists(Path.of("/usr/bin/taskset")), "no taskset here");
+        Programs.require("taskset");
     }
 
     @AfterEach

@@ -41,6 +41,7 @@ class BatchKitTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void gradesAsGradeDoes() throws IOException {
         Path alice = Files.copy(DO_NOTHING, submissions.resolve("alice.java"));
         Files.writeString(submissions.resolve("bob.java"), "class {");
@@ -87,6 +88,7 @@ class BatchKitTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theClassReportNamesTheMutantThatASubmissionIs() throws Exception {
         KnownMutant mutant =
                 KnownMutants.of(Swim.LAB, Equipment.ofKit().mutants().get()).get(0);
@@ -154,6 +156,7 @@ class BatchKitTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aFolderCalledExerciseBesideTheCallerIsNotTakenForTheStarter(@TempDir Path course) throws Exception {
         Files.createDirectory(course.resolve("exercise"));
         Path alice = Files.createDirectories(course.resolve("class/alice"));

@@ -198,6 +198,7 @@ class CardTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void isProvenByGradingWhatItNames() {
         KnownMutant first = MUTANTS.get(0);
         KnownMutant elsewhere =

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code grading/kit} starts faster with archives of classes, and nothing else depends on them. */
-@Tag("slow")
+@Tag("exhaustive")
 @DisabledOnOs(OS.WINDOWS)
 class ClassArchivesTest {
 

@@ -41,6 +41,7 @@ class ExplainedFilesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void thoseOfAKillMatrix() throws IOException {
         kit("mutants", "--only", "no-indirect-probe,syncs-after-leave", "--out", folder.toString());
 
@@ -48,6 +49,7 @@ class ExplainedFilesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void thoseOfABatch() throws IOException {
         Path submissions = Files.createDirectory(folder.resolve("homework"));
         Files.copy(DO_NOTHING, submissions.resolve("alice.java"));

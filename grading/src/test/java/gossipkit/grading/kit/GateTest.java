@@ -43,6 +43,7 @@ class GateTest {
 
     @ParameterizedTest
     @MethodSource("implementations")
+    @Tag("exhaustive")
     void nothingInItIsForbidden(String implementation) {
         assertThatCode(() -> {
                     SubjectSources sources = subjects.find(implementation);

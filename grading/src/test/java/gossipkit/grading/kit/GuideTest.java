@@ -100,6 +100,7 @@ class GuideTest {
 
     @ParameterizedTest
     @MethodSource("guidedLabs")
+    @Tag("exhaustive")
     void everyOutputInTheGuideIsReal(Lab lab) throws IOException {
         copyWhatIsEdited(lab);
         String guide = Files.readString(guide(lab));

@@ -7,90 +7,96 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.Location;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.LocationProvider;
 import gossipkit.grading.lab.Lab;
+import gossipkit.grading.lab.Labs;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Who may know whom. */
+@AnalyzeClasses(locations = ModuleRulesTest.Modules.class)
 class ModuleRulesTest {
 
     private static final String SHARED = "gossipkit.net";
-    private static final JavaClasses KIT = new ClassFileImporter()
-            .importPaths(
-                    classesOf("exercise"),
-                    classesOf("tests"),
-                    classesOf("solution"),
-                    classesOf("mutants"),
-                    classesOf("grading/learners"),
-                    classesOf("grading"));
 
-    private static Path classesOf(String module) {
-        return Path.of("..", module, "target", "classes");
+    /** The main classes of all modules; the reference is not on the class path. */
+    static final class Modules implements LocationProvider {
+
+        @Override
+        public Set<Location> get(Class<?> test) {
+            return Stream.of("exercise", "tests", "solution", "mutants", "grading/learners", "grading")
+                    .map(module -> Location.of(Path.of("..", module, "target", "classes")))
+                    .collect(Collectors.toSet());
+        }
     }
 
-    @ParameterizedTest
-    @MethodSource("gossipkit.grading.lab.Labs#all")
-    void aVocabularyKnowsOnlyWhatAllLabsShare(Lab lab) {
-        classes()
-                .that()
-                .resideInAPackage(lab.vocabulary())
-                .should()
-                .onlyDependOnClassesThat()
-                .resideInAnyPackage(lab.vocabulary(), SHARED, "java..", "javax.crypto..")
-                .check(KIT);
+    @ArchTest
+    static void aVocabularyKnowsOnlyWhatAllLabsShare(JavaClasses kit) {
+        for (Lab lab : Labs.all()) {
+            classes()
+                    .that()
+                    .resideInAPackage(lab.vocabulary())
+                    .should()
+                    .onlyDependOnClassesThat()
+                    .resideInAnyPackage(lab.vocabulary(), SHARED, "java..", "javax.crypto..")
+                    .check(kit);
+        }
     }
 
-    @Test
-    void theSimulatorKnowsOnlyTheVocabulary() {
+    @ArchTest
+    static void theSimulatorKnowsOnlyTheVocabulary(JavaClasses kit) {
         classes()
                 .that()
                 .resideInAPackage("gossipkit.sim")
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage("gossipkit.sim", "gossipkit.swim", SHARED, "java..")
-                .check(KIT);
+                .check(kit);
     }
 
-    @ParameterizedTest
-    @MethodSource("gossipkit.grading.lab.Labs#all")
-    void aReferenceKnowsOnlyItsVocabulary(Lab lab) {
-        String reference = "gossipkit.solution." + lab;
-        classes()
-                .that()
-                .resideInAPackage(reference)
-                .should()
-                .onlyDependOnClassesThat()
-                .resideInAnyPackage(reference, lab.vocabulary(), SHARED, "java..")
-                .check(KIT);
+    @ArchTest
+    static void aReferenceKnowsOnlyItsVocabulary(JavaClasses kit) {
+        for (Lab lab : Labs.all()) {
+            String reference = "gossipkit.solution." + lab;
+            classes()
+                    .that()
+                    .resideInAPackage(reference)
+                    .should()
+                    .onlyDependOnClassesThat()
+                    .resideInAnyPackage(reference, lab.vocabulary(), SHARED, "java..")
+                    .check(kit);
+        }
     }
 
-    @Test
-    void nobodyKnowsTheReferenceOrTheStarter() {
+    @ArchTest
+    static void nobodyKnowsTheReferenceOrTheStarter(JavaClasses kit) {
         noClasses()
                 .that()
                 .resideOutsideOfPackages("gossipkit.solution..", "gossipkit.exercise..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("gossipkit.solution..", "gossipkit.exercise..")
-                .check(KIT);
+                .check(kit);
     }
 
-    @Test
-    void nobodyKnowsTheMutants() {
+    @ArchTest
+    static void nobodyKnowsTheMutants(JavaClasses kit) {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("gossipkit.mutants..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("gossipkit.mutants..")
-                .check(KIT);
+                .check(kit);
     }
 
-    @Test
-    void theMutantsKnowOnlyHowTheGraderAsksForThem() {
+    @ArchTest
+    static void theMutantsKnowOnlyHowTheGraderAsksForThem(JavaClasses kit) {
         noClasses()
                 .that()
                 .resideInAPackage("gossipkit.mutants..")
@@ -101,45 +107,45 @@ class ModuleRulesTest {
                                 "gossipkit.grading",
                                 "gossipkit.grading.lab",
                                 "gossipkit.grading.subject"))))
-                .check(KIT);
+                .check(kit);
     }
 
-    @Test
-    void theChecksDoNotKnowTheGrader() {
+    @ArchTest
+    static void theChecksDoNotKnowTheGrader(JavaClasses kit) {
         noClasses()
                 .that()
                 .resideInAPackage("gossipkit.tests..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("gossipkit.grading..")
-                .check(KIT);
+                .check(kit);
     }
 
     /** It is needed where the rest of the kit must not be: in the process of a submission. */
-    @Test
-    void theGateKnowsOnlyJavaAndAsm() {
+    @ArchTest
+    static void theGateKnowsOnlyJavaAndAsm(JavaClasses kit) {
         classes()
                 .that()
                 .resideInAPackage("gossipkit.tests.purity")
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage("gossipkit.tests.purity", "java..", "org.objectweb.asm..")
-                .check(KIT);
+                .check(kit);
     }
 
-    @Test
-    void nobodyKnowsTheHiddenChecks() {
+    @ArchTest
+    static void nobodyKnowsTheHiddenChecks(JavaClasses kit) {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("gossipkit.tests.*.hidden..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("gossipkit.tests.*.hidden..")
-                .check(KIT);
+                .check(kit);
     }
 
-    @Test
-    void onlyTheQueueKnowsOfADatabase() {
+    @ArchTest
+    static void onlyTheQueueKnowsOfADatabase(JavaClasses kit) {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("gossipkit.grading.queue")
@@ -147,11 +153,11 @@ class ModuleRulesTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage(
                         "java.sql..", "javax.sql..", "com.zaxxer..", "com.github.kagkarlsson..", "org.postgresql..")
-                .check(KIT);
+                .check(kit);
     }
 
-    @Test
-    void theGradersPackagesHaveNoCycles() {
-        slices().matching("gossipkit.grading.(*)..").should().beFreeOfCycles().check(KIT);
+    @ArchTest
+    static void theGradersPackagesHaveNoCycles(JavaClasses kit) {
+        slices().matching("gossipkit.grading.(*)..").should().beFreeOfCycles().check(kit);
     }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A class as it really hands in: what can be graded is, and everybody else is told what to do. */
-@Tag("slow")
+@Tag("exhaustive")
 class OddSubmissionsTest {
 
     private static final String FILE = "GossipProtocol.java";

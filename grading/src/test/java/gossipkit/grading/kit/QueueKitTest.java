@@ -81,6 +81,7 @@ class QueueKitTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aHiddenSeedStaysWithThoseWhoHaveTheSecret() throws Exception {
         Path file = Files.writeString(folder.resolve("seed.txt"), SECRET);
         file.toFile().setReadable(false, false);
@@ -140,6 +141,7 @@ class QueueKitTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void withoutAQueueNobodyNeedsADatabase() throws Exception {
         String classPath = Stream.of(System.getProperty("java.class.path").split(System.getProperty("path.separator")))
                 .filter(entry -> !entry.matches(".*(db-scheduler|HikariCP|postgres).*"))
@@ -155,6 +157,7 @@ class QueueKitTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void misuseIsOneLineAndStatusTwo() throws Exception {
         assertMisuse("--queue JDBC-URL is missing", "worker");
         assertMisuse("--queue takes the JDBC URL", "worker", "--queue", "localhost");

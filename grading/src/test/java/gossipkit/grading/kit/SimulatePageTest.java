@@ -41,6 +41,7 @@ class SimulatePageTest {
 
     @ParameterizedTest
     @MethodSource("commands")
+    @Tag("exhaustive")
     void everyCommandOfThePageWorks(String command) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();

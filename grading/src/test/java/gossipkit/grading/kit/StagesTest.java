@@ -36,6 +36,7 @@ class StagesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9})
+    @Tag("exhaustive")
     void whatIsDoneHasFullPointsAndWhatIsNotWrittenBreaksNoRule(int tasksDone) throws IOException, Ungradable {
         GradeReport report = grader.grade(referenceAfter(tasksDone), tasksDone, Optional.empty());
 

@@ -28,7 +28,7 @@ class NewLabTest {
 
     /** In a copy of the kit. Its name comes after "tests", so that imports are in another order than in the templates. */
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void aNewLabPassesAllTestsAtOnce() throws Exception {
         copyOfKit();
 

@@ -1,9 +1,8 @@
 package gossipkit.grading.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.abort;
 
+import gossipkit.grading.kit.Programs;
 import gossipkit.grading.node.trial.LocalCluster;
 import gossipkit.grading.node.wire.Encryption;
 import gossipkit.net.Address;
@@ -17,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The reference among real agents of Serf and Alertmanager. Where they are not installed, these tests are skipped; with
  * {@code GOSSIPKIT_AGENTS=required}, they fail.
  */
-@Tag("slow")
+@Tag("exhaustive")
 class RealClusterTest {
 
     private static final String REQUIRED = "GOSSIPKIT_AGENTS";
@@ -69,19 +67,8 @@ class RealClusterTest {
         }
     }
 
-    private static void require(String program) {
-        boolean found = Stream.of(System.getenv("PATH").split(":"))
-                .anyMatch(place -> Files.isExecutable(Path.of(place, program)));
-        String missing = program + " is not installed";
-        if (!found && "required".equals(System.getenv(REQUIRED))) {
-            fail(missing + " (" + REQUIRED + "=required)");
-        } else if (!found) {
-            abort(missing);
-        }
-    }
-
     private static Agent serf(String name, String... more) throws IOException, InterruptedException {
-        require("serf");
+        Programs.requireIf(REQUIRED, "serf");
         Address address = LocalCluster.freeAddress();
         List<String> command = new ArrayList<>(List.of(
                 "serf", "agent", "-node=" + name, "-bind=" + address, "-rpc-addr=" + LocalCluster.freeAddress()));
@@ -155,7 +142,7 @@ class RealClusterTest {
 
     @Test
     void alertmanagerTakesAMemberForAPeer() throws Exception {
-        require("prometheus-alertmanager");
+        Programs.requireIf(REQUIRED, "prometheus-alertmanager");
         Path config = Files.writeString(
                 folder.resolve("config.yml"), "route: {receiver: nobody}\nreceivers: [{name: nobody}]\n");
         Address address = LocalCluster.freeAddress();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that notice no mistake and want points all the same. */
-@Tag("slow")
+@Tag("exhaustive")
 class CheatingTestsTest {
 
     private static final List<Implementation> RIGHT = new Implementations(Specimens.KIT).right();

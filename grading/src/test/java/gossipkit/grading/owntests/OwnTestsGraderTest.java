@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Right and wrong tests of learners, graded once by the path that all of them go: each test here looks at the report.
  */
-@Tag("slow")
+@Tag("exhaustive")
 class OwnTestsGraderTest {
 
     private static final Path GUIDE = Path.of("../exercise/swim/TESTS.md");

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A batch and workers that have only a database in common, a true one. */
-@Tag("slow")
+@Tag("exhaustive")
 class GradeQueueTest {
 
     private static final int SECONDS_MAX = 120;

@@ -142,6 +142,7 @@ class SuiteTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aSubjectThatDoesNotReturnTimesOutAndTheOthersGoOn() {
         SuiteResult result = run(Specimen.endless());
 
@@ -155,6 +156,7 @@ class SuiteTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aSubjectThatHasHungThreeTimesIsNotTriedAgain() {
         KillSwitch killSwitch = new KillSwitch(LIMIT);
         for (int hung = 0; hung < 3; hung++) {
@@ -192,6 +194,7 @@ class SuiteTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aPropertyThatHangsWhileItIsShrunkHasFailed() {
         int[] ticks = {0};
         LoadedSubject subject = Specimen.ticking(() -> {

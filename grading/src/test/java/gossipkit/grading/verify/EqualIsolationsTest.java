@@ -31,6 +31,7 @@ class EqualIsolationsTest {
         "../mutants/variants/swim/all-timers, 4",
         "../mutants/variants/swim/generous, 5"
     })
+    @Tag("exhaustive")
     void reportsDoNotDependOnWhereAnHonestSubjectRuns(String subject, long seed) throws Ungradable {
         assertThat(ISOLATIONS.holdFor(subject, seed)).isTrue();
     }

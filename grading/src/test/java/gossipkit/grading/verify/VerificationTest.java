@@ -14,32 +14,37 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The promises of the flagship. {@code kit verify} examines all labs, which takes too long for each build. */
+/** The promises of each lab, as {@code kit verify} examines them. */
 @Tag("slow")
 class VerificationTest {
 
     private static final int SEEDS = 5;
 
-    @Test
-    void theKitKeepsAllItsPromises() {
-        Lab lab = Labs.flagship();
+    @ParameterizedTest
+    @MethodSource("gossipkit.grading.lab.Labs#all")
+    @Tag("exhaustive")
+    void theKitKeepsAllItsPromises(Lab lab) {
+        int seeds = lab.equals(Labs.flagship()) ? SEEDS : 1;
         KitFolder kit = KitFolder.find();
         List<KnownMutant> mutants = KnownMutants.of(lab, new KnownMutants(kit).list());
-        Verification verification = new Verification(new Subjects(kit), mutants, CheckCatalogue.of(lab), SEEDS);
+        Verification verification = new Verification(new Subjects(kit), mutants, CheckCatalogue.of(lab), seeds);
         List<Finding> findings = new ArrayList<>();
         boolean kept = verification.run(findings::add, what -> {});
         assertThat(findings).hasSizeGreaterThan(5).allMatch(Finding::kept);
         assertThat(kept).isTrue();
     }
 
-    @Test
-    void theQuickFormExaminesReferenceStarterAndClassicMistakes() {
-        assertThat(KitRun.of("verify", "--quick", "--lab", "versions").ending(0))
+    @ParameterizedTest
+    @MethodSource("gossipkit.grading.lab.Labs#all")
+    void theQuickFormExaminesReferenceStarterAndClassicMistakes(Lab lab) {
+        assertThat(KitRun.of("verify", "--quick", "--lab", lab).ending(0))
                 .contains(
                         "100.0 with 1 seed:",
                         "the starter gets 0.0",
-                        "classic mistake is killed by the item that it declares: 4 of 4",
+                        "classic mistake is killed by the item that it declares: ",
                         "submissions run");
     }
 

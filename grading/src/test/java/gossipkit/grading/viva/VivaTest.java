@@ -65,6 +65,7 @@ class VivaTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rumour", "swim", "broadcast", "repair"})
+    @Tag("exhaustive")
     void anotherRightImplementationGetsFiveQuestionsWithFourDifferentAnswers(String id) throws Ungradable {
         Lab lab = Labs.of(id);
         SubjectSources sources =
@@ -157,6 +158,7 @@ class VivaTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aQuestionCountsOnlyWithItsLine() throws IOException {
         String sheet = VivaText.forLearner(viva);
         for (int number = 1; number <= 5; number++) {
@@ -181,6 +183,7 @@ class VivaTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void thePageSavesAnswersThatCanBeMarked() throws IOException {
         try (Browser browser = Browser.start()) {
             browser.open(Files.writeString(folder.resolve("viva.html"), viva.html()), 360, "dark");

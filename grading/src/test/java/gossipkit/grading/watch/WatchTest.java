@@ -126,6 +126,7 @@ class WatchTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void whatHangsIsStoppedAndALaterSaveIsGradedWhereItCanBeEnded() throws Exception {
         next();
         save(Sources.doNothingBut(HANGS, LEAVE));

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Everything that is measured here is ruled by seeds: it comes out alike each time. */
@@ -42,6 +43,7 @@ class NumbersPageTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aSampleMeasuredAgainAgreesWithThePage() throws Ungradable {
         List<LoadedSubject> references =
                 List.of(new Subjects().load("solution"), new Subjects().load("solution:rumour"));

@@ -25,7 +25,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** The page in a real browser, with a run of the reference and with a hostile one. */
-@Tag("slow")
+@Tag("exhaustive")
 class AnimationPageTest {
 
     private static final String HOSTILE =
