@@ -6,19 +6,21 @@
 
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
-<p class="eyebrow">Gossip Kit ${reference.kit()} · instructor's report · ${report.seedText()}</p>
-<h1>How good the checks are</h1>
+<p class="eyebrow">Gossip Kit ${reference.kit()} · instructor's report · ${report.seedText()} · <a href="${page.index()}">all labs</a></p>
+<h1>How good the checks are: ${report.lab().id()}</h1>
+<p class="soft">${report.lab().title()}</p>
 </header>
 <main class="stack">
 <section class="card stack" id="scores">
 <h2>Scores</h2>
 <dl class="facts">
 <dt>known mutants</dt><dd>killed / all = ${report.score().toString()}</dd>
-@if(report.pit().isPresent())
-<dt>PIT on the reference</dt><dd>killed / (all - ${report.pit().get().proven()} proven equivalent) = ${report.pit().get().score().toString()}</dd>
+@template.instructor.formula(outcome = report.pit().reference())
+@if(!report.pit().variants().isEmpty())
+@template.instructor.formula(outcome = report.pit().ofVariants())
 @endif
 <dt>the reference</dt><dd>${reference.score().toString()} of ${reference.maxScore()} points, bonus ${reference.bonus().toString()} of ${reference.bonusMax()}</dd>
-<dt>rules without a check</dt><dd>${report.unguarded().isEmpty() ? "none" : String.join(", ", report.unguarded())}</dd>
+<dt>rules without a check</dt><dd>${report.unguardedText()}</dd>
 </dl>
 <p><a href="mutation-report.html">All mutants in the source code of the reference</a>, with the checks that kill them</p>
 </section>

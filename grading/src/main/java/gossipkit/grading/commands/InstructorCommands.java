@@ -24,6 +24,7 @@ public final class InstructorCommands implements MoreCommands {
                 new PackCommand(equipment),
                 new HiddenSeedCommand(),
                 new SoakCommand(equipment),
+                new PitCommand(equipment),
                 new WorkerCommand(),
                 new BatchWorkerCommand(equipment));
     }

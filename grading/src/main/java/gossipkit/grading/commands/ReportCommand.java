@@ -1,23 +1,23 @@
 package gossipkit.grading.commands;
 
-import gossipkit.grading.GraderFault;
+import gossipkit.grading.check.CheckCatalogue;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
-import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.instructor.InstructorFolder;
 import gossipkit.grading.instructor.InstructorReport;
-import gossipkit.grading.instructor.PitResults;
-import gossipkit.grading.mutation.KillMatrix;
+import gossipkit.grading.instructor.LabReports;
+import gossipkit.grading.instructor.MinimumScore;
+import gossipkit.grading.instructor.PitLookup;
+import gossipkit.grading.instructor.ResultCache;
+import gossipkit.grading.lab.Lab;
+import gossipkit.grading.lab.Labs;
 import gossipkit.grading.subject.KitFolder;
-import gossipkit.grading.subject.KnownMutants;
-import gossipkit.grading.subject.SubjectFinder;
-import gossipkit.grading.subject.SubjectSources;
-import gossipkit.grading.subject.Subjects;
-import gossipkit.grading.subject.Ungradable;
 import java.io.PrintWriter;
-import java.nio.file.Files;
+import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,15 +30,17 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "report",
         description = {
-            "Report how good the checks are: which check catches which mutant, what survives and why.",
-            "PIT's results come from the last mvn -Pmutation verify, if you ran it."
+            "Report how good the checks of each lab are: which check catches which mutant, what survives and why.",
+            "A lab that has not changed is not graded or mutated again."
         },
         exitCodeListHeading = "Exit status:%n",
-        exitCodeList = {"0:written", "2:wrong usage", "4:the grader itself failed"})
+        exitCodeList = {
+            "0:written",
+            "1:written, but a lab does not reach --min-score",
+            "2:wrong usage",
+            "4:the grader itself failed"
+        })
 final class ReportCommand implements Callable<Integer> {
-
-    private static final Path PIT = Path.of("solution/target/pit-reports/mutations.xml");
-    private static final Path EQUIVALENT = Path.of("solution/equivalent-mutations.txt");
 
     private final Equipment equipment;
 
@@ -52,14 +54,30 @@ final class ReportCommand implements Callable<Integer> {
             description = "Folder for the report. If it has an older report, the new one lists the changes.")
     private Path out;
 
-    @Mixin
-    private Options.WhichLab lab;
+    @Option(names = "--lab", paramLabel = "LAB", split = ",", description = "Only these labs (default: all).")
+    private List<String> labNames = List.of();
 
     @Mixin
     private InstructorOptions.Seeds seeds;
 
-    @Option(names = "--pit", paramLabel = "FILE", description = "PIT's mutations.xml (default: the last run's).")
-    private Path pit;
+    @Option(
+            names = "--with-pit",
+            description = "First run PIT on each reference and correct variant that has no current results.")
+    private boolean withPit;
+
+    @Option(
+            names = "--pit",
+            paramLabel = "FILE",
+            description = "PIT's mutations.xml for the references of any labs; can be repeated (default: the results of"
+                    + " the last --with-pit or mvn -Pmutation verify).")
+    private List<Path> pitFiles = List.of();
+
+    @Option(
+            names = "--min-score",
+            paramLabel = "P",
+            description = "End with status 1 if a score of a lab is below P percent, if PIT has not run on its"
+                    + " reference, or if results are stale.")
+    private BigDecimal minScore;
 
     ReportCommand(Equipment equipment) {
         this.equipment = equipment;
@@ -67,47 +85,74 @@ final class ReportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        // Whatever is wrong with an option or a file is said before anybody has to wait.
         seeds.requireOne();
+        Optional<MinimumScore> minimum = Optional.ofNullable(minScore).map(MinimumScore::new);
+        List<Lab> labs = labs();
         KitFolder kit = KitFolder.find();
-        KnownMutants mutants = new KnownMutants(kit);
-        try {
-            SubjectSources reference = new Subjects().find(SubjectFinder.solution(lab.one()));
-            // Whatever is wrong with a file is said before anybody has to wait.
-            InstructorFolder folder = new InstructorFolder(out);
-            Optional<PitResults> found = pitFile(kit).map(file -> pit(file, kit, reference));
-            show(folder.write(InstructorReport.of(matrix(mutants), found, reference, mutants)));
-            return ExitStatus.OK.code();
-        } catch (Ungradable why) {
-            throw new GraderFault(why.subject() + " cannot be read: " + why.reason(), why);
+        ResultCache cache = ResultCache.of(kit);
+        LabReports labReports = new LabReports(kit, cache);
+        PitLookup pit = new PitLookup(kit, cache, pitFiles, spec.commandLine().getErr()::println);
+        InstructorFolder folder = new InstructorFolder(out);
+
+        List<InstructorReport> reports = new ArrayList<>();
+        for (Lab lab : labs) {
+            InstructorReport report =
+                    report(lab, labReports, pit, lab + " (lab " + (reports.size() + 1) + " of " + labs.size() + ")");
+            show(report);
+            reports.add(report);
         }
+        folder.write(reports);
+        List<String> shortfalls = minimum.stream()
+                .flatMap(score -> reports.stream().flatMap(report -> score.shortfalls(report).stream()))
+                .toList();
+        showEnd(reports, shortfalls);
+        return (shortfalls.isEmpty() ? ExitStatus.OK : ExitStatus.BELOW).code();
     }
 
-    private Optional<Path> pitFile(KitFolder kit) {
-        return pit != null
-                ? Optional.of(pit)
-                : Optional.of(kit.root().resolve(PIT)).filter(Files::exists);
+    private List<Lab> labs() {
+        List<Lab> named = labNames.stream().map(Labs::of).toList();
+        return Labs.all().stream()
+                .filter(lab -> named.isEmpty() || named.contains(lab))
+                .toList();
     }
 
-    private PitResults pit(Path file, KitFolder kit, SubjectSources reference) {
-        return PitResults.read(
-                file,
-                kit.root().resolve(EQUIVALENT),
-                reference.files(),
-                equipment.checks().apply(lab.one()).checks());
-    }
-
-    private KillMatrix matrix(KnownMutants mutants) {
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "mutants")) {
-            return seeds.run(equipment, lab.one()).run(KnownMutants.of(lab.one(), mutants.list()), progress);
+    private InstructorReport report(Lab lab, LabReports labReports, PitLookup pit, String heading) {
+        CheckCatalogue checks = equipment.checks().apply(lab);
+        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), heading)) {
+            if (withPit) {
+                pit.update(checks, progress::show);
+            }
+            return labReports.of(
+                    lab,
+                    seeds.run(equipment, lab),
+                    pit.find(checks),
+                    (done, total) -> progress.show("known mutants, " + (done - 1) + " of " + (total - 1)));
         }
     }
 
     private void show(InstructorReport report) {
         PrintWriter screen = spec.commandLine().getOut();
-        screen.println("known mutants killed: " + report.score());
-        screen.println("PIT on the reference: "
-                + report.pit().map(found -> found.score().toString()).orElse("not run; mvn -Pmutation verify runs it"));
-        screen.println("report: " + out.resolve("report.html"));
+        screen.println(report.lab());
+        screen.println("  known mutants killed: " + report.score());
+        screen.println("  PIT on the reference: " + report.pit().reference().text());
+        screen.println("  PIT on the variants:  " + report.pit().variantsText());
+        screen.flush();
+    }
+
+    private void showEnd(List<InstructorReport> reports, List<String> shortfalls) {
+        PrintWriter screen = spec.commandLine().getOut();
+        if (reports.stream().anyMatch(report -> report.pit().isStale())) {
+            screen.println("stale: the code or the checks have changed since PIT ran.");
+        }
+        if (!reports.stream().allMatch(report -> report.pit().isComplete())) {
+            screen.println("To run PIT, add --with-pit.");
+        }
+        screen.println("report: " + out.resolve(reports.size() == 1 ? "report.html" : InstructorFolder.INDEX));
+        if (minScore != null) {
+            screen.println(shortfalls.isEmpty() ? "--min-score is reached." : "--min-score is not reached:");
+            shortfalls.forEach(reason -> screen.println("  " + reason));
+        }
         screen.flush();
     }
 }

@@ -62,6 +62,7 @@ final class Changes {
 
     private void comparePit() {
         compare("PIT", text(before.pit()), text(now.pit()));
+        compare("PIT on the variants", text(before.variants()), text(now.variants()));
         if (before.pit() != null && now.pit() != null) {
             missing(now.survivors(), before.survivors()).forEach(one -> found.add("survives PIT now: " + one));
             missing(before.survivors(), now.survivors()).forEach(one -> found.add("no longer survives PIT: " + one));
@@ -69,7 +70,7 @@ final class Changes {
     }
 
     private static String text(Score score) {
-        return score == null ? "no results" : score.toString();
+        return score == null ? "no current results" : score.toString();
     }
 
     /** Those of the first that are not in the second. */

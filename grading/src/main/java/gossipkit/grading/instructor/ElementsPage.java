@@ -3,6 +3,7 @@ package gossipkit.grading.instructor;
 import gossipkit.grading.html.Asset;
 import gossipkit.grading.html.Page;
 import gossipkit.grading.html.Templates;
+import gossipkit.grading.lab.Lab;
 
 /**
  * {@code mutation-report.html}: the report that all tools for mutation tests share, by mutation-testing-elements, on
@@ -20,12 +21,14 @@ final class ElementsPage {
      * @param json {@code mutation-report.json}
      * @throws gossipkit.grading.GraderFault if the library is not on the class path
      */
-    static String of(String json) {
+    static String of(Lab lab, String json) {
         // In JSON a < can only be in a string; what the sources say must not end the script.
         String data = json.replace("<", "\\u003c");
         String script = "\n" + Asset.text(LIBRARY).replace("</script", "<\\/script")
+                + "\ndocument.querySelector('mutation-test-report-app').setAttribute('title-postfix', '" + lab
+                + " - Gossip Kit');"
                 + "\ndocument.querySelector('mutation-test-report-app').report = " + data + ";\n";
-        Page page = Page.of("Mutation report - Gossip Kit")
+        Page page = Page.of("Mutation report of " + lab + " - Gossip Kit")
                 .withStyle("body { overflow-wrap: normal; }")
                 .withScript(script);
         return Templates.fill("instructor/elements.jte", page);

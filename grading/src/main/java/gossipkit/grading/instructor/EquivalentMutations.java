@@ -24,10 +24,14 @@ final class EquivalentMutations {
         this.proofs = proofs;
     }
 
-    /** @throws UsageError if the file cannot be read */
+    /**
+     * Empty if there is no such file.
+     *
+     * @throws UsageError if it cannot be read
+     */
     static EquivalentMutations read(Path file) {
         try {
-            return parse(Files.readAllLines(file));
+            return parse(Files.exists(file) ? Files.readAllLines(file) : List.of());
         } catch (IOException e) {
             throw new UsageError("cannot read " + file + ", the list of equivalent mutations");
         }

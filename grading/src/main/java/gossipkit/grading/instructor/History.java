@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.GraderFault;
 import gossipkit.grading.UsageError;
+import gossipkit.grading.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,10 +37,31 @@ record History(int schema, List<Snapshot> reports) {
             return new History(SCHEMA, List.of());
         }
         try {
-            return MAPPER.readValue(Files.readString(file), History.class);
+            History history = MAPPER.readValue(Files.readString(file), History.class);
+            if (history == null
+                    || history.reports == null
+                    || !history.reports.stream().allMatch(History::isWhole)) {
+                throw foreign(file);
+            }
+            return history;
         } catch (IOException e) {
-            throw new UsageError(file + " is not a history that this kit has written: move it away to begin a new one");
+            throw foreign(file);
         }
+    }
+
+    private static boolean isWhole(Snapshot report) {
+        return report != null && report.checks() != null && report.mutants() != null && report.survivors() != null;
+    }
+
+    private static UsageError foreign(Path file) {
+        return new UsageError(file + " is not a history that this kit has written: move it away to begin a new one");
+    }
+
+    /** Only the reports of that lab. */
+    History about(Lab lab) {
+        return new History(
+                schema,
+                reports.stream().filter(report -> report.lab().equals(lab)).toList());
     }
 
     Optional<Snapshot> last() {

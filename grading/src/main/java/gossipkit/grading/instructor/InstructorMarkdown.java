@@ -10,12 +10,15 @@ import java.util.stream.Collectors;
 /** {@code report.md}: what counts of the report, for the summary of a job. */
 public final class InstructorMarkdown {
 
+    /** GitHub drops a summary of more than 1 MiB. */
+    private static final int LIST_LINES_MAX = 30;
+
     private InstructorMarkdown() {}
 
     /** The whole text. */
     public static String of(InstructorReport report) {
         GradeReport reference = report.matrix().reference();
-        return "# How good the checks are\n\n"
+        return "# How good the checks are: " + report.lab() + "\n\n"
                 + "Gossip Kit " + reference.kit() + ", " + report.seedText()
                 + ". The reference has " + reference.score() + " of " + Points.of(reference.maxScore())
                 + " points, bonus " + reference.bonus() + " of " + reference.bonusMax() + ".\n\n"
@@ -29,27 +32,35 @@ public final class InstructorMarkdown {
     private static String scores(InstructorReport report) {
         return "| mutation score | killed / all that could be |\n|---|---|\n"
                 + "| known mutants | " + report.score() + " |\n"
-                + "| PIT on the reference | "
-                + report.pit()
-                        .map(pit -> pit.score() + ", without " + pit.proven() + " that are proven equivalent")
-                        .orElse("not run: `mvn -Pmutation verify`")
-                + " |\n\n";
+                + "| PIT on the reference | " + score(report.pit().reference()) + " |\n"
+                + (report.pit().variants().isEmpty()
+                        ? ""
+                        : "| PIT on the variants | " + score(report.pit().ofVariants()) + " |\n")
+                + "\n";
+    }
+
+    private static String score(PitOutcome outcome) {
+        return outcome.results()
+                .map(pit -> pit.score() + ", without " + pit.proven() + " that are proven equivalent")
+                .orElse(outcome.text() + ": add `--with-pit`, or run `mvn -Pmutation verify`");
     }
 
     private static String survivors(InstructorReport report) {
         List<String> open = report.survivors().stream()
-                .map(result -> "- `mutant:" + result.mutant().id() + "`: "
-                        + result.mutant().title() + " (" + result.status() + ")\n")
+                .map(result -> "`mutant:" + result.mutant().id() + "`: "
+                        + result.mutant().title() + " (" + result.status() + ")")
                 .collect(Collectors.toList());
-        report.pit().stream()
-                .flatMap(pit -> pit.survivors().stream())
-                .filter(PitMutation::isOpen)
-                .map(mutation -> "- PIT: `" + mutation.key().replace("`", "'") + "`\n")
-                .forEach(open::add);
-        String none = report.pit().isPresent()
+        for (PitOutcome outcome : report.pit().all()) {
+            String where = outcome.equals(report.pit().reference()) ? "PIT" : "PIT, " + outcome.name();
+            outcome.results().stream()
+                    .flatMap(pit -> pit.survivors().stream())
+                    .filter(PitMutation::isOpen)
+                    .forEach(mutation -> open.add(where + ": `" + mutation.key().replace("`", "'") + "`"));
+        }
+        String none = report.pit().isComplete()
                 ? "None that is not proven equivalent.\n"
-                : "No known mutant survives. PIT: not run.\n";
-        return "## Survivors\n\n" + (open.isEmpty() ? none : String.join("", open)) + "\n";
+                : "None is known, but PIT's results are " + (report.pit().isStale() ? "stale" : "missing") + ".\n";
+        return "## Survivors\n\n" + (open.isEmpty() ? none : list(open)) + "\n";
     }
 
     private static String changes(InstructorReport report) {
@@ -60,10 +71,13 @@ public final class InstructorMarkdown {
                 + "\n";
     }
 
-    private static String list(List<String> changes) {
-        return changes.stream()
-                .map(change -> "- " + change.replace("|", "\\|") + "\n")
-                .collect(Collectors.joining());
+    private static String list(List<String> entries) {
+        int more = entries.size() - LIST_LINES_MAX;
+        return entries.stream()
+                        .limit(LIST_LINES_MAX)
+                        .map(entry -> "- " + entry + "\n")
+                        .collect(Collectors.joining())
+                + (more > 0 ? "- and " + more + " more, in the lab's `report.html`\n" : "");
     }
 
     private static String rules(InstructorReport report) {

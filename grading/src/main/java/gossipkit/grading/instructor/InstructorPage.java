@@ -12,32 +12,22 @@ import java.util.List;
  *
  * @param report what is shown
  * @param checks what each check is good for
+ * @param index the link to the page of all labs
  */
-public record InstructorPage(InstructorReport report, List<CheckKills> checks) {
+public record InstructorPage(InstructorReport report, List<CheckKills> checks, String index) {
 
     /** The whole page. */
-    public static String of(InstructorReport report) {
+    public static String of(InstructorReport report, String index) {
         return Templates.fill(
                 "instructor/report.jte",
-                new InstructorPage(report, report.matrix().checks()));
+                new InstructorPage(report, report.matrix().checks(), index));
     }
 
     /** For the layout. */
     public Page page() {
-        return Page.of("Instructor's report - Gossip Kit")
+        return Page.of("How good the checks of " + report.lab() + " are - Gossip Kit")
                 .withStyle(Asset.text("sortable.css") + Asset.text("instructor.css"))
                 .withScript(Asset.text("sortable.js") + Asset.text("instructor.js"));
-    }
-
-    /** What survived PIT, the unexplained first. */
-    public List<PitMutation> pitSurvivors() {
-        return report.pit().map(PitResults::survivors).orElse(List.of());
-    }
-
-    /** How many survivors nobody has explained. */
-    public long openSurvivors() {
-        return report.survivors().size()
-                + pitSurvivors().stream().filter(PitMutation::isOpen).count();
     }
 
     /** Where the other page shows what a mutant changes. */

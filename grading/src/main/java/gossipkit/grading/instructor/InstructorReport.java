@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor;
 
+import gossipkit.grading.lab.Lab;
 import gossipkit.grading.lab.Rule;
 import gossipkit.grading.mutation.KillMatrix;
 import gossipkit.grading.mutation.MutantResult;
@@ -15,18 +16,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * How good the checks are.
+ * How good the checks of one lab are.
  *
  * @param matrix the known mutants against the checks
  * @param differences what each known mutant changes in the reference, by its id
- * @param pit what PIT found, if it has been run
+ * @param pit what PIT found
  * @param sources the text of the reference's files, by name
  * @param changes what is otherwise than in the last report; empty if this is the first
  */
 public record InstructorReport(
         KillMatrix matrix,
         Map<String, Difference> differences,
-        Optional<PitResults> pit,
+        PitFindings pit,
         SortedMap<String, String> sources,
         Optional<List<String>> changes) {
 
@@ -37,8 +38,7 @@ public record InstructorReport(
      * @throws Ungradable if a mutant cannot be made
      */
     public static InstructorReport of(
-            KillMatrix matrix, Optional<PitResults> pit, SubjectSources reference, KnownMutants mutants)
-            throws Ungradable {
+            KillMatrix matrix, PitFindings pit, SubjectSources reference, KnownMutants mutants) throws Ungradable {
         Map<String, Difference> differences = new TreeMap<>();
         for (MutantResult result : matrix.mutants()) {
             String id = result.mutant().id();
@@ -46,6 +46,11 @@ public record InstructorReport(
                     id, Difference.of(reference.files(), mutants.sources(id).files()));
         }
         return new InstructorReport(matrix, differences, pit, reference.files(), Optional.empty());
+    }
+
+    /** Whose checks they are. */
+    public Lab lab() {
+        return matrix.reference().lab();
     }
 
     /** The seeds of the matrix, in words. */
@@ -74,6 +79,31 @@ public record InstructorReport(
                 .filter(rule -> !guarded.contains(rule))
                 .map(Rule::id)
                 .toList();
+    }
+
+    /** The same as a list in words. */
+    public String unguardedText() {
+        return unguarded().isEmpty() ? "none" : String.join(", ", unguarded());
+    }
+
+    /** How many known mutants and mutations survive without a proof. */
+    public long openSurvivors() {
+        return survivors().size() + pit.openSurvivors();
+    }
+
+    /** The same in words, which say so if PIT may find more. */
+    public String openSurvivorsText() {
+        return openSurvivors() + (pit.isComplete() ? "" : " known");
+    }
+
+    /** How much has changed since the last report. */
+    public String changesText() {
+        return changes.map(found -> switch (found.size()) {
+                    case 0 -> "no change";
+                    case 1 -> "1 change";
+                    default -> found.size() + " changes";
+                })
+                .orElse("first report");
     }
 
     /** The same, compared with an earlier one. */

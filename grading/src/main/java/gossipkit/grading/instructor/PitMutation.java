@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A mutation of the reference that PIT tried.
+ * A mutation that PIT tried.
  *
  * @param file the source file's name
  * @param line its number, from 1

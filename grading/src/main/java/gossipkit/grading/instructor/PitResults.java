@@ -1,32 +1,14 @@
 package gossipkit.grading.instructor;
 
-import gossipkit.grading.check.CheckInfo;
-import java.nio.file.Path;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedMap;
 
 /**
- * What PIT found in the reference.
+ * What PIT found in the reference, or in variants.
  *
  * @param mutations all that it tried
  */
 public record PitResults(List<PitMutation> mutations) {
-
-    /**
-     * Reads them.
-     *
-     * @param pit PIT's {@code mutations.xml}
-     * @param equivalent the list of equivalent mutations
-     * @param reference the text of the reference's files, by name
-     * @param checks the suite
-     * @throws gossipkit.grading.UsageError if a file cannot be read, or is about another reference
-     */
-    public static PitResults read(
-            Path pit, Path equivalent, SortedMap<String, String> reference, Collection<CheckInfo> checks) {
-        return of(new PitXml(reference, checks).read(pit), EquivalentMutations.read(equivalent));
-    }
 
     static PitResults of(List<PitMutation> mutations, EquivalentMutations equivalent) {
         return new PitResults(mutations.stream()

@@ -53,7 +53,7 @@ public final class SchemaJson {
         report.matrix().mutants().stream()
                 .filter(result -> difference(result).file().equals(name))
                 .forEach(result -> add(mutants, result, lines));
-        report.pit().map(PitResults::mutations).orElse(List.of()).stream()
+        report.pit().reference().results().map(PitResults::mutations).orElse(List.of()).stream()
                 .filter(mutation -> mutation.file().equals(name))
                 .forEach(mutation -> add(mutants, mutation, lines));
     }

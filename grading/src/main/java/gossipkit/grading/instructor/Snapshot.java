@@ -1,6 +1,9 @@
 package gossipkit.grading.instructor;
 
+import gossipkit.grading.lab.Lab;
+import gossipkit.grading.lab.Labs;
 import gossipkit.grading.mutation.MutantResult;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,6 +18,7 @@ import java.util.TreeMap;
  * @param mutants what became of each known mutant
  * @param pit PIT's score, or null
  * @param survivors the mutations that survived PIT, as their list names them
+ * @param variants PIT's score on the variants, or null
  */
 record Snapshot(
         String kit,
@@ -23,7 +27,8 @@ record Snapshot(
         List<String> checks,
         SortedMap<String, Fate> mutants,
         Score pit,
-        List<String> survivors) {
+        List<String> survivors,
+        Score variants) {
 
     /**
      * What became of a mutant.
@@ -43,10 +48,26 @@ record Snapshot(
                 report.matrix().seeds(),
                 report.matrix().checks().stream().map(check -> check.check()).toList(),
                 fates,
-                report.pit().map(PitResults::score).orElse(null),
-                report.pit().stream()
+                score(report.pit().reference()),
+                report.pit().reference().results().stream()
                         .flatMap(pit -> pit.survivors().stream())
                         .map(PitMutation::key)
-                        .toList());
+                        .toList(),
+                score(report.pit().ofVariants()));
+    }
+
+    private static Score score(PitOutcome outcome) {
+        return outcome.results().map(PitResults::score).orElse(null);
+    }
+
+    /** Whose report it was: the lab that has the items of the most of its checks. */
+    Lab lab() {
+        return Labs.all().stream().max(Comparator.comparingLong(this::checksOf)).orElseThrow();
+    }
+
+    private long checksOf(Lab lab) {
+        return checks.stream()
+                .filter(check -> lab.item(check.split("\\.")[0]).isPresent())
+                .count();
     }
 }

@@ -53,6 +53,11 @@ public final class MutantRun {
         this.seeds = seeds;
     }
 
+    /** Which seeds it uses, as a key for kept results. */
+    public String seedText() {
+        return seed + "+" + seeds;
+    }
+
     /**
      * The reference first.
      *

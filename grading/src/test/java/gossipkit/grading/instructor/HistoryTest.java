@@ -40,10 +40,26 @@ class HistoryTest {
 
         String explained = Files.readString(Path.of("REPORTS.md"));
         try (Stream<Path> files = Files.list(folder)) {
-            assertThat(files.map(file -> "### " + file.getFileName() + "\n"))
+            assertThat(files.filter(Files::isRegularFile).map(file -> "### " + file.getFileName() + "\n"))
                     .isNotEmpty()
                     .allMatch(explained::contains);
         }
+    }
+
+    @Test
+    void aHistoryWithSeveralLabsAndNoVariantsIsSortedByLab() throws IOException {
+        String report = """
+                {"kit":"1.0.0","seed":1,"seeds":1,"checks":["%s"],"mutants":{},"pit":null,"survivors":[]}""";
+        Files.writeString(
+                folder.resolve("history.json"),
+                "{\"schema\":1,\"reports\":[" + report.formatted(SmallReport.ANSWERS) + ","
+                        + report.formatted("forged.the-forged-farewell") + "]}");
+
+        assertThat(write(Status.KILLED).changes().orElseThrow())
+                .contains("new check: " + SmallReport.SILENCE)
+                .noneMatch(change -> change.contains("forged"));
+        assertThat(History.in(folder).reports()).hasSize(2);
+        assertThat(History.in(folder.resolve("seal")).reports()).hasSize(1);
     }
 
     @Test
@@ -72,6 +88,8 @@ class HistoryTest {
     }
 
     private InstructorReport write(Status other) {
-        return new InstructorFolder(folder).write(SmallReport.report(List.of(SmallReport.ANSWERS), other));
+        return new InstructorFolder(folder)
+                .write(List.of(SmallReport.report(List.of(SmallReport.ANSWERS), other)))
+                .get(0);
     }
 }

@@ -13,7 +13,6 @@ import gossipkit.grading.subject.KnownMutants;
 import gossipkit.grading.subject.Subjects;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +22,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** The instructor's pages in a real browser. */
-@Tag("slow")
+@Tag("exhaustive")
 class InstructorPageTest {
 
     private static final List<String> SOME = List.of("no-indirect-probe", "hands-out-its-own-list");
@@ -44,9 +43,10 @@ class InstructorPageTest {
         List<KnownMutant> some =
                 known.list().stream().filter(one -> SOME.contains(one.id())).toList();
         KillMatrix matrix = new MutantRun(kit.subjects(), kit.outcomes(Swim.LAB), 1, 1).run(some, (done, total) -> {});
-        InstructorReport report = InstructorReport.of(matrix, Optional.empty(), new Subjects().find("solution"), known);
-        new InstructorFolder(real).write(report);
-        new InstructorFolder(hostile).write(SmallReport.report());
+        InstructorReport report =
+                InstructorReport.of(matrix, SmallReport.NO_PIT, new Subjects().find("solution"), known);
+        new InstructorFolder(real).write(List.of(report));
+        new InstructorFolder(hostile).write(List.of(SmallReport.report()));
     }
 
     @AfterAll
@@ -68,6 +68,21 @@ class InstructorPageTest {
         assertThat(browser.find("#changes").getText()).contains("first report");
         assertThat(mutants()).containsExactly("no-indirect-probe", "hands-out-its-own-list");
         assertThat(browser.all(".matrix td.alone")).hasSize(1);
+    }
+
+    @Test
+    void theIndexLeadsToEachLabAndBack() {
+        open(hostile, "index.html", 360, "dark");
+        assertThat(browser.violations()).isEmpty();
+        assertThat(browser.sidewaysScroll()).isZero();
+
+        open(hostile, "index.html", 1_280, "light");
+        assertThat(browser.violations()).isEmpty();
+        assertThat(browser.find(".labs tbody").getText()).contains("swim", "50.0 % 1 / 2", "V1, V2", "first report");
+        browser.find(".labs tbody a").click();
+        assertThat(browser.find("h1").getText()).endsWith("swim");
+        browser.find(".page-head a").click();
+        assertThat(browser.all(".labs tbody tr")).hasSize(1);
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,12 +30,9 @@ class PitResultsTest {
     @TempDir
     private Path folder;
 
-    private final PitXml xml = new PitXml(
-            SmallReport.sources(SmallReport.SOURCE), CheckCatalogue.of(Swim.LAB).checks());
-
     @Test
     void pitsTestsAreTheKitsChecks() throws IOException {
-        PitMutation mutation = xml.read(file(
+        PitMutation mutation = read(file(
                         "true",
                         "KILLED",
                         3,
@@ -60,7 +58,7 @@ class PitResultsTest {
                 "",
                 "Third.three | MathMutator | y",
                 "    Another proof."));
-        PitResults results = PitResults.of(xml.read(file("false", "SURVIVED", 3, "")), list);
+        PitResults results = PitResults.of(read(file("false", "SURVIVED", 3, "")), list);
 
         assertThat(results.survivors()).singleElement().satisfies(survivor -> {
             assertThat(survivor.proof()).contains("It is 1 anyway.");
@@ -82,14 +80,23 @@ class PitResultsTest {
     }
 
     @Test
-    void aReportAboutOtherSourcesIsRefused() throws IOException {
-        Path file = file("true", "KILLED", 99, "");
-        assertThatThrownBy(() -> xml.read(file))
-                .isInstanceOf(UsageError.class)
-                .hasMessageContaining("another Pinger.java: run mvn -Pmutation verify again");
-        assertThatThrownBy(() -> xml.read(folder.resolve("nowhere.xml")))
+    void aReportAboutOtherSourcesHasNoResults() throws IOException {
+        assertThat(results(file("true", "KILLED", 99, ""))).isEmpty();
+        assertThatThrownBy(() -> read(folder.resolve("nowhere.xml")))
                 .isInstanceOf(UsageError.class)
                 .hasMessageContaining("make it with mvn -Pmutation verify");
+    }
+
+    private static List<PitMutation> read(Path file) {
+        return results(file).orElseThrow().mutations();
+    }
+
+    private static Optional<PitResults> results(Path file) {
+        return PitXml.read(file)
+                .results(
+                        "gossipkit.solution.swim",
+                        SmallReport.sources(SmallReport.SOURCE),
+                        CheckCatalogue.of(Swim.LAB).checks());
     }
 
     private Path file(String detected, String status, int line, String tests) throws IOException {

@@ -27,7 +27,13 @@ final class SmallReport {
     static final String ANSWERS = "ping_ack.ping-is-answered-with-an-ack";
     static final String SILENCE = "ping_ack.silence-is-noticed";
 
+    static final PitFindings NO_PIT = new PitFindings(PitOutcome.missing("reference", false), List.of());
+
     private SmallReport() {}
+
+    static InstructorReport with(InstructorReport report, PitFindings pit) {
+        return new InstructorReport(report.matrix(), report.differences(), pit, report.sources(), report.changes());
+    }
 
     static InstructorReport report() {
         return report(List.of(ANSWERS), Status.SURVIVED);
@@ -57,7 +63,7 @@ final class SmallReport {
                 Map.of(
                         "mute", difference("        return 1;", "        return \"</script>\";"),
                         "two", difference("        return 1;", "        return 2;")),
-                Optional.of(pit()),
+                new PitFindings(PitOutcome.current("reference", pit()), List.of()),
                 sources(SOURCE),
                 Optional.empty());
     }

@@ -1,0 +1,40 @@
+name: mutation
+
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  report:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      # The last report, to compare with, and the results of labs that have not changed.
+      - uses: actions/cache@v4
+        with:
+          path: |
+            target/mutation-report
+            grading/target/mutation
+          key: mutation-${{ github.run_id }}
+          restore-keys: mutation-
+      # Fails if a mutation of a reference survives without a proof.
+      - run: mvn -B -ntp -Pmutation verify
+      - run: grading/kit report --out target/mutation-report --min-score 75
+        if: ${{ !cancelled() }}
+      - run: cat target/mutation-report/report.md >> "$GITHUB_STEP_SUMMARY"
+        if: ${{ !cancelled() }}
+      - uses: actions/upload-artifact@v4
+        if: ${{ !cancelled() }}
+        with:
+          name: mutation-report
+          path: target/mutation-report
