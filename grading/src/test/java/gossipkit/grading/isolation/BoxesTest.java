@@ -2,6 +2,7 @@ package gossipkit.grading.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.Isolation;
 import gossipkit.grading.TemporaryFolder;
