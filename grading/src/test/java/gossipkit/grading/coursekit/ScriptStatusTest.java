@@ -126,6 +126,22 @@ class ScriptStatusTest {
         assertThat(said.lines()).contains("HOME=" + folder).noneMatch(line -> line.contains("a secret"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"due 12:30", "at last!"})
+    void jarsThatJavaCannotLoadFromTheirPathAreCopiedForTheRun(String name) throws Exception {
+        java(ANSWERS_CHECKS + "ls \"${@: -3:1}\"");
+        Files.move(
+                folder.resolve("grading"),
+                Files.createDirectory(folder.resolve(name)).resolve("grading"));
+        Path temporary = Files.createDirectory(folder.resolve("tmp"));
+
+        Script said = run(name + "/" + KIT, "labs", Map.of("TMPDIR", temporary.toString()));
+
+        assertThat(said.status()).as(said.toString()).isZero();
+        assertThat(said.lines()).singleElement().asString().startsWith(temporary + "/").endsWith("/kit.jar");
+        assertThat(temporary).isEmptyDirectory();
+    }
+
     @Test
     void javaGetsTheInputAndTheSignalsOfTheScript() throws Exception {
         java(ANSWERS_CHECKS + "trap 'echo stopping; exit 143' TERM; read -r line; echo \"$line\"; read -r never");
