@@ -2,6 +2,7 @@ package gossipkit.grading.coursekit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.kit.Programs;
 import gossipkit.grading.lab.Swim;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -129,6 +130,7 @@ class PlatformScoreTest {
     }
 
     private Script autograde(String grader) throws Exception {
+        Programs.require("python3");
         Platform.CLASSROOM50.writeFiles(kit, Swim.LAB);
         zip(grader);
         Map<String, String> runner = new HashMap<>();

@@ -138,7 +138,11 @@ class ScriptStatusTest {
         Script said = run(name + "/" + KIT, "labs", Map.of("TMPDIR", temporary.toString()));
 
         assertThat(said.status()).as(said.toString()).isZero();
-        assertThat(said.lines()).singleElement().asString().startsWith(temporary + "/").endsWith("/kit.jar");
+        assertThat(said.lines())
+                .singleElement()
+                .asString()
+                .startsWith(temporary + "/")
+                .endsWith("/kit.jar");
         assertThat(temporary).isEmptyDirectory();
     }
 
