@@ -81,9 +81,11 @@ public final class PitLookup {
         Path log = cache.folder().resolve("pit.log");
         for (PitTarget target : targets) {
             if (cached(target, code).isEmpty() && namedFile(target, checks).isEmpty()) {
-                String doing = "PIT on the " + target.name() + ", mutations done: ";
+                String doing =
+                        "PIT %d of %d, %s, ".formatted(targets.indexOf(target) + 1, targets.size(), target.name());
                 PitResults results = mavensFile(target, checks)
-                        .orElseGet(() -> PitProcess.run(target, checks, log, done -> progress.accept(doing + done)));
+                        .orElseGet(() -> PitProcess.run(
+                                target, checks, log, seconds -> progress.accept(doing + seconds + " s")));
                 cache.write(lab, target.name(), fingerprint(target, code), results);
             }
         }

@@ -18,7 +18,6 @@ import java.io.StringWriter;
 import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +31,6 @@ import java.util.function.LongConsumer;
 import java.util.jar.JarFile;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Runs PIT on one implementation. Maven's plugin cannot do this for variants: they all have the same class names, so
@@ -60,7 +58,7 @@ final class PitProcess {
 
     /**
      * @param log the file for what PIT prints
-     * @param progress told from time to time how many mutations are done
+     * @param progress told each second for how many seconds PIT has run: PIT itself reports only whole classes
      * @throws GraderFault if PIT fails, as it does when the unchanged code does not pass the checks
      */
     static PitResults run(PitTarget target, CheckCatalogue catalogue, Path log, LongConsumer progress) {
@@ -87,8 +85,8 @@ final class PitProcess {
                 .redirectOutput(log.toFile())
                 .start();
         try (ShutdownHook hook = new ShutdownHook(() -> kill(pit))) {
-            while (!pit.waitFor(1, TimeUnit.SECONDS)) {
-                progress.accept(mutationsDone());
+            for (long seconds = 1; !pit.waitFor(1, TimeUnit.SECONDS); seconds++) {
+                progress.accept(seconds);
             }
         } finally {
             kill(pit);
@@ -178,15 +176,6 @@ final class PitProcess {
 
     private String packageName() {
         return target.isReference() ? PitXml.referencePackage(target.lab()) : "gossipkit.exercise." + target.lab();
-    }
-
-    private long mutationsDone() throws IOException {
-        Path file = folder.resolve(RESULTS);
-        // Latin-1 never fails, although PIT may be in the middle of a character.
-        try (Stream<String> lines =
-                Files.exists(file) ? Files.lines(file, StandardCharsets.ISO_8859_1) : Stream.empty()) {
-            return lines.filter(line -> line.startsWith("<mutation ")).count();
-        }
     }
 
     private static void kill(Process pit) {
