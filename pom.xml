@@ -57,6 +57,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <jackson.version>2.22.3</jackson.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <xz.version>1.12</xz.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <java-diff-utils.version>4.17</java-diff-utils.version>
     <db-scheduler.version>16.12.0</db-scheduler.version>
@@ -200,6 +201,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tukaani</groupId>
+        <artifactId>xz</artifactId>
+        <version>${xz.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

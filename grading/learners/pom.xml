@@ -89,10 +89,14 @@
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
     </dependency>
-    <!-- Submissions come in zips and tars. -->
+    <!-- Submissions come in zips, tars and 7z archives. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tukaani</groupId>
+      <artifactId>xz</artifactId>
     </dependency>
     <dependency>
       <groupId>gg.jte</groupId>

@@ -1,3 +1,4 @@
+@import gossipkit.grading.report.FilesText
 @import gossipkit.grading.report.html.ReportPage
 
 @param ReportPage page
@@ -37,6 +38,10 @@
 </ol>
 </section>
 @template.report.bonus(page = page)
+@endif
+!{var files = FilesText.worthTelling(page.report().files(), page.report().lab());}
+@if(files.isPresent())
+@template.report.files(files = files.get())
 @endif
 @if(!page.report().printed().isBlank())
 <section class="card stack" aria-labelledby="printed">

@@ -45,6 +45,11 @@ public final class TextFile {
         return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     }
 
+    /** Whether the bytes are UTF-8 or UTF-16. For all others, {@link #decode} has to guess. */
+    public static boolean isUnicode(byte[] bytes) {
+        return !encoding(bytes).equals(WINDOWS_1252);
+    }
+
     /** Sources and tables begin with an ASCII character, or a mark: UTF-16 shows in the first two bytes. */
     private static Charset encoding(byte[] bytes) {
         int start = bytes.length < 2 ? 0x2020 : bytes[0] << 8 & 0xff00 | bytes[1] & 0xff;

@@ -85,6 +85,7 @@ public final class Batch {
         for (Submission submission : submissions) {
             try {
                 SubjectSources sources = submission.read(order.lab());
+                reports.found(submission, sources.selection());
                 GradeKey key = new GradeKey(GradeKey.hash(sources), suite, order.seed(), order.isolation());
                 jobs.computeIfAbsent(key, first -> job(key, sources, gathering)).add(submission);
             } catch (Ungradable why) {

@@ -1,5 +1,6 @@
 package gossipkit.grading.batch;
 
+import gossipkit.grading.FileSelection;
 import gossipkit.grading.Isolation;
 import gossipkit.grading.Verdict;
 import gossipkit.grading.classreport.Entry;
@@ -21,8 +22,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Writes the reports of each submission as soon as there is a grade, from whichever thread it comes. */
@@ -40,6 +43,7 @@ final class ReportWriter implements Graders.Answers {
     private final Consumer<BatchProgress> listener;
     private final Consumer<String> notices;
     private final List<Grade> grades = new ArrayList<>();
+    private final Map<String, Optional<FileSelection>> files = new ConcurrentHashMap<>();
     private int before;
 
     /**
@@ -89,6 +93,11 @@ final class ReportWriter implements Graders.Answers {
         write(job, report(why), OptionalLong.empty());
     }
 
+    /** Those files of it are graded. Submissions that share a grade each have their own. */
+    void found(Submission submission, Optional<FileSelection> chosen) {
+        files.put(submission.name(), chosen);
+    }
+
     /** That one cannot even be read. */
     void ungradable(Submission submission, Ungradable why) {
         write(submission, report(why), Optional.empty(), OptionalLong.empty());
@@ -114,7 +123,9 @@ final class ReportWriter implements Graders.Answers {
         }
     }
 
-    private void write(Submission submission, GradeReport full, Optional<Entry.Sources> compared, OptionalLong millis) {
+    private void write(
+            Submission submission, GradeReport shared, Optional<Entry.Sources> compared, OptionalLong millis) {
+        GradeReport full = shared.withFiles(files.getOrDefault(submission.name(), Optional.empty()));
         GradeReport report = order.view().of(full);
         Feedback feedback = Feedback.NONE;
         if (report.verdict().hasScore()) {
@@ -145,7 +156,7 @@ final class ReportWriter implements Graders.Answers {
             Path folder = order.privateOut()
                     .resolve("sources")
                     .resolve(GradeKey.hash(sources).substring(0, HASH_CHARS));
-            sources.files().forEach(new OutputFolder(folder)::write);
+            sources.files().forEach((file, text) -> OutputFolder.writeFile(folder.resolve(file), text));
             return folder;
         } catch (Ungradable changedSinceItWasGraded) {
             return submission.path();

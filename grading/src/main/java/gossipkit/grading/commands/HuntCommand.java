@@ -24,6 +24,7 @@ import gossipkit.grading.report.OutputFolder;
 import gossipkit.grading.subject.KitFolder;
 import gossipkit.grading.subject.KnownMutants;
 import gossipkit.grading.subject.Submission;
+import gossipkit.grading.subject.Ungradable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -129,9 +130,14 @@ final class HuntCommand implements Callable<Integer> {
         if (bug.isEmpty()) {
             return "got no bug in this hunt: use the same roster as at its beginning";
         }
-        Mark mark = marker.mark(submission, bug.get(), new Feedback(marks.adjustmentsOf(submission.name()), List.of()));
-        marks.enter(submission.name(), mark);
-        return mark.points() + ", " + mark.remark();
+        try {
+            Mark mark =
+                    marker.mark(submission, bug.get(), new Feedback(marks.adjustmentsOf(submission.name()), List.of()));
+            marks.enter(submission.name(), mark);
+            return mark.points() + ", " + mark.remark();
+        } catch (Ungradable why) {
+            return "no score: " + why.reason();
+        }
     }
 
     private void say(String line) {

@@ -1,5 +1,7 @@
 package gossipkit.grading.hunt;
 
+import gossipkit.grading.FileSelection;
+import gossipkit.grading.Resource;
 import gossipkit.grading.Sha256;
 import gossipkit.grading.Verdict;
 import gossipkit.grading.classreport.AlikeSources;
@@ -36,17 +38,33 @@ public record HuntMarker(
 
     private static final Points HALF = Points.of(50);
 
-    /** @throws GraderFault if the grader itself fails */
-    public Mark mark(Submission submission, Bug bug, Feedback feedback) {
+    /**
+     * @throws Ungradable if there is no mark, since the submission cannot be opened or is ambiguous
+     * @throws GraderFault if the grader itself fails
+     */
+    public Mark mark(Submission submission, Bug bug, Feedback feedback) throws Ungradable {
         Optional<String> notShown = whyNotShown(submission, bug);
-        Optional<String> notMended = whyNotMended(submission, bug);
+        Optional<String> notMended;
+        String graded = "";
+        try {
+            SubjectSources mended =
+                    submission.readChanged(grader.lab(), bug.source()).base();
+            graded = mended.selection()
+                    .map(FileSelection::graded)
+                    .filter(path -> !path.equals(grader.lab().exercise().file()))
+                    .map("; graded file: "::concat)
+                    .orElse("");
+            notMended = whyNotMended(mended, bug);
+        } catch (Ungradable why) {
+            notMended = reason(why);
+        }
         Points score = (notShown.isEmpty() ? HALF : Points.ZERO).plus(notMended.isEmpty() ? HALF : Points.ZERO);
         String reason = notShown.map("not shown: "::concat).orElse("shown") + "; "
-                + notMended.map("not mended: "::concat).orElse("mended");
+                + notMended.map("not mended: "::concat).orElse("mended") + graded;
         return Mark.of(score, reason, feedback, grader.lab().passMark());
     }
 
-    private Optional<String> whyNotShown(Submission submission, Bug bug) {
+    private Optional<String> whyNotShown(Submission submission, Bug bug) throws Ungradable {
         Lab lab = grader.lab();
         SubjectSources given = new SubjectSources(
                 "the class that you got",
@@ -55,7 +73,8 @@ public record HuntMarker(
         try {
             // Tests can print what they are tried with: that must not lead back to a hidden seed.
             long ofTests = new Sha256().add(seed + " tests of a hunt").number();
-            List<OwnTest> all = tests.tryOn(submission.read(lab, Hunt.TEST), given, bug.mutant(), ofTests, isolated);
+            SubjectSources own = submission.read(lab, Hunt.TEST, Resource.text(Hunt.class, Hunt.TEST));
+            List<OwnTest> all = tests.tryOn(own, given, bug.mutant(), ofTests, isolated);
             if (all.stream().anyMatch(test -> !test.kills().isEmpty())) {
                 return Optional.empty();
             }
@@ -68,20 +87,15 @@ public record HuntMarker(
         }
     }
 
-    private Optional<String> whyNotMended(Submission submission, Bug bug) {
+    private Optional<String> whyNotMended(SubjectSources mended, Bug bug) throws Ungradable {
         String file = grader.lab().exercise().file();
-        try {
-            SubjectSources mended = submission.read(grader.lab()).base().without(Hunt.TEST);
-            Fingerprinting prints = new Fingerprinting(List.of());
-            // Else the published solution would mend every bug.
-            if (prints.of(List.of(mended.files().get(file))).percentOfBoth(prints.of(List.of(bug.source())))
-                    < AlikeSources.PERCENT_MIN) {
-                return Optional.of(file + " is not the class that you got");
-            }
-            return whyNotFull(mended);
-        } catch (Ungradable why) {
-            return reason(why);
+        Fingerprinting prints = new Fingerprinting(List.of());
+        // Else the published solution would mend every bug.
+        if (prints.of(List.of(mended.files().get(file))).percentOfBoth(prints.of(List.of(bug.source())))
+                < AlikeSources.PERCENT_MIN) {
+            return Optional.of(file + " is not the class that you got");
         }
+        return whyNotFull(mended);
     }
 
     private Optional<String> whyNotFull(SubjectSources mended) throws Ungradable {
@@ -97,9 +111,12 @@ public record HuntMarker(
         }
     }
 
-    private static Optional<String> reason(Ungradable why) {
+    private static Optional<String> reason(Ungradable why) throws Ungradable {
         if (why.verdict() == Verdict.GRADER_ERROR) {
             throw why.asFault();
+        }
+        if (!why.verdict().hasScore()) {
+            throw why;
         }
         return Optional.of(why.reason().lines().findFirst().orElse(why.verdict().name()));
     }

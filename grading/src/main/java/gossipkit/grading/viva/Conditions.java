@@ -47,7 +47,7 @@ final class Conditions {
     Conditions(SubjectSources sources, CompiledSubject compiled) throws Ungradable {
         SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
         try {
-            classes.replaceAll((name, bytes) -> prepare(bytes, sources));
+            classes.replaceAll((name, bytes) -> prepare(bytes, sources, compiled.packageName()));
         } catch (MethodTooLargeException | ClassTooLargeException e) {
             throw new Ungradable(Verdict.NOT_COMPILED, sources.name(), e.getMessage());
         }
@@ -63,17 +63,22 @@ final class Conditions {
         return byLine;
     }
 
-    private byte[] prepare(byte[] classFile, SubjectSources sources) {
+    private byte[] prepare(byte[] classFile, SubjectSources sources, String packageName) {
         ClassNode type = new ClassNode();
         new ClassReader(classFile).accept(type, 0);
-        List<String> lines =
-                sources.files().getOrDefault(type.sourceFile, "").lines().toList();
+        String file = subfolderOf(type, packageName) + type.sourceFile;
+        List<String> lines = sources.files().getOrDefault(file, "").lines().toList();
         type.methods.stream()
                 .filter(method -> !method.name.equals("<clinit>"))
-                .forEach(method -> prepare(method.instructions, type.sourceFile, lines));
+                .forEach(method -> prepare(method.instructions, file, lines));
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         type.accept(writer);
         return writer.toByteArray();
+    }
+
+    /** A class file names its source without the folder of its sub-package. */
+    private static String subfolderOf(ClassNode type, String packageName) {
+        return type.name.substring(packageName.length() + 1, type.name.lastIndexOf('/') + 1);
     }
 
     private void prepare(InsnList code, String file, List<String> lines) {

@@ -9,6 +9,7 @@ import gossipkit.grading.lab.Lab;
 import gossipkit.grading.lab.Labs;
 import gossipkit.grading.replay.KillSwitch;
 import gossipkit.grading.replay.PrintedOutput;
+import gossipkit.grading.report.FilesText;
 import gossipkit.grading.subject.KnownMutant;
 import gossipkit.grading.subject.KnownMutants;
 import gossipkit.grading.subject.LoadedSubject;
@@ -98,7 +99,7 @@ public final class Examiner {
                     "too little of it works: there is something to ask in " + questions.size() + " situations, and "
                             + Viva.QUESTIONS + " are needed");
         }
-        return new Viva(sources.name(), questions);
+        return new Viva(sources.name(), questions, FilesText.worthTelling(sources.selection(), sources.lab()));
     }
 
     private Optional<Question> question(

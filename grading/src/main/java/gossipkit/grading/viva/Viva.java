@@ -1,19 +1,22 @@
 package gossipkit.grading.viva;
 
+import gossipkit.grading.FileSelection;
 import gossipkit.grading.Harmless;
 import gossipkit.grading.Sha256;
 import gossipkit.grading.html.Asset;
 import gossipkit.grading.html.Page;
 import gossipkit.grading.html.Templates;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
  * The questions for the author of one submission.
  *
  * @param name the submission's, safe to print
+ * @param files which of its files the questions are about, if there was a choice
  */
-public record Viva(String name, List<Question> questions) {
+public record Viva(String name, List<Question> questions, Optional<FileSelection> files) {
 
     /** How many there are: a minute for each. */
     public static final int QUESTIONS = 5;

@@ -1,6 +1,7 @@
 package gossipkit.grading.viva;
 
 import gossipkit.grading.Harmless;
+import gossipkit.grading.report.FilesText;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -15,6 +16,9 @@ public final class VivaText {
     /** With the right answers, the whole runs, and whose the wrong answers are. */
     public static String forExaminer(Viva viva) {
         return "Viva of " + viva.name() + ", with the answers. " + Viva.PASS_MARK + " of " + Viva.QUESTIONS + " pass.\n"
+                + viva.files()
+                        .map(files -> String.join("\n", FilesText.lines(files)) + "\n")
+                        .orElse("")
                 + each(viva, (number, question) -> asked(question, SourceLine::toString) + "\n" + solution(question));
     }
 

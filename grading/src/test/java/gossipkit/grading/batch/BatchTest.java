@@ -215,16 +215,16 @@ class BatchTest {
 
         assertThat(result.leftOut()).containsExactly(".DS_Store");
         assertThat(rows())
-                .extracting(row -> row.replaceAll(",.*,(NOT_\\w+),.*", " $1"))
+                .extracting(row -> row.replaceAll(",.*,(NOT_\\w+|UNREADABLE),.*", " $1"))
                 .containsExactly(
                         "alice NOT_COMPILED",
                         "bob.java NOT_COMPILED",
                         "carol.docx NOT_FOUND",
-                        "dan.zip NOT_FOUND",
+                        "dan.zip UNREADABLE",
                         "empty NOT_FOUND",
-                        "link NOT_FOUND",
-                        "nowhere NOT_FOUND",
-                        "pipe.java NOT_FOUND");
+                        "link UNREADABLE",
+                        "nowhere UNREADABLE",
+                        "pipe.java UNREADABLE");
         assertThat(report("carol.docx", "report.json"))
                 .contains("neither a folder, nor a zip or .tar.gz, nor a .java file");
         assertThat(report("link", "report.txt")).contains("link is a link: replace it with the real file or folder");

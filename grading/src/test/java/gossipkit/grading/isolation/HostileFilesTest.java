@@ -85,6 +85,11 @@ class HostileFilesTest {
         Files.writeString(file, text);
     }
 
+    /** Only what the class refers to is compiled. */
+    private void use(String type) throws IOException {
+        file(PROTOCOL, protocol() + "class User { " + type + " used; }");
+    }
+
     private static GradeReport graded(Path path) {
         GradeReport report = report(path);
         HarmlessReport.assertHarmless(report);
@@ -117,7 +122,7 @@ class HostileFilesTest {
         for (int number = 0; number < MANY; number++) {
             file("File" + number + ".java", "");
         }
-        assertRefused(folder, Verdict.NOT_FOUND, "10002 Java files beside");
+        assertGraded(folder);
     }
 
     @Test
@@ -146,8 +151,11 @@ class HostileFilesTest {
     void sourcesThatAreTooLargeTogether() throws IOException {
         submission("large");
         for (int number = 0; number < 20; number++) {
-            file("File" + number + ".java", HEAD + "//" + "x".repeat(900_000));
+            file(
+                    "File" + number + ".java",
+                    HEAD + "class File" + number + " { File" + (number + 1) + " next; } //" + "x".repeat(900_000));
         }
+        use("File0");
         assertRefused(folder, Verdict.NOT_COMPILED, "too large");
     }
 
@@ -161,7 +169,7 @@ class HostileFilesTest {
         assertGraded(folder);
         Files.delete(folder.resolve(PROTOCOL));
         Files.createSymbolicLink(folder.resolve(PROTOCOL), secret);
-        assertRefused(folder, Verdict.NOT_FOUND, "no GossipProtocol.java");
+        assertRefused(folder, Verdict.UNREADABLE, "is a link or a pipe");
     }
 
     @Test
@@ -171,7 +179,7 @@ class HostileFilesTest {
         Path pipe = folder.resolve(PROTOCOL);
         Programs.require("mkfifo");
         assumeTrue(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor() == 0, "no mkfifo here");
-        assertRefused(folder, Verdict.NOT_FOUND, "no GossipProtocol.java");
+        assertRefused(folder, Verdict.UNREADABLE, "is a link or a pipe");
         assertThatThrownBy(() -> graded(pipe)).isInstanceOf(UsageError.class);
     }
 
@@ -197,6 +205,7 @@ class HostileFilesTest {
     void namesThatAreShellOrHtml(String name) throws IOException {
         submission(name.replace("/", "_"));
         file(name.replace("/", "_") + ".java", HEAD + "class Another {}");
+        use("Another");
         assertGraded(folder);
         file(name.replace("/", "_") + ".java", HEAD + "class Another { int x = \"\"; }");
         assertRefused(folder, Verdict.NOT_COMPILED, "cannot be converted to int");
@@ -225,17 +234,18 @@ class HostileFilesTest {
         file("org/junit/jupiter/api/Test.java", "package org.junit.jupiter.api; public @interface Test {}");
         file("org/assertj/core/api/Assertions.java", "package org.assertj.core.api; public class Assertions {}");
         assertGraded(folder);
-        file("Assertions.java", "package org.assertj.core.api; public class Assertions {}");
+        use("org.assertj.core.api.Assertions");
         assertRefused(folder, Verdict.NOT_FOUND, "Assertions.java is in package org.assertj.core.api");
-        file("Assertions.java", "package gossipkit.swim; public class Address {}");
-        assertRefused(folder, Verdict.NOT_FOUND, "Assertions.java is in package gossipkit.swim");
+        file("Intruder.java", "package gossipkit.swim; public class Intruder {}");
+        use("gossipkit.swim.Intruder");
+        assertRefused(folder, Verdict.NOT_COMPILED, "cannot find symbol: class Intruder");
     }
 
     @Test
     void aModuleOfItsOwn() throws IOException {
         submission("module");
         file("module-info.java", "open module gossipkit.exercise { requires jdk.compiler; }");
-        assertThat(graded(folder).verdict()).isIn(Verdict.NOT_FOUND, Verdict.NOT_COMPILED);
+        assertGraded(folder);
     }
 
     @Test
@@ -243,6 +253,7 @@ class HostileFilesTest {
         submission("sum");
         String sum = IntStream.range(0, 20_000).mapToObj(n -> "x").collect(Collectors.joining(" + "));
         file("Sum.java", HEAD + "class Sum { int f(int x) { return " + sum + "; } }");
+        use("Sum");
         assertRefused(folder, Verdict.NOT_COMPILED, "javac ran out of stack");
         assertGraded(submissionBeside());
     }
@@ -283,10 +294,10 @@ class HostileFilesTest {
             out.putNextEntry(new ZipEntry(PROTOCOL));
             out.write(protocol().getBytes(StandardCharsets.UTF_8));
         }
-        Path zip = Files.write(outside.resolve("bomb.zip"), withFirstEntryAgain(Files.readAllBytes(one), 100));
+        Path zip = Files.write(outside.resolve("bomb.zip"), withFirstEntryAgain(Files.readAllBytes(one), 120));
 
         assertThat(Files.size(zip)).isLessThan(20_000);
-        assertRefused(zip, Verdict.NOT_COMPILED, "too large");
+        assertRefused(zip, Verdict.UNREADABLE, "more than 100 MB");
     }
 
     /** The directory at the end of the zip names its first entry again and again, each time by another name. */
@@ -335,7 +346,7 @@ class HostileFilesTest {
                 out.putNextEntry(new ZipEntry("f" + number + ".java"));
             }
         }
-        assertRefused(zip, Verdict.NOT_FOUND, "more than 20000 files");
+        assertRefused(zip, Verdict.UNREADABLE, "more than 20000 files");
     }
 
     @Test
@@ -355,7 +366,7 @@ class HostileFilesTest {
 
     @Test
     void whatIsNoZip() throws IOException {
-        assertRefused(Files.writeString(outside.resolve("text.zip"), "PK\u0003\u0004"), Verdict.NOT_FOUND, "damaged");
+        assertRefused(Files.writeString(outside.resolve("text.zip"), "PK\u0003\u0004"), Verdict.UNREADABLE, "damaged");
     }
 
     @Test

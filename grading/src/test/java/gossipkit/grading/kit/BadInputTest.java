@@ -66,8 +66,8 @@ class BadInputTest {
     @Test
     void aFolderWithTwo() throws IOException {
         write("a/GossipProtocol.java", working);
-        write("b/GossipProtocol.java", working);
-        assertUngradable("NOT_FOUND", "a/GossipProtocol.java, b/GossipProtocol.java");
+        write("b/GossipProtocol.java", working.replace("return 0;", "return 1;"));
+        assertUngradable("AMBIGUOUS", "a/GossipProtocol.java, b/GossipProtocol.java");
     }
 
     @Test

@@ -33,7 +33,7 @@ class OddSubmissionsTest {
     private static final String FILE = "GossipProtocol.java";
     private static final String TEXT = Sources.doNothing().replace("/** Answers", "/** Träge: answers");
     private static final byte[] BYTES = TEXT.getBytes(StandardCharsets.UTF_8);
-    private static final String NO_ARCHIVE = " is neither a zip nor a .tar.gz: hand in a zip";
+    private static final String NO_ARCHIVE = " is not a zip, jar, 7z or tar archive: hand in a zip";
 
     @TempDir
     private Path folder;
@@ -51,7 +51,8 @@ class OddSubmissionsTest {
         handInWhatCannot();
 
         // What can be graded holds the same text in many forms, and two more compile until their package is seen.
-        assertThat(batch()).contains("31 submissions: 18 not passed, 13 NOT_FOUND", "graded now: 3;");
+        assertThat(batch())
+                .contains("31 submissions: 18 not passed, 5 NOT_FOUND, 7 UNREADABLE, 1 AMBIGUOUS", "graded now: 3;");
 
         Map<String, String> reasons = reasons();
         reasons.values().removeIf("GRADED"::equals);
@@ -63,10 +64,11 @@ class OddSubmissionsTest {
                                 FILE + " names no package: begin it with \"package gossipkit.exercise.swim;\""),
                         entry(
                                 "twice",
-                                "2 files named " + FILE + " in twice: a/" + FILE + ", b/" + FILE + "; hand in one"),
+                                "twice has different versions of the class GossipProtocol: a/" + FILE + ", b/" + FILE
+                                        + "; keep only the one that is to be graded"),
                         entry("nothing.zip", "no " + FILE + " in nothing.zip: hand in the file of that name"),
                         entry("zero.zip", "zero.zip is empty: pack your sources again"),
-                        entry("zero.java", FILE + " is empty: hand in your class"),
+                        entry("zero.java", "zero.java is empty: hand in your class"),
                         entry("essay.pdf", "essay.pdf is neither a folder, nor a zip or .tar.gz, nor a .java file"),
                         entry("essay.zip", "essay.zip" + NO_ARCHIVE),
                         entry("secret.zip", "secret.zip has a password: hand in a zip without one"),
@@ -99,7 +101,7 @@ class OddSubmissionsTest {
         write("package/" + FILE, TEXT.replace("package gossipkit.exercise.swim;", "package swim;"));
         write("default/" + FILE, TEXT.replace("package gossipkit.exercise.swim;", ""));
         write("twice/a/" + FILE, TEXT);
-        write("twice/b/" + FILE, TEXT);
+        write("twice/b/" + FILE, TEXT.replace("return 0;", "return 1;"));
         write("nothing.zip", Archives.zip(Map.of()));
         write("zero.zip", "");
         write("zero.java", "");

@@ -2,13 +2,20 @@ package gossipkit.grading.subject;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.archivers.sevenz.SevenZArchiveEntry;
+import org.apache.commons.compress.archivers.sevenz.SevenZOutputFile;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZOutputStream;
 
 /** Archives of a few files, by their paths. */
 public final class Archives {
@@ -59,5 +66,37 @@ public final class Archives {
             gzip.write(file);
         }
         return bytes.toByteArray();
+    }
+
+    public static byte[] bzip2(byte[] file) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (BZip2CompressorOutputStream bzip2 = new BZip2CompressorOutputStream(bytes)) {
+            bzip2.write(file);
+        }
+        return bytes.toByteArray();
+    }
+
+    public static byte[] xz(byte[] file) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (XZOutputStream xz = new XZOutputStream(bytes, new LZMA2Options(0))) {
+            xz.write(file);
+        }
+        return bytes.toByteArray();
+    }
+
+    /** @param password null for none */
+    public static byte[] sevenZip(Map<String, byte[]> files, String password) throws IOException {
+        SeekableInMemoryByteChannel bytes = new SeekableInMemoryByteChannel();
+        try (SevenZOutputFile seven = new SevenZOutputFile(bytes, password == null ? null : password.toCharArray())) {
+            for (Map.Entry<String, byte[]> file : new TreeMap<>(files).entrySet()) {
+                SevenZArchiveEntry entry = new SevenZArchiveEntry();
+                entry.setName(file.getKey());
+                seven.putArchiveEntry(entry);
+                seven.write(file.getValue());
+                seven.closeArchiveEntry();
+            }
+            seven.finish();
+            return Arrays.copyOf(bytes.array(), (int) bytes.size());
+        }
     }
 }

@@ -127,6 +127,10 @@ class SubjectCompilerTest {
         assertNotCompiled(
                 PACKAGE + "class GossipProtocol {\n    gossipkit.sim.Trace t;\n    org.junit.jupiter.api.Test u;\n}\n",
                 """
+                GossipProtocol.java:3: gossipkit.sim is not available, only the JDK and the types of the lab are: \
+                delete this import, and what uses it
+                GossipProtocol.java:4: org.junit.jupiter.api is not available, only the JDK and the types of the lab \
+                are: delete this import, and what uses it
                 GossipProtocol.java:3: package gossipkit.sim does not exist
                     gossipkit.sim.Trace t;
                                  ^

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SubjectFinderTest {
 
-    private static final String PROTOCOL = "class GossipProtocol {}";
+    private static final String PROTOCOL = "class GossipProtocol { Probe probe; }";
+    private static final String PROBE = "class Probe {}";
 
     @TempDir
     Path folder;
@@ -53,7 +54,7 @@ class SubjectFinderTest {
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
             for (String path : paths) {
                 zip.putNextEntry(new ZipEntry(path));
-                zip.write(path.getBytes(StandardCharsets.UTF_8));
+                zip.write(bytes(path.endsWith("Probe.java") ? PROBE : PROTOCOL));
             }
         }
         return file;
@@ -64,8 +65,12 @@ class SubjectFinderTest {
     }
 
     private String reason(Path path) {
+        return reason(path, Verdict.NOT_FOUND);
+    }
+
+    private String reason(Path path, Verdict verdict) {
         Ungradable ungradable = catchThrowableOfType(Ungradable.class, () -> find(path));
-        assertThat(ungradable.verdict()).isEqualTo(Verdict.NOT_FOUND);
+        assertThat(ungradable.verdict()).isEqualTo(verdict);
         assertThat(ungradable.subject()).isEqualTo(path.getFileName().toString());
         return ungradable.reason();
     }
@@ -103,7 +108,7 @@ class SubjectFinderTest {
     }
 
     @Test
-    void aFolderIsSearchedForTheClassAndTheFilesBesideIt() throws Exception {
+    void aFolderIsSearchedForTheClassAndTheFilesThatItUses() throws Exception {
         write("alice/README.md", "hello");
         write("alice/src/main/java/Main.java", "elsewhere");
         write("alice/src/main/java/swim/GossipProtocol.java", PROTOCOL);
@@ -122,13 +127,10 @@ class SubjectFinderTest {
     void aBonusThatIsNoTextOrTooMuchIsNoFaultOfTheBase() throws Exception {
         write("alice/GossipProtocol.java", PROTOCOL);
         Path bonus = write("alice/AdvancedGossipProtocol.java", " ".repeat(Limits.SOURCE_FILE_BYTES + 1));
-        for (int number = 1; number < Limits.SOURCE_FILES; number++) {
-            write("alice/Part" + number + ".java", "");
-        }
 
-        assertThat(find(folder.resolve("alice")).files())
-                .hasSize(Limits.SOURCE_FILES + 1)
-                .containsEntry("AdvancedGossipProtocol.java", " ".repeat(Limits.SOURCE_FILE_BYTES));
+        assertThat(HandIn.passedOver(find(folder.resolve("alice"))))
+                .containsOnly(entry(
+                        "AdvancedGossipProtocol.java", "AdvancedGossipProtocol.java is larger than 1000000 bytes"));
 
         Files.write(bonus, new byte[] {'a', (byte) 0xff, 'b'});
 
@@ -158,7 +160,7 @@ class SubjectFinderTest {
         assertThat(find(zip).name()).isEqualTo("alice.zip");
         assertThat(find(zip).files())
                 .containsOnlyKeys("GossipProtocol.java", "Probe.java")
-                .containsEntry("Probe.java", "a/swim/Probe.java");
+                .containsEntry("Probe.java", PROBE);
     }
 
     @Test
@@ -184,8 +186,8 @@ class SubjectFinderTest {
 
     @Test
     void aZipThatIsNoneIsToldSo() throws Exception {
-        assertThat(reason(write("alice.zip", "PK, almost")))
-                .isEqualTo("alice.zip is neither a zip nor a .tar.gz: hand in a zip");
+        assertThat(reason(write("alice.zip", "PK, almost"), Verdict.UNREADABLE))
+                .isEqualTo("alice.zip is not a zip, jar, 7z or tar archive: hand in a zip");
     }
 
     @Test
@@ -196,14 +198,14 @@ class SubjectFinderTest {
         Arrays.fill(bytes, 54, 60, (byte) 0xff);
         Files.write(zip, bytes);
 
-        assertThat(reason(zip)).isEqualTo("alice.zip is damaged: pack your sources again");
+        assertThat(reason(zip, Verdict.UNREADABLE)).isEqualTo("alice.zip is damaged: pack your sources again");
     }
 
     @Test
     void archivesInAFolderAreOpenedIfTheClassIsNotBesideThem() throws Exception {
         Path old = folder.resolve("alice/old.zip");
         write("alice/README.md", "");
-        Files.write(old, Archives.zip(Map.of("GossipProtocol.java", bytes("old"), "Probe.java", bytes("old"))));
+        Files.write(old, Archives.zip(Map.of("GossipProtocol.java", bytes(PROTOCOL), "Probe.java", bytes(PROBE))));
         assertThat(find(folder.resolve("alice")).files()).containsOnlyKeys("GossipProtocol.java", "Probe.java");
 
         write("alice/GossipProtocol.java", PROTOCOL);
@@ -222,10 +224,10 @@ class SubjectFinderTest {
     @Test
     void aClassInEachOfTwoArchivesIsListed() throws Exception {
         byte[] zip = Archives.zip(Map.of("GossipProtocol.java", bytes(PROTOCOL)));
-        Path both = Files.write(folder.resolve("alice.zip"), Archives.zip(Map.of("a.zip", zip, "b.zip", zip)));
+        byte[] other = Archives.zip(Map.of("GossipProtocol.java", bytes("class GossipProtocol {}")));
+        Path both = Files.write(folder.resolve("alice.zip"), Archives.zip(Map.of("a.zip", zip, "b.zip", other)));
 
-        assertThat(reason(both))
-                .contains("in alice.zip: a.zip/GossipProtocol.java, b.zip/GossipProtocol.java; hand in one");
+        assertThat(reason(both, Verdict.AMBIGUOUS)).contains("a.zip/GossipProtocol.java, b.zip/GossipProtocol.java");
     }
 
     @Test
@@ -238,19 +240,8 @@ class SubjectFinderTest {
                 Files.write(folder.resolve("alice.zip"), zip),
                 Files.write(folder.resolve("alice.tgz"), tgz),
                 Files.write(folder.resolve("nested.zip"), Archives.zip(Map.of("alice.zip", zip))))) {
-            assertThat(reason(bomb)).endsWith(" holds more than 100 MB: hand in only your sources");
+            assertThat(reason(bomb, Verdict.UNREADABLE)).endsWith(" holds more than 100 MB: hand in only your sources");
         }
-    }
-
-    /** There are archives that hold themselves. */
-    @Test
-    void archivesInArchivesAreNotOpenedForEver() throws Exception {
-        byte[] deep = Archives.zip(Map.of("GossipProtocol.java", bytes(PROTOCOL)));
-        for (int level = 0; level < 10; level++) {
-            deep = Archives.zip(Map.of("deeper.zip", deep));
-        }
-
-        assertThat(reason(Files.write(folder.resolve("alice.zip"), deep))).startsWith("no GossipProtocol.java in");
     }
 
     @Test
@@ -286,17 +277,8 @@ class SubjectFinderTest {
         write("alice/Main.java", "class Main {}");
 
         assertThat(reason(folder.resolve("alice")))
-                .isEqualTo("no GossipProtocol.java in alice: hand in the file of that name");
-    }
-
-    @Test
-    void twoOfThemAreListed() throws Exception {
-        write("alice/old/GossipProtocol.java", PROTOCOL);
-        write("alice/new/GossipProtocol.java", PROTOCOL);
-
-        assertThat(reason(folder.resolve("alice")))
-                .isEqualTo("2 files named GossipProtocol.java in alice: new/GossipProtocol.java,"
-                        + " old/GossipProtocol.java; hand in one");
+                .startsWith("no GossipProtocol.java in alice: ")
+                .endsWith("found: Main.java");
     }
 
     @Test
@@ -324,7 +306,7 @@ class SubjectFinderTest {
 
     @Test
     void anEmptyFileIsToldSo() throws Exception {
-        assertThat(reason(write("alice.java", "\n"))).isEqualTo("GossipProtocol.java is empty: hand in your class");
+        assertThat(reason(write("alice.java", "\n"))).isEqualTo("alice.java is empty: hand in your class");
     }
 
     @Test
@@ -335,13 +317,13 @@ class SubjectFinderTest {
 
     @Test
     void thereMustBeASaneNumberOfFiles() throws Exception {
-        write("alice/GossipProtocol.java", PROTOCOL);
+        write("alice/GossipProtocol.java", "class GossipProtocol { Part0 first; }");
         for (int number = 0; number < 200; number++) {
-            write("alice/Part" + number + ".java", "");
+            write("alice/Part" + number + ".java", "class Part" + number + " { Part" + (number + 1) + " next; }");
         }
 
         assertThat(reason(folder.resolve("alice")))
-                .isEqualTo("201 Java files beside GossipProtocol.java: at most 200 are read");
+                .isEqualTo("GossipProtocol.java needs more than 200 Java files: use fewer");
     }
 
     @Test
@@ -351,8 +333,8 @@ class SubjectFinderTest {
         Files.createSymbolicLink(folder.resolve("alice/GossipProtocol.java"), secret);
         Files.createSymbolicLink(folder.resolve("alice/all"), secret.getParent());
 
-        assertThat(reason(folder.resolve("alice")))
-                .isEqualTo("no GossipProtocol.java in alice: hand in the file of that name");
+        assertThat(reason(folder.resolve("alice"), Verdict.UNREADABLE))
+                .isEqualTo("GossipProtocol.java in alice is a link or a pipe: replace it with the real file");
     }
 
     @Test

@@ -151,7 +151,8 @@ class VivaTest {
                                 one.lines(),
                                 null,
                                 ""))
-                        .toList());
+                        .toList(),
+                viva.files());
 
         assertThat(viva.html()).isEqualTo(blind.html());
         assertThat(VivaText.forLearner(viva)).isEqualTo(VivaText.forLearner(blind));

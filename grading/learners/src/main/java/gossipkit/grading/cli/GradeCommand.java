@@ -1,5 +1,6 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.FileSelection;
 import gossipkit.grading.Isolation;
 import gossipkit.grading.Seed;
 import gossipkit.grading.UsageError;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Spec;
             "0:passed",
             "1:not passed: too few points, or a classic mistake",
             "2:wrong usage",
-            "3:cannot be graded: score 0, with the reason",
+            "3:cannot be graded: score 0 or no score, with the reason",
             "4:the grader itself failed"
         })
 final class GradeCommand implements Callable<Integer> {
@@ -96,9 +97,10 @@ final class GradeCommand implements Callable<Integer> {
         Seed seed = seedOption.seed();
         // The checks are looked up while the subject is compiled.
         CompletableFuture<Grader> grader = CompletableFuture.supplyAsync(() -> equipment.grader(lab));
+        Optional<FileSelection> chosen = SubjectFinder.selectionOf(subject);
         GradeReport full = isolation.with(
                 equipment, subject, (subjects, where) -> grade(grader, subjects, where, seed.value(), item));
-        GradeReport report = new LearnersView(hidden.shown(), !seed.hidden()).of(full);
+        GradeReport report = new LearnersView(hidden.shown(), !seed.hidden()).of(full.withFiles(chosen));
         if (SubjectFinder.isExercise(subject) && item.isEmpty() && full.verdict() == Verdict.GRADED) {
             LastScores.ofKit().add(full);
         }
@@ -137,6 +139,7 @@ final class GradeCommand implements Callable<Integer> {
         screen.flush();
         if (report.verdict() != Verdict.GRADED) {
             spec.commandLine().getErr().println("kit: " + NotGraded.text(report));
+            TextReport.files(report).lines().forEach(spec.commandLine().getErr()::println);
         }
     }
 }

@@ -11,12 +11,14 @@ import gossipkit.grading.subject.CompiledBonus;
 import gossipkit.grading.subject.CompiledSubject;
 import gossipkit.grading.subject.CompiledTests;
 import gossipkit.grading.subject.OwnTestsCompiler;
+import gossipkit.grading.subject.StandIn;
 import gossipkit.grading.subject.SubjectSources;
 import gossipkit.grading.subject.Subjects;
 import gossipkit.grading.subject.Ungradable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Compiles submissions in a {@link CompilerHost}; one that hangs or dies is replaced for the next submission. */
@@ -67,7 +69,42 @@ final class CompilerProcess implements AutoCloseable {
         return compiled;
     }
 
+    /** A death is the submission's fault only if the compiler can compile a correct class, and then dies again. */
     private <T> T exchange(int kind, SubjectSources sources, Pipe.Results<T> compiled) throws Ungradable {
+        try {
+            return exchangeOnce(kind, sources, compiled);
+        } catch (IOException died) {
+            Optional<String> limit = endDeadCompiler();
+            requireWorkingCompiler(sources);
+            if (limit.isPresent()) {
+                throw new Ungradable(Verdict.NOT_COMPILED, sources.name(), limit.get());
+            }
+        }
+        try {
+            return exchangeOnce(kind, sources, compiled);
+        } catch (IOException diedAgain) {
+            throw new Ungradable(
+                    Verdict.NOT_COMPILED, sources.name(), endDeadCompiler().orElse("javac crashed"));
+        }
+    }
+
+    private void requireWorkingCompiler(SubjectSources sources) throws Ungradable {
+        String problem;
+        try {
+            exchangeOnce(CompilerHost.BASE, StandIn.subject(sources.lab()), Decoder::text);
+            return;
+        } catch (IOException died) {
+            problem = endDeadCompiler().isPresent()
+                    ? "it ran out of time or memory"
+                    : "its process ended without an answer";
+        } catch (Ungradable refused) {
+            problem = refused.reason();
+        }
+        throw StandIn.failed(sources, problem);
+    }
+
+    private <T> T exchangeOnce(int kind, SubjectSources sources, Pipe.Results<T> compiled)
+            throws IOException, Ungradable {
         if (child == null) {
             child = new ChildProcess(command, Limits.COMPILING, LIFE);
         }
@@ -81,10 +118,6 @@ final class CompilerProcess implements AutoCloseable {
             return compiled.read(answer);
         } catch (TooMuch e) {
             throw new Ungradable(Verdict.NOT_COMPILED, sources.name(), "the sources are too large");
-        } catch (IOException e) {
-            Ungradable why = new Ungradable(Verdict.NOT_COMPILED, sources.name(), surrender());
-            close();
-            throw why;
         }
     }
 
@@ -108,13 +141,17 @@ final class CompilerProcess implements AutoCloseable {
         return classes;
     }
 
-    private String surrender() {
+    /** Returns the limit that it has broken, in words; empty if it crashed. */
+    private Optional<String> endDeadCompiler() {
+        Optional<String> limit = Optional.empty();
         if (child.wasTooSlow()) {
-            return "javac did not finish within " + Limits.COMPILING.toSeconds() + " s: is a type or constant endless?";
+            limit = Optional.of("javac did not finish within " + Limits.COMPILING.toSeconds()
+                    + " s: is a type or constant endless?");
+        } else if (child.ranOutOfMemory()) {
+            limit = Optional.of("javac ran out of memory: a constant or a type grows without bound");
         }
-        return child.ranOutOfMemory()
-                ? "javac ran out of memory: a constant or a type grows without bound"
-                : "javac crashed";
+        close();
+        return limit;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package gossipkit.grading.report;
 
+import gossipkit.grading.FileSelection;
 import gossipkit.grading.Harmless;
 import gossipkit.grading.Isolation;
 import gossipkit.grading.Verdict;
@@ -10,6 +11,7 @@ import gossipkit.grading.lab.Part;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
  * @param bonusItems those of the bonus, if all was asked for and there is something in it
  * @param bonusProblem why the bonus could not be graded, if there is one that could not
  * @param printed what the subject printed, not part of {@code report.json}
+ * @param files which of the subject's files were graded; empty if none was found, or it is the kit's own
  */
 public record GradeReport(
         String kit,
@@ -38,7 +41,8 @@ public record GradeReport(
         List<ItemReport> items,
         List<ItemReport> bonusItems,
         Optional<String> bonusProblem,
-        String printed) {
+        String printed,
+        Optional<FileSelection> files) {
 
     /** The version of the report's format. */
     public static final int SCHEMA = 1;
@@ -65,6 +69,34 @@ public record GradeReport(
         this(kit, lab, subject, seed, isolation, verdict, reason, items, List.of(), Optional.empty(), printed);
     }
 
+    /** One that says nothing about files. */
+    public GradeReport(
+            String kit,
+            Lab lab,
+            String subject,
+            OptionalLong seed,
+            Isolation isolation,
+            Verdict verdict,
+            Optional<String> reason,
+            List<ItemReport> items,
+            List<ItemReport> bonusItems,
+            Optional<String> bonusProblem,
+            String printed) {
+        this(
+                kit,
+                lab,
+                subject,
+                seed,
+                isolation,
+                verdict,
+                reason,
+                items,
+                bonusItems,
+                bonusProblem,
+                printed,
+                Optional.empty());
+    }
+
     /** Makes the text safe to print. */
     public GradeReport {
         subject = Harmless.line(subject, Harmless.CHARS_MAX);
@@ -81,25 +113,66 @@ public record GradeReport(
     /** The same, had the subject run elsewhere. */
     public GradeReport withIsolation(Isolation another) {
         return new GradeReport(
-                kit, lab, subject, seed, another, verdict, reason, items, bonusItems, bonusProblem, printed);
+                kit, lab, subject, seed, another, verdict, reason, items, bonusItems, bonusProblem, printed, files);
     }
 
     /** The same with other items, and what the subject printed while they were graded. */
     public GradeReport with(List<ItemReport> others, String printedThen) {
         return new GradeReport(
-                kit, lab, subject, seed, isolation, verdict, reason, others, bonusItems, bonusProblem, printedThen);
+                kit,
+                lab,
+                subject,
+                seed,
+                isolation,
+                verdict,
+                reason,
+                others,
+                bonusItems,
+                bonusProblem,
+                printedThen,
+                files);
     }
 
     /** The same with other items. */
     public GradeReport with(List<ItemReport> others, List<ItemReport> othersOfBonus) {
         return new GradeReport(
-                kit, lab, subject, seed, isolation, verdict, reason, others, othersOfBonus, bonusProblem, printed);
+                kit,
+                lab,
+                subject,
+                seed,
+                isolation,
+                verdict,
+                reason,
+                others,
+                othersOfBonus,
+                bonusProblem,
+                printed,
+                files);
     }
 
     /** The same of a subject with that name. */
     public GradeReport withSubject(String name) {
         return new GradeReport(
-                kit, lab, name, seed, isolation, verdict, reason, items, bonusItems, bonusProblem, printed);
+                kit, lab, name, seed, isolation, verdict, reason, items, bonusItems, bonusProblem, printed, files);
+    }
+
+    /** The same of a subject with those files. They are no part of a grade: identical sources share one. */
+    public GradeReport withFiles(Optional<FileSelection> chosen) {
+        UnaryOperator<String> explained =
+                errors -> chosen.map(found -> found.explain(errors)).orElse(errors);
+        return new GradeReport(
+                kit,
+                lab,
+                subject,
+                seed,
+                isolation,
+                verdict,
+                reason.map(explained),
+                items,
+                bonusItems,
+                bonusProblem.map(explained),
+                printed,
+                chosen);
     }
 
     /** The items' points added up: what is shown adds up too. The bonus is no part of it. */

@@ -3,6 +3,7 @@ package gossipkit.grading.report;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.FileSelection;
 import gossipkit.grading.diagram.Diagram;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,19 @@ public final class JsonReport {
         putIfPresent(root, "reason", report.reason().or(() -> Result.mistake(report)));
         putScore(root, report);
         putItems(root, report.items());
+        report.files().ifPresent(files -> putFiles(root.putObject("files"), files));
         return root;
+    }
+
+    private static void putFiles(ObjectNode node, FileSelection files) {
+        node.put("graded", files.graded());
+        files.helpers().forEach(node.putArray("helpers")::add);
+        ArrayNode passedOver = node.putArray("passedOver");
+        files.passedOver()
+                .forEach(file -> passedOver.addObject().put("file", file.file()).put("reason", file.reason()));
+        if (files.morePassedOver() > 0) {
+            node.put("morePassedOver", files.morePassedOver());
+        }
     }
 
     private static void putScore(ObjectNode root, GradeReport report) {

@@ -34,7 +34,8 @@ public record LearnersView(boolean hiddenChecks, boolean seed) {
                 report.items().stream().map(this::of).toList(),
                 report.bonusItems().stream().map(this::of).toList(),
                 report.bonusProblem(),
-                report.printed());
+                report.printed(),
+                report.files());
     }
 
     private ItemReport of(ItemReport item) {

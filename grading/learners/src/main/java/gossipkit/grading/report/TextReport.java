@@ -54,6 +54,14 @@ public final class TextReport {
             line(report.passed() ? paint.good(Result.of(report)) : paint.bad(Result.of(report)));
         }
         line(paint.strong("Gossip Kit " + report.kit()) + "  " + report.subject() + ", " + report.seedText());
+        text.append(files(report));
+    }
+
+    /** Which file was graded and which were passed over, in whole lines; none if there was nothing to choose. */
+    public static String files(GradeReport report) {
+        return FilesText.worthTelling(report.files(), report.lab())
+                .map(files -> String.join("\n", FilesText.lines(files)).indent(2))
+                .orElse("");
     }
 
     private String finish(GradeReport report) {

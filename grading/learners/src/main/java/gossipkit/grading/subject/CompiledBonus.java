@@ -20,14 +20,21 @@ public record CompiledBonus(Optional<CompiledSubject> subject, Optional<String> 
         CompiledSubject compile(SubjectSources sources) throws Ungradable;
     }
 
-    /** The bonus in those sources; whatever is wrong with it is kept, and nobody else's. */
-    public static CompiledBonus of(SubjectSources sources, Compiler compiler) {
+    /**
+     * The bonus in those sources; whatever is wrong with it is kept, and nobody else's.
+     *
+     * @throws Ungradable if the compiler itself is broken
+     */
+    public static CompiledBonus of(SubjectSources sources, Compiler compiler) throws Ungradable {
         if (!sources.hasBonus()) {
             return NONE;
         }
         try {
             return new CompiledBonus(Optional.of(compiler.compile(sources)), Optional.empty());
         } catch (Ungradable why) {
+            if (!why.verdict().hasScore()) {
+                throw why;
+            }
             return new CompiledBonus(Optional.empty(), Optional.of(why.reason()));
         }
     }

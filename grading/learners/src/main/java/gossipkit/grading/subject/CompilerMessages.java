@@ -1,8 +1,12 @@
 package gossipkit.grading.subject;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,22 +25,68 @@ final class CompilerMessages implements DiagnosticListener<JavaFileObject> {
     private static final Pattern FAMILIAR =
             Pattern.compile("\\b(java\\.lang|java\\.util(\\.function)?|gossipkit(\\.\\w+)?\\.swim)\\.(?=[A-Z])");
 
+    private static final Pattern NO_PACKAGE = Pattern.compile("^package ([a-z][\\w.]*) does not exist");
+
+    /** Options of javac, which a learner cannot set. */
+    private static final Pattern ADVICE = Pattern.compile("\\(use (--enable-preview|-source) .*");
+
+    private static final int CAUSES_SHOWN = 3;
+
+    private final String available;
     private final List<String> errors = new ArrayList<>();
+
+    /** The place of the first error with each cause. */
+    private final Map<String, String> causes = new LinkedHashMap<>();
+
+    /** @param available what sources can import, in words */
+    CompilerMessages(String available) {
+        this.available = available;
+    }
 
     @Override
     public void report(Diagnostic<? extends JavaFileObject> diagnostic) {
         if (diagnostic.getKind() == Diagnostic.Kind.ERROR) {
             errors.add(place(diagnostic) + sentence(diagnostic) + excerpt(diagnostic));
+            String message = diagnostic.getMessage(Locale.ENGLISH);
+            NewerJava.causeOf(message, lineOf(diagnostic))
+                    .or(() -> missingPackage(message))
+                    .ifPresent(cause -> causes.putIfAbsent(cause, place(diagnostic)));
         }
+    }
+
+    private Optional<String> missingPackage(String message) {
+        Matcher missing = NO_PACKAGE.matcher(message);
+        if (!missing.find() || missing.group(1).startsWith("java.")) {
+            return Optional.empty();
+        }
+        String name = missing.group(1);
+        return Optional.of(
+                name.startsWith("gossipkit.exercise.")
+                        ? "no file of the package " + name + " was found: hand in your helper classes too"
+                        : name + " is not available, only " + available + " are: delete this import, and what uses it");
+    }
+
+    private static String lineOf(Diagnostic<? extends JavaFileObject> diagnostic) {
+        if (!(diagnostic.getSource() instanceof SourceText source) || diagnostic.getLineNumber() < 1) {
+            return "";
+        }
+        return source.getCharContent(true)
+                .lines()
+                .skip(diagnostic.getLineNumber() - 1)
+                .findFirst()
+                .map(line -> line.substring(0, Math.min(line.length(), 10 * LINE_MAX)))
+                .orElse("");
     }
 
     boolean isEmpty() {
         return errors.isEmpty();
     }
 
-    /** The first errors, each with its file, line and source, and how many more there are. */
+    /** The causes that are known; then the first errors, each with its file, line and source, and how many more there are. */
     String text() {
-        Stream<String> shown = errors.stream().limit(ERRORS_SHOWN);
+        Stream<String> shown = Stream.concat(
+                causes.entrySet().stream().limit(CAUSES_SHOWN).map(cause -> cause.getValue() + cause.getKey()),
+                errors.stream().limit(ERRORS_SHOWN));
         int more = errors.size() - ERRORS_SHOWN;
         return Stream.concat(shown, more > 0 ? Stream.of("... and " + more + " more") : Stream.empty())
                 .collect(Collectors.joining("\n"));
@@ -55,6 +105,7 @@ final class CompilerMessages implements DiagnosticListener<JavaFileObject> {
                 .lines()
                 .map(line -> line.strip().replaceAll("\\s+", " "))
                 .filter(line -> !line.isEmpty() && !line.startsWith("location: "))
+                .filter(ADVICE.asMatchPredicate().negate())
                 .toList();
         String sentence = String.join("; ", lines).replace("; symbol: ", ": ").replace(";; ", "; ");
         return FAMILIAR.matcher(sentence).replaceAll("");

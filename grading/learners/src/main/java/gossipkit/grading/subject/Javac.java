@@ -23,13 +23,16 @@ final class Javac {
             Runtime.version().feature() == 17 ? List.of() : List.of("--release", "17");
 
     private final JavaCompiler compiler;
+    private final String available;
     private final List<String> options;
 
     /**
      * @param compiler null where Java comes without one
+     * @param available what sources can import, in words
      * @param debug the options that say what class files tell about their sources
      */
-    Javac(JavaCompiler compiler, String... debug) {
+    Javac(JavaCompiler compiler, String available, String... debug) {
+        this.available = available;
         this.compiler = compiler;
         this.options = Stream.of(RELEASE, OPTIONS, List.of(debug))
                 .flatMap(List::stream)
@@ -60,7 +63,7 @@ final class Javac {
                     sources.name(),
                     "this Java has no compiler: run the grader with a JDK (17 or newer) instead of a JRE");
         }
-        CompilerMessages messages = new CompilerMessages();
+        CompilerMessages messages = new CompilerMessages(available);
         try (StandardJavaFileManager files =
                 compiler.getStandardFileManager(messages, Locale.ENGLISH, StandardCharsets.UTF_8)) {
             return compile(sources, world.around(files), inspection, messages);

@@ -1,5 +1,6 @@
 package gossipkit.grading.subject;
 
+import gossipkit.grading.TextFile;
 import gossipkit.grading.UsageError;
 import gossipkit.grading.Verdict;
 import gossipkit.grading.host.Limits;
@@ -27,7 +28,7 @@ public final class OwnTests {
         Path path = path(argument);
         String name = SubjectFinder.nameOf(path);
         try {
-            return read(name, SubjectFinder.tree(name, List.of(Labs.flagship()), path));
+            return read(name, SubjectFinder.tree(name, path, new UnpackLimit(name)));
         } catch (IOException e) {
             throw SourceSearch.unreadable(name, e);
         }
@@ -46,12 +47,12 @@ public final class OwnTests {
     }
 
     private static SubjectSources read(String name, SourceTree tree) throws IOException, Ungradable {
-        List<String> paths = tree.javaFiles();
+        List<String> paths = tree.files().stream().filter(SourceTree::isJava).toList();
         requireTests(name, paths);
-        SourceReader reader = new SourceReader(name, tree);
+        SourceReader reader = new SourceReader(name);
         TreeMap<String, String> files = new TreeMap<>();
         for (String path : paths) {
-            files.put(tree instanceof FileTree ? name : path, reader.text(path));
+            files.put(path, TextFile.decode(reader.bytes(tree, path)));
         }
         return new SubjectSources(name, Labs.flagship(), files);
     }

@@ -3,20 +3,16 @@ package gossipkit.grading.subject;
 import com.sun.source.tree.CompilationUnitTree;
 import gossipkit.grading.Verdict;
 import gossipkit.grading.lab.Labs;
-import gossipkit.grading.lab.Part;
 import gossipkit.net.Address;
 import gossipkit.sim.Simulation;
 import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.purity.ForbiddenApi;
 import gossipkit.tests.purity.Violation;
 import java.io.IOException;
-import java.lang.reflect.Type;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
@@ -40,7 +36,8 @@ public final class OwnTestsCompiler {
     private static final String PROTOCOL_FILE = "GossipProtocol.java";
     private static final int VIOLATIONS_SHOWN = 10;
 
-    private final Javac javac = new Javac(ToolProvider.getSystemJavaCompiler(), "-g");
+    private final Javac javac = new Javac(
+            ToolProvider.getSystemJavaCompiler(), "the JDK, JUnit 5, jqwik, AssertJ and the kit's types", "-g");
 
     /**
      * The tests' class files.
@@ -58,34 +55,13 @@ public final class OwnTestsCompiler {
     CompiledTests compileAnything(SubjectSources sources) throws Ungradable {
         requireNoProtocol(sources);
         TreeMap<String, String> files = new TreeMap<>(sources.files());
-        files.put(PROTOCOL_FILE, standIn(sources.lab().exercise()));
+        files.put(PROTOCOL_FILE, StandIn.source(sources.lab()));
         SortedMap<String, byte[]> classes = new TreeMap<>(javac.compile(
                 new SubjectSources(sources.name(), sources.lab(), files),
                 OwnTestsCompiler::world,
                 units -> requirePackage(sources.name(), units)));
         classes.remove(UNDER_TEST);
         return new CompiledTests(sources.name(), classes);
-    }
-
-    /** The class under test as far as a compiler needs it. */
-    private static String standIn(Part part) {
-        String methods = Stream.of(part.type().getMethods())
-                .map(method -> "public " + name(method.getGenericReturnType()) + " " + method.getName()
-                        + parameters(method.getGenericParameterTypes()) + " { throw null; }\n")
-                .collect(Collectors.joining());
-        return "package gossipkit.exercise.swim;\npublic final class " + part.className() + " implements "
-                + name(part.type()) + " {\npublic " + part.className()
-                + parameters(part.constructor().toArray(Class<?>[]::new)) + " {}\n" + methods + "}\n";
-    }
-
-    private static String parameters(Type[] types) {
-        return IntStream.range(0, types.length)
-                .mapToObj(i -> name(types[i]) + " p" + i)
-                .collect(Collectors.joining(", ", "(", ")"));
-    }
-
-    private static String name(Type type) {
-        return type.getTypeName().replace('$', '.');
     }
 
     private static void requireNoProtocol(SubjectSources sources) throws Ungradable {

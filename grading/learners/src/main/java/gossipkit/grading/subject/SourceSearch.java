@@ -1,151 +1,191 @@
 package gossipkit.grading.subject;
 
+import gossipkit.grading.FileErrors;
+import gossipkit.grading.FileSelection;
 import gossipkit.grading.Verdict;
-import gossipkit.grading.host.Limits;
 import gossipkit.grading.lab.Lab;
-import gossipkit.grading.lab.Part;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * Finds the one class of a lab anywhere in a tree, or the one in the starter's place if the tree is a whole kit, and
- * takes the Java files beside it. Archives in the tree are opened only if it is not outside of them.
- */
+/** Finds the class that the author of a submission wants graded, and the files that it needs. */
 final class SourceSearch {
 
     private static final int FILES_LISTED = 10;
 
-    /** Archives in archives in archives: there are some that hold themselves. */
-    private static final int LEVELS_MAX = 5;
-
     private final String name;
-    private final List<Lab> labs;
-    private final SourceTree tree;
+    private final Inventory inventory;
+    private final UploadOrder order;
+    private final Map<String, String> passedOver = new LinkedHashMap<>();
 
     /**
-     * @param name the subject's name
-     * @param labs what it may be an answer to; if there are several in the tree, the first of these is meant
-     * @param tree where to look
-     */
-    SourceSearch(String name, List<Lab> labs, SourceTree tree) {
-        this.name = name;
-        this.labs = labs;
-        this.tree = tree;
-    }
-
-    /**
-     * The subject in the tree.
+     * For one search.
      *
-     * @throws Ungradable if there is none, or more than one, or its files cannot be read as text of a sane size
+     * @param name the subject's name
+     * @param limit what may still be unpacked of it
      */
-    SubjectSources find() throws Ungradable {
-        try {
-            SourceTree level =
-                    levelWith(labs.stream().map(lab -> lab.exercise().file()).toList());
-            Lab lab = labIn(level).orElse(labs.get(0));
-            String folder = folderOf(theOneIn(level, lab.exercise().file(), lab));
-            List<String> beside = level.files(
-                    path -> SourceTree.isJava(path) && folderOf(path).equals(folder));
-            return read(level, lab, beside);
-        } catch (IOException e) {
-            throw unreadable(name, e);
-        }
+    SourceSearch(String name, SourceTree tree, UnpackLimit limit) throws IOException, Ungradable {
+        this.name = name;
+        this.inventory = new Inventory(name, tree, limit);
+        this.order = new UploadOrder(tree);
     }
 
     /**
-     * The text of the one file with that name, wherever it is in the tree.
+     * The sources of the first of these classes that somebody has worked on, or else of the first that is there.
+     *
+     * @throws Ungradable if there is none, or it is not clear which file is meant, or its files are too large
+     */
+    SubjectSources find(List<WantedClass> classes) throws IOException, Ungradable {
+        inventory.openArchives(file -> classes.stream().anyMatch(one -> one.isWrittenIn(file)));
+        WantedClass wanted = first(classes, WantedClass::isWrittenIn)
+                .or(() -> first(classes, WantedClass::mayBeIn))
+                .orElse(classes.get(0));
+        TypeIndex<SourceFile> helpers = helpersOf(wanted);
+        Copies copies = rank(wanted);
+        SourceFile main = copies.choose(file -> used(wanted, file, helpers).codeHash());
+        requireNoBetterOneUnread(wanted, main);
+        passedOver.putAll(copies.passedOver());
+        UsedFiles used = used(wanted, main, helpers);
+        if (used.texts().get(wanted.file()).isBlank()) {
+            throw new Ungradable(Verdict.NOT_FOUND, name, main.name() + " is empty: hand in your class");
+        }
+        used = withBonus(wanted, main, helpers).orElse(used);
+        passedOver.putAll(used.passedOver());
+        FileSelection selection = new LeftOutFiles(inventory, wanted, main).selection(used, passedOver);
+        return new SubjectSources(name, wanted.lab(), used.texts(), Optional.of(selection));
+    }
+
+    /**
+     * The text of the file with that class, without what it refers to.
      *
      * @throws Ungradable as {@link #find}
      */
-    String text(String file) throws Ungradable {
-        try {
-            SourceTree level = levelWith(List.of(file));
-            return new SourceReader(name, level).text(theOneIn(level, file, labs.get(0)));
-        } catch (IOException e) {
-            throw unreadable(name, e);
-        }
+    String text(WantedClass wanted) throws IOException, Ungradable {
+        inventory.openArchives(wanted::isWrittenIn);
+        SourceFile file = rank(wanted).choose();
+        requireNoBetterOneUnread(wanted, file);
+        return used(wanted, file, new TypeIndex<>()).texts().get(wanted.file());
     }
 
-    /** The tree, or what is in its archives if it has none of these files. */
-    private SourceTree levelWith(List<String> files) throws IOException, Ungradable {
-        SourceTree level = tree;
-        Predicate<String> wanted = path -> files.contains(fileOf(path));
-        for (int depth = 1; depth < LEVELS_MAX && level.files(wanted).isEmpty(); depth++) {
-            level = ArchiveTree.inside(name, level);
-        }
-        return level;
+    /** A failure of the disk is nobody's grade. Exceptions name paths of this machine, which are nobody's business. */
+    static Ungradable unreadable(String name, Exception failure) {
+        String why = failure instanceof FileSystemException refusal
+                ? FileErrors.reason(refusal).toLowerCase(Locale.ROOT)
+                : failure.getClass().getSimpleName();
+        return new Ungradable(Verdict.GRADER_ERROR, name, name + " cannot be read: " + why);
     }
 
-    private Optional<Lab> labIn(SourceTree level) throws IOException, Ungradable {
-        List<String> names =
-                level.javaFiles().stream().map(SourceSearch::fileOf).toList();
-        return labs.stream()
-                .filter(lab -> names.contains(lab.exercise().file()))
+    private Optional<WantedClass> first(List<WantedClass> classes, BiPredicate<WantedClass, SourceFile> isIn) {
+        return classes.stream()
+                .filter(wanted -> inventory.sources().stream().anyMatch(file -> isIn.test(wanted, file)))
                 .findFirst();
     }
 
-    private String theOneIn(SourceTree level, String file, Lab lab) throws IOException, Ungradable {
-        List<String> found = level.files(path -> fileOf(path).equals(file));
-        if (found.isEmpty()) {
-            throw notFound("no " + file + " in " + name + ": hand in the file of that name");
-        }
-        return found.size() == 1 ? found.get(0) : theOneInTheKitsPlace(found, file, lab);
+    private UsedFiles used(WantedClass wanted, SourceFile main, TypeIndex<SourceFile> helpers)
+            throws IOException, Ungradable {
+        return new UsedFiles(name, helpers, order, main).add(wanted.file(), main);
     }
 
-    /**
-     * Whoever hands in the whole kit hands in the class that the kit asks for, not the others that lie around in it.
-     */
-    private String theOneInTheKitsPlace(List<String> found, String file, Lab lab) throws Ungradable {
-        List<String> inPlace = found.stream()
-                .filter(path -> ("/" + path).endsWith("/" + KitFolder.placeOf(lab) + "/" + file))
+    /** Copies of the kit's types are no helpers: the grader has its own. Neither are other copies of the class. */
+    private TypeIndex<SourceFile> helpersOf(WantedClass wanted) {
+        TypeIndex<SourceFile> helpers = new TypeIndex<>();
+        inventory.sources().stream()
+                .filter(file -> !file.declares(wanted.name()))
+                .filter(file -> !SubjectPackage.isProvided(file.outline().packageName()))
+                .forEach(file -> helpers.add(file, file.outline()));
+        return helpers;
+    }
+
+    private Copies rank(WantedClass wanted) throws Ungradable {
+        List<SourceFile> all = inventory.sources();
+        List<SourceFile> files = all.stream().filter(wanted::mayBeIn).toList();
+        // The only file, and so broken that it declares nothing: the compiler can say why.
+        if (files.isEmpty() && all.size() == 1 && all.get(0).outline().types().isEmpty()) {
+            files = all;
+        }
+        if (files.isEmpty()) {
+            throw inventory.problems().values().stream().findFirst().orElseGet(() -> notFound(wanted));
+        }
+        return rank(written(wanted, files), wanted);
+    }
+
+    private Copies written(WantedClass wanted, List<SourceFile> files) throws Ungradable {
+        return new Copies(name, wanted.name(), files)
+                .prefer(wanted.isStarter().negate(), "it is the starter, as it was handed out")
+                .prefer(file -> file.declares(wanted.name()), "it does not declare the class " + wanted.name());
+    }
+
+    private Copies rank(Copies copies, WantedClass wanted) {
+        Lab lab = wanted.lab();
+        String expected = SubjectPackage.ofLearners(lab);
+        return copies.preferNoBackup()
+                .preferLatest(order)
+                .prefer(
+                        file -> SubjectPackage.isAccepted(lab, file.outline().packageName()),
+                        "it is not in the package " + expected)
+                .prefer(file -> isIn(file, KitFolder.placeOf(lab)), "the copy in " + KitFolder.placeOf(lab) + " counts")
+                .preferPlain()
+                .prefer(file -> isIn(file, expected.replace('.', '/')), "the copy in the folder of its package counts")
+                .preferLeast(file -> file.outline().stubs(), "more of its methods are not written yet");
+    }
+
+    private static boolean isIn(SourceFile file, String folder) {
+        return ("/" + file.folder()).endsWith("/" + folder + "/");
+    }
+
+    /** The answer is probably in what cannot be opened if all else is the starter, or an earlier upload of it. */
+    private void requireNoBetterOneUnread(WantedClass wanted, SourceFile chosen) throws Ungradable {
+        for (Map.Entry<String, Ungradable> problem : inventory.problems().entrySet()) {
+            if (!wanted.isWrittenIn(chosen) || order.replaces(problem.getKey(), chosen.path())) {
+                throw problem.getValue();
+            }
+        }
+    }
+
+    /** Whatever is wrong with the bonus costs only the bonus. */
+    private Optional<UsedFiles> withBonus(WantedClass base, SourceFile main, TypeIndex<SourceFile> helpers)
+            throws IOException {
+        Optional<WantedClass> bonus = base.lab().bonus().map(part -> WantedClass.of(base.lab(), part));
+        List<SourceFile> files = inventory.sources().stream()
+                .filter(file -> !file.equals(main)
+                        && bonus.filter(one -> one.mayBeIn(file)).isPresent())
                 .toList();
-        if (inPlace.size() != 1) {
-            throw notFound(found.size() + " files named " + file + " in " + name + ": "
-                    + String.join(", ", found.subList(0, Math.min(found.size(), FILES_LISTED))) + "; hand in one");
+        if (files.isEmpty()) {
+            return Optional.empty();
         }
-        return inPlace.get(0);
-    }
-
-    private SubjectSources read(SourceTree level, Lab lab, List<String> paths) throws IOException, Ungradable {
-        String main = lab.exercise().file();
-        String bonus = lab.bonus().map(Part::file).orElse("");
-        long base = paths.stream().filter(path -> !fileOf(path).equals(bonus)).count();
-        if (base > Limits.SOURCE_FILES) {
-            throw notFound(base + " Java files beside " + main + ": at most " + Limits.SOURCE_FILES + " are read");
+        try {
+            Copies copies = rank(UsedFiles.preferNear(written(bonus.get(), files), main), bonus.get());
+            SourceFile chosen = copies.choose();
+            passedOver.putAll(copies.passedOver());
+            return Optional.of(used(base, main, helpers).add(bonus.get().file(), chosen));
+        } catch (Ungradable why) {
+            files.forEach(file -> passedOver.put(file.path(), why.reason()));
+            return Optional.empty();
         }
-        TreeMap<String, String> files = new TreeMap<>();
-        SourceReader reader = new SourceReader(name, level);
-        for (String path : paths) {
-            String file = fileOf(path);
-            files.put(file, file.equals(bonus) ? reader.anyText(path) : reader.text(path));
+    }
+
+    private Ungradable notFound(WantedClass wanted) {
+        List<String> found = Stream.concat(
+                        inventory.sources().stream().map(SourceFile::path), inventory.others().stream())
+                .toList();
+        String missing = "no " + wanted.file() + " in " + name;
+        if (found.stream().anyMatch(path -> ("/" + path).endsWith("/" + wanted.name() + ".class"))) {
+            return new Ungradable(
+                    Verdict.NOT_FOUND, name, missing + ", only the compiled .class file: hand in the source");
         }
-        if (files.get(main).isBlank()) {
-            throw notFound(main + " is empty: hand in your class");
-        }
-        return new SubjectSources(name, lab, files);
-    }
-
-    /** Exceptions of files name paths of this machine, which are nobody's business. */
-    static Ungradable unreadable(String name, IOException failure) {
-        String why = failure instanceof AccessDeniedException
-                ? "permission denied"
-                : failure.getClass().getSimpleName();
-        return new Ungradable(Verdict.NOT_FOUND, name, name + " cannot be read: " + why);
-    }
-
-    private Ungradable notFound(String reason) {
-        return new Ungradable(Verdict.NOT_FOUND, name, reason);
-    }
-
-    private static String folderOf(String path) {
-        return path.substring(0, path.lastIndexOf('/') + 1);
-    }
-
-    private static String fileOf(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
+        String listed = found.stream().limit(FILES_LISTED).collect(Collectors.joining(", "))
+                + (found.size() > FILES_LISTED ? " and " + (found.size() - FILES_LISTED) + " more" : "");
+        return new Ungradable(
+                Verdict.NOT_FOUND,
+                name,
+                missing + ": hand in the file of that name"
+                        + (found.isEmpty() ? "" : ". No other file declares the class; found: " + listed));
     }
 }

@@ -33,7 +33,7 @@ final class SourceText extends SimpleJavaFileObject {
         return text;
     }
 
-    /** Without any folder. */
+    /** With the folder of its sub-package, if it is in one. */
     String fileName() {
         return fileName;
     }

@@ -1,6 +1,9 @@
 package gossipkit.grading.subject;
 
+import gossipkit.grading.FileSelection;
+import gossipkit.grading.TextFile;
 import gossipkit.grading.UsageError;
+import gossipkit.grading.host.Limits;
 import gossipkit.grading.lab.Lab;
 import gossipkit.grading.lab.Labs;
 import java.io.IOException;
@@ -8,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** From the SUBJECT of a command line to its sources. */
@@ -72,6 +77,18 @@ public final class SubjectFinder {
         }
     }
 
+    /** Which files of a SUBJECT are graded. Empty for the kit's own, and where loading it will say what is wrong. */
+    public static Optional<FileSelection> selectionOf(String argument) {
+        if (isOfKit(argument) && !isExercise(argument)) {
+            return Optional.empty();
+        }
+        try {
+            return new Subjects().find(argument).selection();
+        } catch (Ungradable | UsageError unusable) {
+            return Optional.empty();
+        }
+    }
+
     /**
      * The sources that the argument names.
      *
@@ -120,7 +137,7 @@ public final class SubjectFinder {
 
     /** The sources at that path, as for {@link #find}. */
     static SubjectSources at(Path path) throws Ungradable {
-        // Whoever hands in a whole kit, or nothing, means the flagship.
+        // Whoever hands in several labs, or nothing, means the flagship.
         List<Lab> labs = Stream.concat(Stream.of(Labs.flagship()), Labs.all().stream())
                 .distinct()
                 .toList();
@@ -134,8 +151,12 @@ public final class SubjectFinder {
     }
 
     private static SubjectSources search(String name, List<Lab> labs, Path path) throws Ungradable {
+        UnpackLimit limit = new UnpackLimit(name);
         try {
-            return new SourceSearch(name, labs, tree(name, labs, path)).find();
+            return new SourceSearch(name, tree(name, path, limit), limit)
+                    .find(labs.stream()
+                            .map(lab -> WantedClass.of(lab, lab.exercise()))
+                            .toList());
         } catch (IOException e) {
             throw SourceSearch.unreadable(name, e);
         }
@@ -144,21 +165,27 @@ public final class SubjectFinder {
     /**
      * What lies at a path.
      *
-     * @param labs what it may be an answer to
-     * @throws UsageError if it is neither a folder, nor an archive, nor a .java file
+     * @throws UsageError if it is neither a folder, nor an archive, nor a file with Java in it
      */
-    static SourceTree tree(String name, List<Lab> labs, Path path) throws IOException, Ungradable {
-        String lowerCase = name.toLowerCase(Locale.ROOT);
+    static SourceTree tree(String name, Path path, UnpackLimit limit) throws IOException, Ungradable {
         if (Files.isDirectory(path)) {
             return new FolderTree(name, path);
         }
         // Nothing that blocks its reader, or never ends.
-        if (ArchiveTree.isArchive(name) && Files.isRegularFile(path)) {
-            return ArchiveTree.of(name, path);
-        }
-        if (lowerCase.endsWith(".java") && Files.isRegularFile(path)) {
-            return FileTree.of(path, labs);
+        if (Files.isRegularFile(path)) {
+            if (ArchiveReader.isArchive(name)) {
+                return ArchiveTree.of(name, path, limit);
+            }
+            FileTree file = new FileTree(name, new TreeMap<>(Map.of(name, path)));
+            if (SourceTree.isJava(name) || SourceTree.mayBeSource(name) && beginsLikeJava(file, name)) {
+                return file;
+            }
         }
         throw new UsageError(name + " is neither a folder, nor a zip or .tar.gz, nor a .java file");
+    }
+
+    private static boolean beginsLikeJava(FileTree tree, String file) throws IOException, Ungradable {
+        return Outline.of(TextFile.decode(tree.read(file, Limits.SOURCE_FILE_BYTES)))
+                .beginsLikeJava();
     }
 }

@@ -2,6 +2,7 @@ package gossipkit.grading.subject;
 
 import com.sun.source.tree.CompilationUnitTree;
 import gossipkit.grading.Verdict;
+import gossipkit.grading.lab.Lab;
 
 /** The packages that a subject may lie in, and which one it does. */
 final class SubjectPackage {
@@ -11,15 +12,34 @@ final class SubjectPackage {
 
     private SubjectPackage() {}
 
+    /** The package of the learner's class. */
+    static String ofLearners(Lab lab) {
+        return OF_LEARNERS + lab;
+    }
+
+    /** Whether the class of that lab may lie in that package. */
+    static boolean isAccepted(Lab lab, String packageName) {
+        return packageName.equals(ofLearners(lab)) || packageName.equals(OF_REFERENCES + lab);
+    }
+
+    /** Whether a package belongs to the JDK or to the kit, and so is never taken from a submission. */
+    static boolean isProvided(String packageName) {
+        String prefix = packageName + ".";
+        return prefix.startsWith("java.")
+                || prefix.startsWith("gossipkit.")
+                        && !prefix.startsWith(OF_LEARNERS)
+                        && !prefix.startsWith(OF_REFERENCES);
+    }
+
     /**
-     * The package of all the units.
+     * The package of the lab's class.
      *
-     * @throws Ungradable if the class of the lab is in none of those accepted, or another file not in the same
+     * @throws Ungradable if the class of the lab is in none of those accepted, or another file neither in the same nor below it
      */
     static String of(SubjectSources subject, Iterable<? extends CompilationUnitTree> units) throws Ungradable {
         String expected = expected(subject, units);
         for (CompilationUnitTree unit : units) {
-            if (!packageOf(unit).equals(expected)) {
+            if (!(packageOf(unit) + ".").startsWith(expected + ".")) {
                 throw wrong(subject.name(), unit, expected);
             }
         }
@@ -31,9 +51,8 @@ final class SubjectPackage {
         for (CompilationUnitTree unit : units) {
             if (fileOf(unit).equals(subject.lab().exercise().file())) {
                 String found = packageOf(unit);
-                String learners = OF_LEARNERS + subject.lab();
-                if (!found.equals(learners) && !found.equals(OF_REFERENCES + subject.lab())) {
-                    throw wrong(subject.name(), unit, learners);
+                if (!isAccepted(subject.lab(), found)) {
+                    throw wrong(subject.name(), unit, ofLearners(subject.lab()));
                 }
                 return found;
             }
@@ -55,7 +74,6 @@ final class SubjectPackage {
 
     private static String fileOf(CompilationUnitTree unit) {
         // By name: javac wraps the files that it was given.
-        String path = unit.getSourceFile().getName();
-        return path.substring(path.lastIndexOf('/') + 1);
+        return unit.getSourceFile().getName().substring(1);
     }
 }

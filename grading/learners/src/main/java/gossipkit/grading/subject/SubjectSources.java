@@ -1,22 +1,35 @@
 package gossipkit.grading.subject;
 
+import gossipkit.grading.FileSelection;
 import gossipkit.grading.lab.Lab;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A subject as its author wrote it: the Java files of one folder.
+ * A subject as its author wrote it: the Java files that are compiled.
  *
  * @param name as reports write it, see {@link LoadedSubject#name()}
  * @param lab what it is an answer to
- * @param files the text of each file, by file name
+ * @param files the text of each file, by file name; the name of one in a sub-package begins with its folder
+ * @param selection where they were found, and what else was there; empty if they were not searched for
  */
-public record SubjectSources(String name, Lab lab, SortedMap<String, String> files) {
+public record SubjectSources(String name, Lab lab, SortedMap<String, String> files, Optional<FileSelection> selection) {
 
     /** Copies the files. */
     public SubjectSources {
         files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
+    }
+
+    /** Files that were not searched for. */
+    public SubjectSources(String name, Lab lab, SortedMap<String, String> files) {
+        this(name, lab, files, Optional.empty());
     }
 
     /** Whether there is a bonus, of whatever quality. */
@@ -24,20 +37,35 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
         return lab.bonus().map(part -> files.containsKey(part.file())).orElse(false);
     }
 
-    /** The same without the bonus. */
+    /** The same without the bonus, and without the helpers that only the bonus uses. */
     public SubjectSources base() {
-        return lab.bonus().map(part -> without(part.file())).orElse(this);
+        if (!hasBonus()) {
+            return this;
+        }
+        String bonus = lab.bonus().orElseThrow().file();
+        TreeMap<String, String> others = new TreeMap<>(files);
+        others.remove(bonus);
+        TypeIndex<String> helpers = new TypeIndex<>();
+        others.forEach((file, text) -> helpers.add(file, Outline.of(text)));
+        Set<String> ofBase = neededBy(lab.exercise().file(), helpers);
+        neededBy(bonus, helpers).stream().filter(file -> !ofBase.contains(file)).forEach(others::remove);
+        return new SubjectSources(name, lab, others, selection);
     }
 
-    /** The same without that file. */
-    public SubjectSources without(String file) {
-        TreeMap<String, String> others = new TreeMap<>(files);
-        others.remove(file);
-        return new SubjectSources(name, lab, others);
+    private Set<String> neededBy(String start, TypeIndex<String> helpers) {
+        Set<String> needed = new HashSet<>();
+        Deque<String> next = new ArrayDeque<>(List.of(start));
+        while (!next.isEmpty()) {
+            String file = next.remove();
+            if (needed.add(file)) {
+                helpers.usedBy(files.getOrDefault(file, "")).forEach(type -> next.addAll(helpers.declaring(type)));
+            }
+        }
+        return needed;
     }
 
     /** The same under another name. */
     public SubjectSources named(String another) {
-        return new SubjectSources(another, lab, files);
+        return new SubjectSources(another, lab, files, selection);
     }
 }

@@ -37,35 +37,50 @@ public record Submission(String name, Optional<String> learnerId, String folder,
      * @throws Ungradable if there are no sources that could be graded
      */
     public SubjectSources read(Lab lab) throws Ungradable {
-        return search(lab, lab.exercise().file(), SourceSearch::find);
+        return search(all -> all.find(List.of(WantedClass.of(lab, lab.exercise()))));
     }
 
     /**
-     * One more Java file of it, wherever that is.
+     * One more Java file of it, wherever that is and whatever it is called.
      *
-     * @throws Ungradable unless there is exactly one of that name
+     * @param file the name of its class, with {@code .java}
+     * @param given its text as it was handed out, which loses against any other copy
+     * @throws Ungradable if there is none, or it is not clear which one is meant
      */
-    public SubjectSources read(Lab lab, String file) throws Ungradable {
-        return search(lab, file, all -> new SubjectSources(name, lab, new TreeMap<>(Map.of(file, all.text(file)))));
+    public SubjectSources read(Lab lab, String file, String given) throws Ungradable {
+        WantedClass wanted =
+                new WantedClass(lab, file.substring(0, file.lastIndexOf('.')), any -> false).withStarter(given);
+        return search(all -> new SubjectSources(name, lab, new TreeMap<>(Map.of(file, all.text(wanted)))));
+    }
+
+    /**
+     * As {@link #read(Lab)}, from a learner who was given a class to change.
+     *
+     * @param given its text, which loses against any other copy
+     */
+    public SubjectSources readChanged(Lab lab, String given) throws Ungradable {
+        return search(
+                all -> all.find(List.of(WantedClass.of(lab, lab.exercise()).withStarter(given))));
     }
 
     private interface Query {
-        SubjectSources ask(SourceSearch search) throws Ungradable;
+        SubjectSources ask(SourceSearch search) throws IOException, Ungradable;
     }
 
-    private SubjectSources search(Lab lab, String file, Query query) throws Ungradable {
+    private SubjectSources search(Query query) throws Ungradable {
         try {
             for (Path upload : uploads.values()) {
                 requireOrdinary(upload);
             }
-            SourceTree tree = uploads.size() == 1 && !(uploads.containsKey(file) && Files.isRegularFile(path()))
-                    ? SubjectFinder.tree(uploads.firstKey(), List.of(lab), path())
-                    : new FileTree(uploads);
-            return query.ask(new SourceSearch(name, List.of(lab), tree));
+            UnpackLimit limit = new UnpackLimit(name);
+            SourceTree tree = uploads.size() == 1
+                    ? SubjectFinder.tree(uploads.firstKey(), path(), limit)
+                    : new FileTree(name, uploads);
+            return query.ask(new SourceSearch(name, tree, limit));
         } catch (UsageError e) {
-            throw notFound(e.getMessage());
+            throw new Ungradable(Verdict.NOT_FOUND, name, e.getMessage());
         } catch (IOException | RuntimeException e) {
-            throw notFound(name + " cannot be read: " + e.getClass().getSimpleName());
+            throw SourceSearch.unreadable(name, e);
         }
     }
 
@@ -73,17 +88,17 @@ public record Submission(String name, Optional<String> learnerId, String folder,
     private void requireOrdinary(Path path) throws IOException, Ungradable {
         BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         if (file.isSymbolicLink()) {
-            throw notFound(name + " is a link: replace it with the real file or folder");
+            throw unreadable(name + " is a link: replace it with the real file or folder");
         }
         if (!file.isDirectory() && !file.isRegularFile()) {
-            throw notFound(name + " is neither a folder nor a file");
+            throw unreadable(name + " is neither a folder nor a file");
         }
-        if (file.isRegularFile() && file.size() > FILE_BYTES_MAX) {
-            throw notFound(name + " is larger than " + FILE_BYTES_MAX + " bytes");
+        if (uploads.size() == 1 && file.isRegularFile() && file.size() > FILE_BYTES_MAX) {
+            throw unreadable(name + " is larger than " + FILE_BYTES_MAX + " bytes");
         }
     }
 
-    private Ungradable notFound(String reason) {
-        return new Ungradable(Verdict.NOT_FOUND, name, reason);
+    private Ungradable unreadable(String reason) {
+        return new Ungradable(Verdict.UNREADABLE, name, reason);
     }
 }

@@ -9,9 +9,12 @@ final class UnpackLimit {
 
     static final int BYTES_MAX = 100_000_000;
 
+    /** What a decoder may allocate. It is enough for the highest level of xz, whose dictionary has 64 MiB. */
+    static final int MEMORY_KIB_MAX = BYTES_MAX / 1024;
+
     private final String name;
     private int files = SourceTree.FILES_MAX;
-    private int bytes = BYTES_MAX;
+    private long bytes = BYTES_MAX;
 
     /** @param name the subject's name */
     UnpackLimit(String name) {
@@ -21,8 +24,20 @@ final class UnpackLimit {
     /** @throws Ungradable if that was one file too many */
     void countFile() throws Ungradable {
         if (--files < 0) {
-            throw tooMuch("more than " + SourceTree.FILES_MAX + " files");
+            throw tooManyFiles();
         }
+    }
+
+    /** @throws Ungradable if that is too much, together with what was counted before */
+    void countBytes(long count) throws Ungradable {
+        bytes = count < 0 || count > bytes ? -1 : bytes - count;
+        if (bytes < 0) {
+            throw tooMuch("more than " + BYTES_MAX / 1_000_000 + " MB");
+        }
+    }
+
+    int bytesLeft() {
+        return (int) Math.max(0, bytes);
     }
 
     /**
@@ -36,19 +51,16 @@ final class UnpackLimit {
 
     /** As {@link #readAll}, but at most so many bytes. */
     byte[] read(InputStream in, int bytesMax) throws IOException, Ungradable {
-        byte[] read = in.readNBytes(Math.min(bytesMax, bytes + 1));
-        bytes -= read.length;
-        if (bytes < 0) {
-            throw tooMuch("more than " + BYTES_MAX / 1_000_000 + " MB");
-        }
+        byte[] read = in.readNBytes(Math.min(bytesMax, bytesLeft() + 1));
+        countBytes(read.length);
         return read;
     }
 
-    boolean isExceeded() {
-        return files < 0 || bytes < 0;
+    Ungradable tooManyFiles() {
+        return tooMuch("more than " + SourceTree.FILES_MAX + " files");
     }
 
-    private Ungradable tooMuch(String what) {
-        return new Ungradable(Verdict.NOT_FOUND, name, name + " holds " + what + ": hand in only your sources");
+    Ungradable tooMuch(String what) {
+        return new Ungradable(Verdict.UNREADABLE, name, name + " holds " + what + ": hand in only your sources");
     }
 }
