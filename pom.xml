@@ -59,6 +59,7 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <xz.version>1.12</xz.version>
     <commons-csv.version>1.14.1</commons-csv.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
     <java-diff-utils.version>4.17</java-diff-utils.version>
     <db-scheduler.version>16.12.0</db-scheduler.version>
     <hikari.version>7.0.2</hikari.version>
@@ -211,6 +212,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.dhatim</groupId>
+        <artifactId>fastexcel-reader</artifactId>
+        <version>${fastexcel.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.java-diff-utils</groupId>

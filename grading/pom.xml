@@ -45,6 +45,11 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-csv</artifactId>
     </dependency>
+    <!-- Reads rosters and other tables from .xlsx. -->
+    <dependency>
+      <groupId>org.dhatim</groupId>
+      <artifactId>fastexcel-reader</artifactId>
+    </dependency>
     <!-- Splits sources into tokens, to compare submissions. -->
     <dependency>
       <groupId>com.github.javaparser</groupId>

@@ -15,6 +15,14 @@ class HarmlessTest {
         assertThat(Harmless.line(" a\nb\r\nc ", 100)).isEqualTo("a b c");
     }
 
+    @Test
+    void aJoinerStaysInsideAnEmojiOrAPersianWordButNotBesideAscii() {
+        String joined = "\uD83D\uDC69\u200D\uD83D\uDCBB \u0645\u06CC\u200C\u0631\u0648\u0645";
+
+        assertThat(Harmless.block(joined)).isEqualTo(joined);
+        assertThat(Harmless.block("a\u200Db \u200D \u00E9\u200D")).isEqualTo("a?b ? \u00E9?");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

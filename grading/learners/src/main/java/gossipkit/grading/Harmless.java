@@ -67,10 +67,22 @@ public final class Harmless {
 
     private static String withoutControls(String text, boolean keepLineEnds) {
         StringBuilder safe = new StringBuilder(text.length());
-        text.codePoints()
-                .map(c -> (keepLineEnds && c == '\n') || isHarmless(c) ? c : '?')
-                .forEach(safe::appendCodePoint);
+        int[] all = text.codePoints().toArray();
+        for (int i = 0; i < all.length; i++) {
+            boolean kept = (keepLineEnds && all[i] == '\n') || isHarmless(all[i]) || joins(all, i);
+            safe.appendCodePoint(kept ? all[i] : '?');
+        }
         return safe.toString();
+    }
+
+    /** Emoji and scripts such as Persian need joiners. Beside ASCII, one would only hide a difference. */
+    private static boolean joins(int[] text, int index) {
+        return (text[index] == '\u200c' || text[index] == '\u200d')
+                && index > 0
+                && index + 1 < text.length
+                && Math.min(text[index - 1], text[index + 1]) > Byte.MAX_VALUE
+                && isHarmless(text[index - 1])
+                && isHarmless(text[index + 1]);
     }
 
     private static boolean isHarmless(int codePoint) {

@@ -47,12 +47,12 @@ public final class Batch {
      *
      * @param listener told whenever a submission has its report
      * @param notices told what the user should know, such as why a kept grade cannot be used
-     * @throws gossipkit.grading.UsageError if there are no submissions, or the results cannot be written
+     * @throws gossipkit.grading.UsageError if the results cannot be written
      * @throws Graders.Stopped if this process is ending
      */
     public BatchResult run(Graders graders, Consumer<BatchProgress> listener, Consumer<String> notices) {
-        Submissions submissions = Submissions.in(order.folder(), order.out());
-        Gradebook gradebook = course.gradebook().apply(submissions.all());
+        Submissions submissions = course.submissions();
+        Gradebook gradebook = course.gradebook();
         Gathering gathering = new Gathering(starter());
         course.known()
                 .forEach(known ->
@@ -74,7 +74,7 @@ public final class Batch {
             out.write("grades.csv", GradesCsv.of(order.lab(), reports.grades()));
             gradebook.write(out);
             ClassFiles.of(classReport(gathering, gradebook)).forEach(out::write);
-            return new BatchResult(reports.grades(), jobs.size(), submissions.leftOut(), gradebook);
+            return new BatchResult(reports.grades(), jobs.size(), submissions, gradebook);
         }
     }
 

@@ -3,21 +3,19 @@ package gossipkit.grading.batch;
 import gossipkit.grading.Harmless;
 import gossipkit.grading.Verdict;
 import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.report.NotGraded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * What became of a batch.
  *
  * @param grades of all submissions, sorted by name
  * @param gradedNow how many were given to a worker by this call
- * @param leftOut hidden entries of the folder, which are no submissions
+ * @param submissions what was found in the folder
  * @param gradebook the marks of their authors
  */
-public record BatchResult(List<Grade> grades, int gradedNow, List<String> leftOut, Gradebook gradebook) {
+public record BatchResult(List<Grade> grades, int gradedNow, Submissions submissions, Gradebook gradebook) {
 
     private static final int LEFT_OUT_CHARS_MAX = 200;
 
@@ -31,6 +29,7 @@ public record BatchResult(List<Grade> grades, int gradedNow, List<String> leftOu
     /** What the batch says at its end: some lines, each ended by {@code \n}. */
     public String summary(BatchOrder order) {
         String text = grades.size() + " submissions: " + counts() + "\n"
+                + submissions.naming() + "\n"
                 + "graded now: " + gradedNow + "; the others were graded before, are identical to"
                 + " another one, or could not be read\n"
                 + "grades: " + order.out().resolve("grades.csv") + "\n"
@@ -40,20 +39,11 @@ public record BatchResult(List<Grade> grades, int gradedNow, List<String> leftOu
             text += "private reports with replay tokens, only for you: "
                     + order.out().resolve("private") + "\n";
         }
-        if (!leftOut.isEmpty()) {
+        if (!submissions.leftOut().isEmpty()) {
             text += "skipped, since they are no submissions: "
-                    + Harmless.line(String.join(", ", leftOut), LEFT_OUT_CHARS_MAX) + "\n";
+                    + Harmless.line(String.join(", ", submissions.leftOut()), LEFT_OUT_CHARS_MAX) + "\n";
         }
-        return text + withoutScore() + gradebook.summary(order.out());
-    }
-
-    /** Running the batch again does not help these: somebody has to look at them. */
-    private String withoutScore() {
-        return grades.stream()
-                .filter(grade -> !grade.counts() && grade.verdict() != Verdict.GRADER_ERROR)
-                .map(grade -> "no score for " + Harmless.part(grade.name(), LEFT_OUT_CHARS_MAX) + ": "
-                        + grade.reason().replace(NotGraded.title(grade.verdict()) + ": ", "") + "\n")
-                .collect(Collectors.joining());
+        return text + gradebook.summary(order.out());
     }
 
     private String counts() {

@@ -3,15 +3,13 @@ package gossipkit.grading.batch;
 import gossipkit.grading.gradebook.Comments;
 import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.subject.SubjectSources;
-import gossipkit.grading.subject.Submission;
 import java.util.List;
-import java.util.function.Function;
 
 /**
- * What an instructor knows of a class, beside its submissions.
+ * The submissions of a class, and what its instructor knows beside them.
  *
- * @param gradebook opens it for these submissions
+ * @param gradebook for these submissions, still without marks
  * @param comments on shared mistakes
  * @param known sources that submissions may have been copied from, named as the class report is to name them
  */
-public record Course(Function<List<Submission>, Gradebook> gradebook, Comments comments, List<SubjectSources> known) {}
+public record Course(Submissions submissions, Gradebook gradebook, Comments comments, List<SubjectSources> known) {}

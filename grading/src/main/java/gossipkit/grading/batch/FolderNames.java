@@ -4,6 +4,9 @@ import gossipkit.grading.Sha256;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -25,14 +28,23 @@ public final class FolderNames {
     /** A name for each, in the same order; no two are equal, also where upper and lower case are the same. */
     static List<String> of(List<String> names) {
         List<String> folders = new ArrayList<>();
-        names.forEach(name -> folders.add(beside(folders, name)));
+        Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (String name : names) {
+            String folder = unused(taken::contains, name);
+            taken.add(folder);
+            folders.add(folder);
+        }
         return folders;
     }
 
     /** One more, which is none of those that are taken. */
     public static String beside(List<String> taken, String name) {
+        return unused(folder -> taken.stream().anyMatch(folder::equalsIgnoreCase), name);
+    }
+
+    private static String unused(Predicate<String> isTaken, String name) {
         String folder = of(name);
-        for (int again = 1; taken.stream().anyMatch(folder::equalsIgnoreCase); again++) {
+        for (int again = 1; isTaken.test(folder); again++) {
             folder = withHash(safe(name), name + "/" + again);
         }
         return folder;

@@ -8,7 +8,7 @@ import gossipkit.grading.UsageError;
 import gossipkit.grading.Verdict;
 import gossipkit.grading.check.Outcome;
 import gossipkit.grading.gradebook.Gradebook;
-import gossipkit.grading.gradebook.Sheet;
+import gossipkit.grading.table.Table;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,12 +87,12 @@ public final class Regrade {
         }
         Map<String, String> adjusted = adjusted(results.resolve(Gradebook.MARKS));
         Map<String, Graded> all = new TreeMap<>();
-        for (Sheet.Row row : Sheet.read(results.resolve("grades.csv")).select("name", "folder")) {
-            Path file = results.resolve("reports").resolve(row.cell(1)).resolve("report.json");
+        for (List<String> row : Table.cellsOf(results.resolve("grades.csv"), "name", "folder")) {
+            Path file = results.resolve("reports").resolve(row.get(1)).resolve("report.json");
             try {
                 all.put(
-                        row.cell(0),
-                        graded(new JsonMapper().readTree(TextFile.read(file)), adjusted.getOrDefault(row.cell(0), "")));
+                        row.get(0),
+                        graded(new JsonMapper().readTree(TextFile.read(file)), adjusted.getOrDefault(row.get(0), "")));
             } catch (JsonProcessingException e) {
                 throw new UsageError(file + " is damaged: run that batch again");
             }
@@ -104,9 +104,11 @@ public final class Regrade {
     private static Map<String, String> adjusted(Path marks) {
         Map<String, String> adjusted = new TreeMap<>();
         if (Files.exists(marks)) {
-            Sheet.read(marks).select("submission", "score", "final").stream()
-                    .filter(row -> !row.cell(1).equals(row.cell(2)))
-                    .forEach(row -> adjusted.put(row.cell(0), ", final mark " + row.cell(2)));
+            // The members of a team may have different marks for one submission.
+            Table.cellsOf(marks, "submission", "score", "final").stream()
+                    .filter(row -> !row.get(1).equals(row.get(2)))
+                    .distinct()
+                    .forEach(row -> adjusted.merge(row.get(0), ", final mark " + row.get(2), String::concat));
         }
         return adjusted;
     }

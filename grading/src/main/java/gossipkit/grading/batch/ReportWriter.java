@@ -11,6 +11,7 @@ import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.gradebook.Mark;
 import gossipkit.grading.report.Feedback;
 import gossipkit.grading.report.GradeReport;
+import gossipkit.grading.report.NotGraded;
 import gossipkit.grading.report.OutputFolder;
 import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.rubric.Rubric;
@@ -130,7 +131,9 @@ final class ReportWriter implements Graders.Answers {
         Feedback feedback = Feedback.NONE;
         if (report.verdict().hasScore()) {
             feedback = new Feedback(gradebook.adjustmentsOf(submission.name()), comments.on(report));
-            gradebook.enter(submission.name(), Mark.of(report, feedback));
+            gradebook.enter(submission.name(), own -> Mark.of(report, own));
+        } else {
+            gradebook.withhold(submission.name(), NotGraded.text(report).replaceAll("\\s+", " "));
         }
         // Its author has the submission at home; the instructor's commands replay it where it is.
         writeFiles(order.out(), submission, report, SubjectFinder.exercise(report.lab()), feedback);

@@ -2,12 +2,15 @@ package gossipkit.grading.batch;
 
 import gossipkit.grading.UsageError;
 import gossipkit.grading.gradebook.DownloadName;
+import gossipkit.grading.gradebook.FolderNaming;
+import gossipkit.grading.gradebook.Roster;
 import gossipkit.grading.subject.SubjectFinder;
 import gossipkit.grading.subject.Submission;
 import gossipkit.tests.story.Names;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -24,12 +27,10 @@ import java.util.stream.Stream;
  * gets a line too. Files that Moodle or Canvas have named after the same learner are one submission.
  *
  * @param all sorted by name
- * @param leftOut the hidden entries, which are no submissions but what systems leave behind
+ * @param leftOut the entries that are no submissions: what systems leave behind, and text typed into a platform
+ * @param naming how the names were read, in a line for the screen
  */
-public record Submissions(List<Submission> all, List<String> leftOut) {
-
-    /** Of two uploads with one name: Canvas numbers them as they come. */
-    private static final Comparator<Path> OLDER_FIRST = Comparator.comparing(Submissions::nameOf, Names.BY_NAME);
+public record Submissions(List<Submission> all, List<String> leftOut, String naming) {
 
     /**
      * @param folder where the submissions lie
@@ -37,6 +38,11 @@ public record Submissions(List<Submission> all, List<String> leftOut) {
      * @throws UsageError if the folder cannot be read, or holds no submission, or the reports
      */
     public static Submissions in(Path folder, Path out) {
+        return in(folder, out, Optional.empty());
+    }
+
+    /** The same, where a roster helps to tell a platform's names from those that only look like them. */
+    public static Submissions in(Path folder, Path out, Optional<Roster> roster) {
         if (!Files.isDirectory(folder)) {
             throw new UsageError("no folder \"" + folder
                     + "\": name the folder that holds the submissions; unpack a download first");
@@ -48,12 +54,16 @@ public record Submissions(List<Submission> all, List<String> leftOut) {
         if (visible.isEmpty()) {
             throw new UsageError("there are no submissions in " + folder + ": no folder, zip or .java file");
         }
+        Map<String, DownloadName> downloads =
+                FolderNaming.of(visible.stream().map(Submissions::nameOf).toList(), roster);
+        List<Submission> all = named(visible, downloads);
         return new Submissions(
-                named(visible),
+                all,
                 entries.stream()
                         .map(Submissions::nameOf)
                         .filter(Submissions::isHidden)
-                        .toList());
+                        .toList(),
+                naming(all, downloads.values()));
     }
 
     /**
@@ -63,13 +73,19 @@ public record Submissions(List<Submission> all, List<String> leftOut) {
      */
     public static Submission single(String subject) {
         if (SubjectFinder.isOfKit(subject)) {
-            return named(List.of(Path.of(subject.replace(':', '-')))).get(0);
+            return named(List.of(Path.of(subject.replace(':', '-'))), Map.of()).get(0);
         }
         Path path = Path.of(subject).toAbsolutePath().normalize();
         if (Files.notExists(path) || path.getFileName() == null) {
             throw new UsageError("no submission \"" + subject + "\": name a folder, zip or .java file");
         }
-        return named(List.of(path)).get(0);
+        List<String> beside = Files.isReadable(path.getParent())
+                ? entries(path.getParent()).stream().map(Submissions::nameOf).toList()
+                : List.of();
+        Map<String, DownloadName> download = FolderNaming.ofOne(nameOf(path), beside)
+                .map(name -> Map.of(nameOf(path), name))
+                .orElse(Map.of());
+        return named(List.of(path), download).get(0);
     }
 
     private static void requireOutside(Path folder, Path out) {
@@ -87,15 +103,20 @@ public record Submissions(List<Submission> all, List<String> leftOut) {
         }
     }
 
-    private static List<Submission> named(List<Path> entries) {
+    private static List<Submission> named(List<Path> entries, Map<String, DownloadName> downloads) {
         SortedMap<String, SortedMap<String, Path>> uploads = new TreeMap<>();
         Map<String, String> ids = new HashMap<>();
-        for (Path entry : entries) {
-            Optional<DownloadName> download = DownloadName.of(nameOf(entry));
-            download.ifPresent(named -> ids.put(named.submission(), named.id()));
-            String file = download.flatMap(DownloadName::file).orElse(nameOf(entry));
-            uploads.computeIfAbsent(download.map(DownloadName::submission).orElse(file), name -> new TreeMap<>())
-                    .merge(file, entry, BinaryOperator.maxBy(OLDER_FIRST));
+        for (Path entry : entries.stream().sorted(laterFirst(downloads)).toList()) {
+            Optional<DownloadName> download = Optional.ofNullable(downloads.get(nameOf(entry)));
+            String name = download.map(DownloadName::submission).orElse(nameOf(entry));
+            download.flatMap(DownloadName::id).ifPresent(id -> ids.put(name, id));
+            SortedMap<String, Path> own = uploads.computeIfAbsent(name, first -> new TreeMap<>());
+            // An earlier upload of the same file keeps its whole name.
+            own.put(
+                    download.flatMap(DownloadName::file)
+                            .filter(file -> !own.containsKey(file))
+                            .orElse(nameOf(entry)),
+                    entry);
         }
         List<String> names = List.copyOf(uploads.keySet());
         List<String> folders = FolderNames.of(names);
@@ -108,11 +129,32 @@ public record Submissions(List<Submission> all, List<String> leftOut) {
                 .toList();
     }
 
+    /** Canvas numbers uploads as they come. */
+    private static Comparator<Path> laterFirst(Map<String, DownloadName> downloads) {
+        return Comparator.comparing(
+                entry -> Optional.ofNullable(downloads.get(nameOf(entry)))
+                        .map(DownloadName::upload)
+                        .orElse(""),
+                Names.BY_NAME.reversed());
+    }
+
+    private static String naming(List<Submission> all, Collection<DownloadName> downloads) {
+        Map<String, String> kinds = new HashMap<>();
+        downloads.forEach(name -> kinds.put(name.submission(), "as a download from " + name.platform()));
+        SortedMap<String, Integer> counts = new TreeMap<>();
+        all.forEach(one -> counts.merge(
+                kinds.getOrDefault(one.name(), "as one submission for each file or folder"), 1, Integer::sum));
+        return "names read "
+                + counts.entrySet().stream()
+                        .map(kind -> kind.getKey() + (counts.size() > 1 ? " (" + kind.getValue() + ")" : ""))
+                        .collect(Collectors.joining(", and "));
+    }
+
     private static String nameOf(Path entry) {
         return entry.getFileName().toString();
     }
 
     private static boolean isHidden(String name) {
-        return name.startsWith(".") || name.equals("__MACOSX") || name.contains("_assignsubmission_onlinetext");
+        return name.startsWith(".") || name.equals("__MACOSX") || DownloadName.isOnlineText(name);
     }
 }

@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -118,10 +120,18 @@ public record ClassReport(
     }
 
     private static List<Gradebook.Problem> attention(List<Entry> entries, List<Gradebook.Problem> problems) {
-        Stream<Gradebook.Problem> ungraded = entries.stream()
+        List<Gradebook.Problem> ungraded = entries.stream()
                 .filter(entry -> !entry.isGraded())
-                .map(entry -> new Gradebook.Problem(entry.name(), entry.whyNoGrade()));
-        return Stream.concat(ungraded, problems.stream()).toList();
+                .map(entry -> new Gradebook.Problem(entry.name(), entry.whyNoGrade()))
+                .toList();
+        // Without a roster, a learner has the name of the submission, and would be listed for it again.
+        Set<String> withoutScore = entries.stream()
+                .filter(entry -> !entry.counts())
+                .map(Entry::name)
+                .collect(Collectors.toSet());
+        return Stream.concat(
+                        ungraded.stream(), problems.stream().filter(problem -> !withoutScore.contains(problem.name())))
+                .toList();
     }
 
     /** The same submissions as submission-01, submission-02, and so on. */

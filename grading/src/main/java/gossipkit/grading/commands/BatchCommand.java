@@ -104,15 +104,33 @@ final class BatchCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Optional<QueueAddress> address = workers.queue();
-        Seed seed = seedOption.seed();
+        if (address.isPresent() && (workers.isCountGiven() || isolation.insideGrader())) {
+            throw new UsageError("with --queue, kit worker does the grading: give --jobs to kit worker, and"
+                    + " leave out --isolation none");
+        }
+        BatchOrder order = order();
+        // A wrong file is reported before anything slow begins.
+        Course known = course(order);
         if (address.isPresent()) {
-            return leaveToOthers(address.get(), seed);
+            return leaveToOthers(address.get(), order, known);
         }
         if (!isolation.insideGrader()) {
             isolation.unsafe().start(equipment.isolated(), true).close();
         }
         int count = workers.count();
-        return run((jobs, answers) -> gradeHere(jobs, answers, count), seed);
+        return run((jobs, answers) -> gradeHere(jobs, answers, count), order, known);
+    }
+
+    private BatchOrder order() {
+        return new BatchOrder(
+                lab.one(),
+                folder,
+                out(),
+                seedOption.seed(),
+                BatchWorkerCommand.mode(isolation),
+                hint.steps(),
+                hidden.shown(),
+                anonymous);
     }
 
     private void gradeHere(List<Job> jobs, Graders.Answers answers, int count) {
@@ -125,15 +143,13 @@ final class BatchCommand implements Callable<Integer> {
         return BatchWorkerCommand.commandLine(temporary, BatchWorkerCommand.mode(isolation), isolation.unsafe());
     }
 
-    private int leaveToOthers(QueueAddress address, Seed seed) {
-        if (workers.isCountGiven() || isolation.insideGrader()) {
-            throw new UsageError("with --queue, kit worker does the grading: give --jobs to kit worker, and"
-                    + " leave out --isolation none");
-        }
+    private int leaveToOthers(QueueAddress address, BatchOrder order, Course known) {
         try (GradeQueue open = GradeQueue.open(address, 1)) {
             return run(
-                    new QueuedGraders(open, jobs -> tellOfWaiting(jobs, address, seed), this::tellOfInterruption),
-                    seed);
+                    new QueuedGraders(
+                            open, jobs -> tellOfWaiting(jobs, address, order.seed()), this::tellOfInterruption),
+                    order,
+                    known);
         }
     }
 
@@ -144,20 +160,10 @@ final class BatchCommand implements Callable<Integer> {
         err.flush();
     }
 
-    private int run(Graders graders, Seed seed) {
-        BatchOrder order = new BatchOrder(
-                lab.one(),
-                folder,
-                out(),
-                seed,
-                BatchWorkerCommand.mode(isolation),
-                hint.steps(),
-                hidden.shown(),
-                anonymous);
+    private int run(Graders graders, BatchOrder order, Course known) {
         try (ProgressLine submissions = new ProgressLine(spec.commandLine().getErr(), "submissions");
                 ProgressLine mutants = new ProgressLine(spec.commandLine().getErr(), "mutants")) {
-            Batch batch =
-                    new Batch(order, course(order), equipment.grader(order.lab()), () -> mistakes(order, mutants));
+            Batch batch = new Batch(order, known, equipment.grader(order.lab()), () -> mistakes(order, mutants));
             BatchResult result = batch.run(
                     graders, progress -> submissions.show(progress.text(submissions.elapsed())), this::notice);
             submissions.close();
@@ -175,7 +181,7 @@ final class BatchCommand implements Callable<Integer> {
         List<String> ids = checks.base().stream()
                 .map(check -> names.getOrDefault(check.id(), check.id()))
                 .toList();
-        return course.course(order, ids, spec.commandLine().getErr());
+        return course.course(order, ids, this::notice);
     }
 
     private KnownMistakes mistakes(BatchOrder order, Progress progress) {

@@ -5,18 +5,18 @@ import gossipkit.grading.batch.BatchOrder;
 import gossipkit.grading.batch.Course;
 import gossipkit.grading.batch.Submissions;
 import gossipkit.grading.gradebook.Comments;
-import gossipkit.grading.gradebook.Sheet;
 import gossipkit.grading.lab.Lab;
 import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.subject.KitFolder;
 import gossipkit.grading.subject.SubjectSources;
 import gossipkit.grading.subject.Submission;
 import gossipkit.grading.subject.Ungradable;
-import java.io.PrintWriter;
+import gossipkit.grading.table.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -40,26 +40,27 @@ final class CourseOptions {
 
     /**
      * @param checks the ids that reports use
-     * @param err is told what cannot be compared
+     * @param warnings is told what cannot be compared, and what is doubtful about a file
      * @throws UsageError if one of the files is wrong
      */
-    Course course(BatchOrder order, Collection<String> checks, PrintWriter err) {
+    Course course(BatchOrder order, Collection<String> checks, Consumer<String> warnings) {
         Lab lab = order.lab();
+        GradebookOptions.Opened opened = gradebook.open(lab, lab.id(), order.folder(), order.out(), warnings);
+        Comments said =
+                comments == null ? Comments.NONE : Comments.of(Table.read(comments, Comments.LAYOUT, warnings), checks);
         List<SubjectSources> known = new ArrayList<>(Samples.right(lab, KitFolder.find()));
-        earlier.forEach(folder -> addEarlier(folder, order, known, err));
-        return new Course(
-                submissions -> gradebook.open(lab, lab.id(), submissions),
-                comments == null ? Comments.NONE : Comments.of(Sheet.read(comments), checks),
-                known);
+        earlier.forEach(folder -> addEarlier(folder, order, known, warnings));
+        return new Course(opened.submissions(), opened.gradebook(), said, known);
     }
 
-    private static void addEarlier(Path folder, BatchOrder order, List<SubjectSources> known, PrintWriter err) {
+    private static void addEarlier(
+            Path folder, BatchOrder order, List<SubjectSources> known, Consumer<String> warnings) {
         for (Submission old : Submissions.in(folder, order.out()).all()) {
             String name = folder.toAbsolutePath().normalize().getFileName() + "/" + old.name();
             try {
                 known.add(old.read(order.lab()).named(order.anonymous() ? "an earlier submission" : name));
             } catch (Ungradable why) {
-                err.println(Harmless.line("kit: " + name + " is not compared: " + why.reason(), Harmless.CHARS_MAX));
+                warnings.accept(Harmless.line(name + " is not compared: " + why.reason(), Harmless.CHARS_MAX));
             }
         }
     }

@@ -10,6 +10,7 @@ import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.HiddenSeedOption;
 import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.gradebook.Gradebook;
+import gossipkit.grading.gradebook.Learner;
 import gossipkit.grading.gradebook.Mark;
 import gossipkit.grading.gradebook.Roster;
 import gossipkit.grading.hunt.Bug;
@@ -77,12 +78,12 @@ final class HuntCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Roster roster = gradebook.requireRoster();
+        gradebook.requireRoster();
         Seed seed = secret.seed()
                 .orElseThrow(() -> new UsageError(
                         "a hunt needs --hidden-seed FILE. Make one: (umask 077; grading/kit hidden-seed > seed.txt)"));
         Hunt hunt = new Hunt(folder, Labs.flagship(), new KnownMutants(KitFolder.find()));
-        return (submissions == null ? deal(hunt, roster, seed) : mark(hunt, seed)).code();
+        return (submissions == null ? deal(hunt, gradebook.roster(this::warn), seed) : mark(hunt, seed)).code();
     }
 
     private ExitStatus deal(Hunt hunt, Roster roster, Seed seed) {
@@ -99,8 +100,10 @@ final class HuntCommand implements Callable<Integer> {
         if (Files.notExists(hunt.key())) {
             throw new UsageError("there is no hunt in " + folder + ": run this command without --mark first");
         }
-        Submissions handedIn = Submissions.in(submissions, folder);
-        Gradebook marks = gradebook.open(Labs.flagship(), "hunt", handedIn.all());
+        GradebookOptions.Opened opened = gradebook.open(Labs.flagship(), "hunt", submissions, folder, this::warn);
+        Submissions handedIn = opened.submissions();
+        Gradebook marks = opened.gradebook();
+        say(handedIn.naming());
         ExitStatus status = ExitStatus.OK;
         try (IsolatedSubjects subjects = unsafe.start(equipment.isolated(), true);
                 IsolatedTests tests = IsolatedTests.start()) {
@@ -113,10 +116,10 @@ final class HuntCommand implements Callable<Integer> {
                     seed.value());
             for (Submission one : handedIn.all()) {
                 try {
-                    marks.authorOf(one.name())
-                            .ifPresent(author -> say(one.name() + ": " + mark(one, hunt.bugOf(author), marker, marks)));
+                    mark(one, hunt, marker, marks);
                 } catch (GraderFault fault) {
                     say(one.name() + ": the grader itself failed: " + fault.getMessage());
+                    marks.withhold(one.name(), "the grader itself failed: run the command again");
                     status = ExitStatus.FAULT;
                 }
             }
@@ -126,18 +129,28 @@ final class HuntCommand implements Callable<Integer> {
         return status;
     }
 
-    private static String mark(Submission submission, Optional<Bug> bug, HuntMarker marker, Gradebook marks) {
-        if (bug.isEmpty()) {
-            return "got no bug in this hunt: use the same roster as at its beginning";
+    private void mark(Submission submission, Hunt hunt, HuntMarker marker, Gradebook marks) {
+        String name = submission.name();
+        List<Learner> authors = marks.authorsOf(name);
+        Optional<Bug> bug = authors.stream().findFirst().flatMap(hunt::bugOf);
+        if (authors.size() > 1) {
+            marks.withhold(name, name + " is the work of a team, but in a hunt each learner has a bug of their own");
+        } else if (bug.isEmpty()) {
+            marks.withhold(name, "got no bug in this hunt: use the same roster as at its beginning");
+        } else {
+            try {
+                Mark mark = marker.mark(submission, bug.get(), new Feedback(marks.adjustmentsOf(name), List.of()));
+                marks.enter(name, adjustments -> mark);
+                say(name + ": " + mark.points() + ", " + mark.remark());
+            } catch (Ungradable why) {
+                marks.withhold(name, "no score: " + why.reason());
+            }
         }
-        try {
-            Mark mark =
-                    marker.mark(submission, bug.get(), new Feedback(marks.adjustmentsOf(submission.name()), List.of()));
-            marks.enter(submission.name(), mark);
-            return mark.points() + ", " + mark.remark();
-        } catch (Ungradable why) {
-            return "no score: " + why.reason();
-        }
+    }
+
+    private void warn(String text) {
+        spec.commandLine().getErr().println("kit: " + text);
+        spec.commandLine().getErr().flush();
     }
 
     private void say(String line) {

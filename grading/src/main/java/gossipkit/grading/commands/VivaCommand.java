@@ -110,8 +110,7 @@ final class VivaCommand implements Callable<Integer> {
         Lab asked = wholeClass || lab.isGiven() && !SubjectFinder.isOfKit(subject)
                 ? lab.one()
                 : SubjectFinder.labOf(subject);
-        List<Submission> all =
-                wholeClass ? Submissions.in(Path.of(subject), out).all() : List.of(Submissions.single(subject));
+        List<Submission> all = wholeClass ? ofClass() : List.of(Submissions.single(subject));
         try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "submissions");
                 IsolatedSubjects isolated = unsafe.start(equipment.isolated(), !isOfKit())) {
             Examiner examiner = new Examiner(asked, equipment.mutants().get(), isolated);
@@ -127,6 +126,12 @@ final class VivaCommand implements Callable<Integer> {
                 }
             }
         }
+    }
+
+    private List<Submission> ofClass() {
+        Submissions found = Submissions.in(Path.of(subject), out);
+        spec.commandLine().getOut().println(found.naming());
+        return found.all();
     }
 
     private boolean isOfKit() {

@@ -3,6 +3,10 @@ package gossipkit.grading.gradebook;
 import gossipkit.grading.Harmless;
 import gossipkit.grading.report.CheckReport;
 import gossipkit.grading.report.GradeReport;
+import gossipkit.grading.table.Column;
+import gossipkit.grading.table.Layout;
+import gossipkit.grading.table.Row;
+import gossipkit.grading.table.Table;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -19,19 +23,28 @@ public record Comments(SortedMap<String, String> byCheck) {
     /** Nothing is said. */
     public static final Comments NONE = new Comments(Collections.emptySortedMap());
 
+    private static final Column CHECK = Column.text("check", "Check ID", "Check name", "Test");
+    private static final Column COMMENT = Column.sentence("comment", "Comments", "Feedback", "Text", "Note");
+
+    /** What {@link #of} reads. */
+    public static final Layout LAYOUT = Layout.of(CHECK, COMMENT);
+
     /**
-     * @param sheet with the columns check and comment
      * @param checks the ids that reports use
      * @throws UsageError if a row names no check
      */
-    public static Comments of(Sheet sheet, Collection<String> checks) {
+    public static Comments of(Table table, Collection<String> checks) {
+        int check = table.indexOf(CHECK);
+        int comment = table.indexOf(COMMENT);
         SortedMap<String, String> comments = new TreeMap<>();
-        for (Sheet.Row row : sheet.select("check", "comment")) {
-            if (!checks.contains(row.cell(0))) {
-                throw row.wrong(0, "is no check of this lab: class.html names the check of each shared mistake");
-            }
-            if (!row.cell(1).isEmpty()) {
-                comments.merge(row.cell(0), Harmless.block(row.cell(1)), (one, more) -> one + "\n" + more);
+        for (Row row : table.rows(above -> checks.contains(above.cell(check)))) {
+            String id = checks.stream()
+                    .filter(row.cell(check)::equalsIgnoreCase)
+                    .findFirst()
+                    .orElseThrow(() -> row.wrong(
+                            check, "is no check of this lab: class.html names the check of each shared mistake"));
+            if (!row.cell(comment).isEmpty()) {
+                comments.merge(id, Harmless.block(row.cell(comment)), (one, more) -> one + "\n" + more);
             }
         }
         return new Comments(comments);

@@ -6,18 +6,15 @@ import gossipkit.grading.report.Feedback;
 import gossipkit.grading.report.OutputFolder;
 import gossipkit.grading.report.Points;
 import gossipkit.grading.subject.Submission;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,16 +27,22 @@ public final class Gradebook {
     /** The file for the platform. */
     public static final String IMPORT = "gradebook.csv";
 
-    private static final String NOTHING = "handed in nothing";
+    static final String NOTHING = "handed in nothing";
+
+    private static final int NAMES_MAX = 5;
+
+    /** A larger group hardly hands in one solution. */
+    private static final int TEAM_SIZE_MAX = 8;
 
     private final Roster roster;
     private final Optional<ImportFile> importFile;
     private final int passMark;
-    private final Map<Learner, List<String>> handedIn = new LinkedHashMap<>();
-    private final Map<String, Learner> authors = new HashMap<>();
-    private final List<Problem> strangers = new ArrayList<>();
-    private final Map<Learner, List<Feedback.Adjustment>> adjustments = new HashMap<>();
-    private final Map<String, Mark> marks = new ConcurrentHashMap<>();
+    private final Adjustments adjustments;
+    private final Map<String, Match> matches = new LinkedHashMap<>();
+    private final Map<Learner, List<String>> handedIn = new HashMap<>();
+    private final Map<Learner, List<String>> perhapsHandedIn = new HashMap<>();
+    private final Map<Learner, Mark> marks = new ConcurrentHashMap<>();
+    private final Map<String, String> withheld = new ConcurrentHashMap<>();
 
     /**
      * Something that a person has to look at.
@@ -65,131 +68,142 @@ public final class Gradebook {
         this.roster = roster;
         this.importFile = importFile;
         this.passMark = passMark;
-        roster.learners().forEach(learner -> handedIn.put(learner, new ArrayList<>()));
+        this.adjustments =
+                new Adjustments(table -> new NamedRows(roster, table, name -> Optional.ofNullable(matches.get(name))));
+        Authorship authorship = new Authorship(roster, submissions);
         for (Submission submission : submissions) {
-            List<Learner> fitting = roster.authorsOf(submission);
-            if (fitting.size() == 1) {
-                authors.put(submission.name(), fitting.get(0));
-                handedIn.get(fitting.get(0)).add(submission.name());
-            } else {
-                strangers.add(stranger(submission.name(), fitting.size()));
+            Match match = authorship.of(submission);
+            matches.put(submission.name(), match);
+            for (Learner learner : match.learners()) {
+                (match.isSure() ? handedIn : perhapsHandedIn)
+                        .computeIfAbsent(learner, first -> new ArrayList<>())
+                        .add(submission.name());
             }
         }
     }
 
-    private static Problem stranger(String submission, int fits) {
-        return new Problem(
-                submission,
-                "fits " + (fits == 0 ? "nobody" : fits + " learners")
-                        + " on the roster: rename it to an id or e-mail address");
+    /** Late days and other changes. They must all be added before the first mark is entered. */
+    public Adjustments adjustments() {
+        return adjustments;
     }
 
-    /** Whose submission that is, if it is clear. */
-    public Optional<Learner> authorOf(String submission) {
-        return Optional.ofNullable(authors.get(submission));
+    /** Whose submission that is: one learner's or a team's. Empty if that is not clear. */
+    public List<Learner> authorsOf(String submission) {
+        return Optional.ofNullable(matches.get(submission))
+                .filter(Match::isSure)
+                .map(Match::learners)
+                .orElse(List.of());
     }
 
-    /**
-     * Takes points off for late days.
-     *
-     * @param late with the columns name and days
-     * @throws UsageError if a row is wrong
-     */
-    public void subtract(Sheet late, BigDecimal pointsPerDay) {
-        Set<Learner> seen = new HashSet<>();
-        for (Sheet.Row row : late.select("name", "days")) {
-            BigDecimal days = row.number(1).stripTrailingZeros();
-            if (days.signum() < 0) {
-                throw row.wrong(1, "is negative: write how many days late the submission was");
-            }
-            if (!seen.add(roster.namedIn(row))) {
-                throw row.wrong(0, "has late days in an earlier line too: keep one of them");
-            }
-            if (days.signum() > 0) {
-                adjust(
-                        row,
-                        days.multiply(pointsPerDay).negate(),
-                        days.toPlainString() + (days.equals(BigDecimal.ONE) ? " day late" : " days late"));
-            }
-        }
-    }
-
-    /**
-     * Adds points, or takes them off.
-     *
-     * @param changes with the columns name, points and reason
-     * @throws UsageError if a row is wrong
-     */
-    public void adjust(Sheet changes) {
-        for (Sheet.Row row : changes.select("name", "points", "reason")) {
-            if (row.cell(2).isEmpty()) {
-                throw row.wrong(0, "needs points and a reason: the learner will read it");
-            }
-            adjust(row, row.number(1), Harmless.line(row.cell(2), Harmless.CHARS_MAX));
-        }
-    }
-
-    private void adjust(Sheet.Row row, BigDecimal points, String reason) {
-        int tenths = points.movePointRight(1).setScale(0, RoundingMode.HALF_UP).intValueExact();
-        adjustments
-                .computeIfAbsent(roster.namedIn(row), first -> new ArrayList<>())
-                .add(new Feedback.Adjustment(new Points(tenths), reason));
-    }
-
-    /** Those of its author. */
+    /** Those for its report. A team shares one report, which shows them only if they are the same for all members. */
     public List<Feedback.Adjustment> adjustmentsOf(String submission) {
-        return authorOf(submission).map(adjustments::get).orElse(List.of());
+        List<List<Feedback.Adjustment>> different =
+                authorsOf(submission).stream().map(adjustments::of).distinct().toList();
+        return different.size() == 1 ? different.get(0) : List.of();
     }
 
-    /** Enters the mark of a submission, from any thread. One on which the grader failed gets none. */
-    public void enter(String submission, Mark mark) {
-        marks.put(submission, mark);
+    /**
+     * Enters the mark of a submission for each of its authors, from any thread.
+     *
+     * @param mark gives the mark after an author's adjustments
+     */
+    public void enter(String submission, Function<Feedback, Mark> mark) {
+        authorsOf(submission).forEach(author -> marks.put(author, mark.apply(feedbackFor(author))));
     }
 
-    /** Where submissions and roster do not fit each other. */
+    /** Notes why a submission has no score, from any thread. */
+    public void withhold(String submission, String reason) {
+        withheld.put(submission, reason);
+    }
+
+    private Feedback feedbackFor(Learner learner) {
+        return new Feedback(adjustments.of(learner), List.of());
+    }
+
+    /** The submissions that fit nobody, and then the learners whose mark is not written. */
     public List<Problem> problems() {
-        Stream<Problem> learners = roster.learners().stream()
-                .filter(learner ->
-                        handedIn.get(learner).size() != 1 && markOf(learner).isEmpty())
-                .map(learner -> new Problem(learner.name(), whyNoMark(learner)));
-        return Stream.concat(strangers.stream(), learners).toList();
+        Stream<Problem> learners =
+                results().stream().filter(result -> !result.isWritten()).map(result -> result.problemIn(roster));
+        return Stream.concat(strangers().stream(), learners).toList();
     }
 
-    private String whyNoMark(Learner learner) {
-        List<String> own = handedIn.get(learner);
-        return switch (own.size()) {
-            case 0 -> NOTHING;
-            case 1 -> "the submission could not be marked";
-            default -> "has several submissions, keep one: " + String.join(", ", own);
-        };
+    private List<Problem> strangers() {
+        return matches.entrySet().stream()
+                .flatMap(entry -> entry.getValue().doubt().map(doubt -> new Problem(entry.getKey(), doubt)).stream())
+                .toList();
+    }
+
+    private List<LearnerResult> results() {
+        return roster.learners().stream().map(this::resultOf).toList();
+    }
+
+    private LearnerResult resultOf(Learner learner) {
+        Optional<Mark> mark = markOf(learner);
+        Optional<String> problem = mark.isEmpty()
+                ? Optional.of(whyNoMark(learner))
+                : importFile.flatMap(file -> file.conflict(learner, mark.get()));
+        return new LearnerResult(learner, submissionsOf(learner), mark, problem);
+    }
+
+    private List<String> submissionsOf(Learner learner) {
+        return handedIn.getOrDefault(learner, List.of());
     }
 
     private Optional<Mark> markOf(Learner learner) {
-        List<String> own = handedIn.get(learner);
-        if (own.isEmpty() && adjustments.containsKey(learner)) {
-            return Optional.of(
-                    Mark.of(Points.ZERO, NOTHING, new Feedback(adjustments.get(learner), List.of()), passMark));
+        List<String> own = submissionsOf(learner);
+        if (own.isEmpty() && adjustments.givesPointsTo(learner) && !perhapsHandedIn.containsKey(learner)) {
+            return Optional.of(Mark.of(Points.ZERO, NOTHING, feedbackFor(learner), passMark));
         }
-        return own.size() == 1 ? Optional.ofNullable(marks.get(own.get(0))) : Optional.empty();
+        return own.size() == 1 ? Optional.ofNullable(marks.get(learner)) : Optional.empty();
+    }
+
+    private String whyNoMark(Learner learner) {
+        List<String> own = submissionsOf(learner);
+        if (own.size() > 1) {
+            return "has several submissions, keep one: " + some(own);
+        }
+        if (own.size() == 1) {
+            return withheld.getOrDefault(own.get(0), "the submission could not be marked");
+        }
+        if (perhapsHandedIn.containsKey(learner)) {
+            return "no submission is clearly theirs: see " + some(perhapsHandedIn.get(learner));
+        }
+        return NOTHING + (adjustments.of(learner).isEmpty() ? "" : ", but has late days") + teamHint(learner);
+    }
+
+    /** A group may be a tutorial, so a file with one member's name is never the others' too. */
+    private String teamHint(Learner learner) {
+        Optional<Teams.Team> team = roster.teams().of(learner).filter(found -> found.size() <= TEAM_SIZE_MAX);
+        List<String> ofMembers = team.stream()
+                .flatMap(found -> found.members().stream())
+                .flatMap(member -> submissionsOf(member).stream())
+                .toList();
+        return ofMembers.size() == 1
+                ? "; if " + ofMembers.get(0) + " is the work of the whole team, rename it to "
+                        + team.orElseThrow().name()
+                : "";
+    }
+
+    private static String some(List<String> names) {
+        return names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+                + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "");
     }
 
     /** Writes {@link #MARKS}, and with a roster {@link #IMPORT}; one of an earlier run would have outdated marks. */
     public void write(OutputFolder out) {
         StringBuilder table =
                 new StringBuilder(CsvLine.of("learner", "submission", "score", "final", "passed", "remark"));
-        Map<Learner, Mark> marked = new HashMap<>();
-        handedIn.forEach((learner, own) -> {
-            Optional<Mark> mark = markOf(learner);
-            mark.ifPresent(given -> marked.put(learner, given));
+        Map<Learner, Mark> written = new HashMap<>();
+        for (LearnerResult result : results()) {
+            if (result.isWritten()) {
+                written.put(result.learner(), result.mark().orElseThrow());
+            }
             table.append(line(
-                    learner.name(),
-                    String.join("; ", own),
-                    mark,
-                    mark.map(Mark::remark).orElse(whyNoMark(learner))));
-        });
-        strangers.forEach(one -> table.append(line("", one.name(), Optional.empty(), one.reason())));
+                    result.learner().name(), String.join("; ", result.submissions()), result.mark(), result.remark()));
+        }
+        strangers().forEach(one -> table.append(line("", one.name(), Optional.empty(), one.reason())));
         out.write(MARKS, table.toString());
-        importFile.ifPresentOrElse(file -> out.write(IMPORT, file.text(marked)), () -> out.delete(IMPORT));
+        importFile.ifPresentOrElse(file -> out.write(IMPORT, file.text(written)), () -> out.delete(IMPORT));
     }
 
     private static String line(String learner, String submission, Optional<Mark> mark, String remark) {
@@ -202,12 +216,8 @@ public final class Gradebook {
                 CsvLine.text(remark));
     }
 
-    /** Where the files in that folder are and what is left to do, in lines for the screen. */
+    /** Where the files in that folder are, what is left to do, and the totals, in lines for the screen. */
     public String summary(Path out) {
-        return "marks: " + out.resolve(MARKS) + "\n"
-                + (importFile.isPresent() ? "to import into the platform: " + out.resolve(IMPORT) + "\n" : "")
-                + problems().stream()
-                        .map(problem -> "no mark for " + problem + "\n")
-                        .collect(Collectors.joining());
+        return new MarksSummary(roster, importFile.map(ImportFile::column), results(), strangers()).text(out);
     }
 }

@@ -2,6 +2,10 @@ package gossipkit.grading.gradebook;
 
 import gossipkit.grading.UsageError;
 import gossipkit.grading.report.CsvLine;
+import gossipkit.grading.table.Column;
+import gossipkit.grading.table.Numbers;
+import gossipkit.grading.table.Row;
+import gossipkit.grading.table.Table;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -16,90 +20,135 @@ import java.util.stream.Stream;
 /** The roster with marks in it, as its platform takes it back. Who has no mark keeps what the roster says. */
 public final class ImportFile {
 
-    /** Canvas calls the column of an assignment {@code SWIM (1234)}. */
-    private static final Pattern ASSIGNMENT = Pattern.compile("(.*) \\(\\d+\\)");
+    private static final Column COMMENTS = Column.text(
+            "Feedback comments",
+            "Feedback als Kommentar",
+            "Feedback par commentaires",
+            "Commentaires de feedback",
+            "Comentarios de retroalimentación");
 
-    private final Sheet sheet;
+    /** These begin like a formula and are none. Moodle writes a dash where there is no date. */
+    private static final Pattern NO_FORMULA = Pattern.compile("-|[-+]\\d+([.,]\\d+)?");
+
+    private final Table roster;
     private final RosterFormat format;
-    private final String assignment;
-    private final int column;
-    private final Optional<BigDecimal> maximum;
+    private final MarkColumn column;
+    private final int comments;
+    private final boolean overwrite;
 
     /**
-     * @param assignment the name of the column for the marks; for Canvas, a part of it will do
+     * @param assignment the name of the column for the marks; for Canvas, some whole words of it will do
+     * @param overwrite whether marks that somebody else has entered are replaced
      * @throws UsageError if the roster has no place for these marks
      */
-    public ImportFile(Sheet sheet, String assignment) {
-        this.sheet = sheet;
-        this.format = RosterFormat.of(sheet);
-        this.assignment = assignment;
-        this.column = switch (format) {
-            case MOODLE -> sheet.column("Grade");
-            case CANVAS -> columnOfCanvas();
-            case PLAIN -> sheet.column(assignment) < 0 ? sheet.header().size() : sheet.column(assignment);
-        };
-        this.maximum = maximum();
+    public ImportFile(Table roster, String assignment, boolean overwrite) {
+        this.roster = roster;
+        this.format = RosterFormat.of(roster);
+        this.column = MarkColumn.of(roster, assignment);
+        this.comments = roster.indexOf(COMMENTS);
+        this.overwrite = overwrite;
     }
 
-    private int columnOfCanvas() {
-        List<String> all =
-                sheet.header().stream().filter(ASSIGNMENT.asMatchPredicate()).toList();
-        List<String> meant = all.stream()
-                .filter(name -> Learner.key(name).contains(Learner.key(assignment)))
-                .toList();
-        if (meant.size() != 1) {
-            throw new UsageError(sheet.file() + " has " + meant.size() + " assignments with \"" + assignment
-                    + "\" in their names: choose one with --column, from " + all);
-        }
-        return sheet.header().indexOf(meant.get(0));
+    MarkColumn column() {
+        return column;
     }
 
-    /** What the assignment is worth on the platform, if the roster says so. */
-    private Optional<BigDecimal> maximum() {
-        if (format == RosterFormat.MOODLE && sheet.column("Maximum grade") < 0) {
-            throw new UsageError(sheet.file() + " has no column Maximum grade: grade this assignment in points");
-        }
-        Stream<Sheet.Row> rows = sheet.rows().stream().skip(1);
-        return format == RosterFormat.MOODLE
-                ? rows.findFirst().map(row -> row.number(sheet.column("Maximum grade")))
-                : rows.filter(row -> row.cell(0).equals("Points Possible"))
-                        .findFirst()
-                        .map(row -> row.number(column));
+    /** Why that mark is not written: the roster has another one, and nothing shows that it is the kit's. */
+    Optional<String> conflict(Learner learner, Mark mark) {
+        Row row = roster.rows().get(learner.row());
+        String cell = row.cell(column.index());
+        BigDecimal wanted = column.scaled(mark.points());
+        boolean replaceable = overwrite
+                || cell.isEmpty()
+                || cell.equals("-")
+                || Numbers.parse(cell)
+                        .filter(present -> present.compareTo(wanted) == 0 || isOfKit(present, row))
+                        .isPresent();
+        return replaceable
+                ? Optional.empty()
+                : Optional.of("the roster already has " + cell + ": add --overwrite to replace it with "
+                        + wanted.toPlainString());
+    }
+
+    /** Moodle rounds a mark to the decimals of its assignment. */
+    private boolean isOfKit(BigDecimal present, Row row) {
+        return KitComment.markIn(row.cell(comments))
+                .map(points -> column.scaled(points).setScale(present.scale(), RoundingMode.HALF_UP))
+                .filter(present::equals)
+                .isPresent();
     }
 
     /** The content of the file. */
     String text(Map<Learner, Mark> marks) {
-        List<List<String>> table = new ArrayList<>();
-        int width = Math.max(column + 1, sheet.header().size());
-        sheet.rows()
-                .forEach(row -> table.add(new ArrayList<>(
-                        IntStream.range(0, width).mapToObj(row::cell).toList())));
-        if (column == sheet.header().size()) {
-            table.get(0).set(column, assignment);
-        }
-        marks.forEach((learner, mark) -> fill(table.get(learner.row()), mark));
-        return table.stream().map(this::needed).map(CsvLine::of).collect(Collectors.joining());
+        int width = Math.max(column.index() + 1, widthOf(roster));
+        List<List<String>> rows =
+                rowsOf(roster).map(cells -> padded(cells, width)).toList();
+        rows.get(0).set(column.index(), column.name());
+        marks.forEach((learner, mark) -> fill(rows.get(learner.row() + 1), mark));
+        List<Integer> written = writtenColumns(width);
+        return rows.stream()
+                .map(row -> CsvLine.of(written.stream()
+                        .map(index -> guarded(row.get(index), index))
+                        .toList()))
+                .collect(Collectors.joining());
+    }
+
+    /** Up to the last column that has anything in it. */
+    static int widthOf(Table table) {
+        return rowsOf(table)
+                .flatMapToInt(cells -> IntStream.rangeClosed(1, cells.size())
+                        .filter(count -> !cells.get(count - 1).isEmpty()))
+                .max()
+                .orElse(0);
+    }
+
+    private static Stream<List<String>> rowsOf(Table table) {
+        return Stream.concat(Stream.of(table.header()), table.rows().stream().map(Row::cells));
+    }
+
+    private static List<String> padded(List<String> cells, int width) {
+        return IntStream.range(0, width)
+                .mapToObj(index -> index < cells.size() ? cells.get(index) : "")
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     private void fill(List<String> row, Mark mark) {
-        BigDecimal percent = new BigDecimal(mark.points().toString());
-        row.set(
-                column,
-                maximum.map(all -> all.multiply(percent).movePointLeft(2).setScale(2, RoundingMode.HALF_UP))
-                        .orElse(percent)
-                        .toPlainString());
-        int comments = sheet.column("Feedback comments");
-        if (comments >= 0 && row.get(comments).isEmpty()) {
-            // Moodle reads it as HTML, and a compiler's message quotes the submission.
-            row.set(comments, CsvLine.text(mark.remark().replace("&", "&amp;").replace("<", "&lt;")));
+        row.set(column.index(), column.scaled(mark.points()).toPlainString());
+        if (comments >= 0 && comments != column.index()) {
+            row.set(comments, KitComment.updated(row.get(comments), mark.remark()));
         }
     }
 
     /** Canvas would also import the other assignments, as they were on the day of the export. */
-    private List<String> needed(List<String> row) {
-        return format == RosterFormat.CANVAS
-                ? Stream.concat(row.stream().limit(sheet.column("Section") + 1L), Stream.of(row.get(column)))
-                        .toList()
-                : row;
+    private List<Integer> writtenColumns(int width) {
+        if (format == RosterFormat.PLAIN) {
+            return IntStream.range(0, width).boxed().toList();
+        }
+        List<String> header = padded(roster.header(), width);
+        Stream<Integer> named = IntStream.range(0, width)
+                .filter(index -> !header.get(index).isEmpty())
+                .boxed();
+        if (format == RosterFormat.MOODLE) {
+            return named.toList();
+        }
+        int section = roster.indexOf(RosterFormat.SECTION);
+        List<Integer> groups = roster.indexesOf(PersonColumns.GROUP);
+        Stream<Integer> ofLearner = named.takeWhile(index ->
+                        !RosterFormat.ASSIGNMENT.matcher(header.get(index)).matches())
+                .filter(index -> (section < 0 || index <= section) && !groups.contains(index));
+        return Stream.concat(ofLearner, Stream.of(column.index())).toList();
+    }
+
+    /**
+     * A cell that no spreadsheet takes for a formula. The platforms find a learner by a number, so an apostrophe before
+     * a name does no harm. Moodle does import the comments, as HTML: there a character reference looks the same.
+     */
+    private String guarded(String cell, int index) {
+        if (!CsvLine.isFormula(cell) || NO_FORMULA.matcher(cell).matches()) {
+            return cell;
+        }
+        return format == RosterFormat.MOODLE && index == comments
+                ? "&#" + (int) cell.charAt(0) + ";" + cell.substring(1)
+                : "'" + cell;
     }
 }

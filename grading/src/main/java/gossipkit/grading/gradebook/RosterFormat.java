@@ -1,8 +1,12 @@
 package gossipkit.grading.gradebook;
 
+import gossipkit.grading.table.Column;
+import gossipkit.grading.table.Row;
+import gossipkit.grading.table.Table;
+import gossipkit.grading.table.Words;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /** Whose columns a roster has. */
 enum RosterFormat {
@@ -13,37 +17,68 @@ enum RosterFormat {
     /** Any other table with names, ids or e-mail addresses. */
     PLAIN;
 
-    private static final List<String> IDS =
-            List.of("ID", "ID number", "SIS User ID", "SIS Login ID", "Username", "Login", "Email address", "Email");
+    static final Column GRADE = Column.text("Grade", "Bewertung", "Note", "Calificación");
+    static final Column SECTION = Column.text("Section");
 
-    static RosterFormat of(Sheet sheet) {
-        if (sheet.column("Identifier") >= 0 && sheet.column("Grade") >= 0) {
+    /** Canvas calls the column of an assignment {@code SWIM (1234)}. */
+    static final Pattern ASSIGNMENT = Pattern.compile("(.*) \\(\\d+\\)");
+
+    private static final Column IDENTIFIER = Column.text("Identifier");
+    private static final Column STUDENT = Column.text("Student", "LastName");
+
+    /** The key of Moodle's word for a learner whose name it hides. */
+    private static final String PARTICIPANT = "(participante?|teilnehmer(in)?)";
+
+    static RosterFormat of(Table table) {
+        int id = new PersonColumns(table).platformIdColumn();
+        boolean hasParticipants = table.rows().stream()
+                .limit(1)
+                .anyMatch(row -> Words.key(row.cell(id)).matches(PARTICIPANT + "\\d+"));
+        if (has(table, GRADE) && (hasParticipants || has(table, IDENTIFIER))) {
             return MOODLE;
         }
-        return sheet.column("Student", "LastName") == 0 && sheet.column("ID") > 0 && sheet.column("Section") > 0
-                ? CANVAS
-                : PLAIN;
+        boolean hasAssignments = table.header().stream().anyMatch(ASSIGNMENT.asMatchPredicate())
+                && (has(table, SECTION) || table.rows().stream().anyMatch(RosterFormat::isPointsPossible));
+        return id >= 0 && has(table, STUDENT) && hasAssignments ? CANVAS : PLAIN;
     }
 
-    /** Who stands in that row; nobody in those where Canvas tells of its assignments. */
-    Optional<Learner> learner(Sheet sheet, int number) {
-        Sheet.Row row = sheet.rows().get(number);
-        String id = switch (this) {
-            case MOODLE -> row.cell(sheet.column("Identifier")).replaceAll("\\D", "");
-            case CANVAS -> row.cell(sheet.column("ID"));
-            case PLAIN -> "";
-        };
-        List<String> others =
-                IDS.stream().map(name -> row.cell(sheet.column(name))).toList();
-        Stream<String> names = Stream.of(
-                row.cell(sheet.column("Full name", "Student", "Name")),
-                row.cell(sheet.column("First name")) + " " + row.cell(sheet.column("Last name", "Surname")),
-                // Where Moodle hides names, this is all that it tells.
-                this == MOODLE ? "Participant" : "");
-        return Stream.concat(names, others.stream())
-                .filter(name -> !name.isBlank())
-                .findFirst()
-                .filter(name -> this == PLAIN || !id.isEmpty())
-                .map(name -> Learner.of(name.strip(), id, others, number));
+    private static boolean has(Table table, Column column) {
+        return !table.indexesOf(column).isEmpty();
+    }
+
+    /** Whether Moodle has written that in place of a name. */
+    static boolean isHiddenName(String name) {
+        return Words.key(name).matches(PARTICIPANT);
+    }
+
+    /** Whether that is the row in which Canvas says what each assignment is worth. */
+    static boolean isPointsPossible(Row row) {
+        return row.cells().stream()
+                .filter(cell -> !cell.isEmpty())
+                .limit(1)
+                .anyMatch("Points Possible"::equalsIgnoreCase);
+    }
+
+    /** Who stands in that row; nobody in those where Canvas describes its assignments. */
+    Optional<Learner> learner(PersonColumns columns, Row row, int number) {
+        String id = this == PLAIN
+                ? ""
+                : PersonColumns.id(row, columns.platformIdColumn()).replaceAll("\\D", "");
+        if (isPointsPossible(row) || this != PLAIN && id.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> ids = columns.idColumns().stream()
+                .filter(column -> !(columns.mayBeOfPlatform(column)
+                        && PersonColumns.id(row, column).equals(id)))
+                .map(column -> PersonColumns.id(row, column))
+                .filter(other -> !other.isEmpty())
+                .toList();
+        String name = columns.name(row);
+        if (!name.isEmpty()) {
+            return Optional.of(new Learner(name, true, id, ids, number));
+        }
+        Optional<String> instead =
+                this == MOODLE ? Optional.of("Participant") : ids.stream().findFirst();
+        return instead.map(label -> new Learner(label, false, id, ids, number));
     }
 }

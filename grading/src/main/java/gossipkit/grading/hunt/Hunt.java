@@ -7,12 +7,12 @@ import gossipkit.grading.UsageError;
 import gossipkit.grading.batch.FolderNames;
 import gossipkit.grading.gradebook.Learner;
 import gossipkit.grading.gradebook.Roster;
-import gossipkit.grading.gradebook.Sheet;
 import gossipkit.grading.lab.Lab;
 import gossipkit.grading.report.CsvLine;
 import gossipkit.grading.report.OutputFolder;
 import gossipkit.grading.subject.KnownMutant;
 import gossipkit.grading.subject.KnownMutants;
+import gossipkit.grading.table.Table;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The folder of a hunt: what each learner was given, and which bug is in it. */
 public final class Hunt {
@@ -46,9 +47,8 @@ public final class Hunt {
         this.folder = folder;
         this.lab = lab;
         if (Files.exists(key())) {
-            Sheet.read(key())
-                    .select("learner", "folder", "bug")
-                    .forEach(row -> dealt.put(row.cell(0), new Dealt(row.cell(1), mutants.known(row.cell(2)))));
+            Table.cellsOf(key(), "learner", "folder", "bug")
+                    .forEach(row -> dealt.put(row.get(0), new Dealt(row.get(1), mutants.known(row.get(2)))));
         }
     }
 
@@ -70,7 +70,7 @@ public final class Hunt {
      */
     public int deal(Roster roster, List<Bug> bugs, long secret) {
         List<String> names = new ArrayList<>(
-                roster.learners().stream().map(Hunt::nameOf).sorted().toList());
+                roster.learners().stream().map(this::nameOf).sorted().toList());
         names.stream()
                 .filter(name -> Collections.frequency(names, name) > 1)
                 .findFirst()
@@ -120,7 +120,20 @@ public final class Hunt {
                                 .resolve(lab.exercise().file()))));
     }
 
-    private static String nameOf(Learner learner) {
-        return CsvLine.text(learner.toString());
+    /**
+     * The name in the list of bugs. A list from an earlier release may have a learner under an id, if that release did
+     * not know the roster's column of names, and has question marks for joiners.
+     */
+    private String nameOf(Learner learner) {
+        String name = CsvLine.text(learner.toString());
+        Stream<String> earlier = Stream.concat(
+                Stream.of(name.replaceAll("[\u200c\u200d]", "?")),
+                learner.ids().stream()
+                        .flatMap(id -> Stream.of(id, learner.name() + "_" + id))
+                        .map(CsvLine::text));
+        return Stream.concat(Stream.of(name), earlier)
+                .filter(dealt::containsKey)
+                .findFirst()
+                .orElse(name);
     }
 }

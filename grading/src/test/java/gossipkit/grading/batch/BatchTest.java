@@ -213,7 +213,7 @@ class BatchTest {
 
         BatchResult result = run();
 
-        assertThat(result.leftOut()).containsExactly(".DS_Store");
+        assertThat(result.submissions().leftOut()).containsExactly(".DS_Store");
         assertThat(rows())
                 .extracting(row -> row.replaceAll(",.*,(NOT_\\w+|UNREADABLE),.*", " $1"))
                 .containsExactly(

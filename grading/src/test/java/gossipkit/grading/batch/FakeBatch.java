@@ -78,8 +78,9 @@ public final class FakeBatch {
 
     /** The same, with a listener for its notices. */
     public static BatchResult run(BatchOrder order, Graders graders, Consumer<String> notices) {
-        Course course =
-                new Course(all -> new Gradebook(Roster.of(all), Optional.empty(), all, 70), Comments.NONE, List.of());
+        Submissions found = Submissions.in(order.folder(), order.out());
+        Gradebook gradebook = new Gradebook(Roster.of(found.all()), Optional.empty(), found.all(), 70);
+        Course course = new Course(found, gradebook, Comments.NONE, List.of());
         return new Batch(order, course, grader(), () -> KnownMistakes.absent("none"))
                 .run(graders, progress -> {}, notices);
     }

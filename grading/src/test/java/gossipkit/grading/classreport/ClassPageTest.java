@@ -8,13 +8,13 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.diagram.Diagrams;
 import gossipkit.grading.gradebook.Comments;
-import gossipkit.grading.gradebook.Sheet;
 import gossipkit.grading.html.Browser;
 import gossipkit.grading.lab.Item;
 import gossipkit.grading.lab.Swim;
 import gossipkit.grading.report.GradeReport;
 import gossipkit.grading.report.Messages;
 import gossipkit.grading.report.platform.Reports;
+import gossipkit.grading.table.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -141,8 +141,9 @@ class ClassPageTest {
         String saved = URI.create(browser.find("#save-comments").getDomAttribute("href"))
                 .getSchemeSpecificPart()
                 .split(",", 2)[1];
-        Sheet sheet = Sheet.read(Files.writeString(folder.resolve("comments.csv"), saved));
-        assertThat(Comments.of(sheet, List.of("leave.check")).byCheck()).isEqualTo(Map.of("leave.check", comment));
+        Table table =
+                Table.read(Files.writeString(folder.resolve("comments.csv"), saved), Comments.LAYOUT, warning -> {});
+        assertThat(Comments.of(table, List.of("leave.check")).byCheck()).isEqualTo(Map.of("leave.check", comment));
     }
 
     @Test

@@ -1,20 +1,16 @@
 package gossipkit.grading.gradebook;
 
+import static gossipkit.grading.gradebook.TestCourse.CANVAS;
+import static gossipkit.grading.gradebook.TestCourse.MOODLE;
+import static gossipkit.grading.gradebook.TestCourse.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.UsageError;
-import gossipkit.grading.batch.Submissions;
-import gossipkit.grading.report.OutputFolder;
-import gossipkit.grading.report.Points;
-import gossipkit.grading.subject.Submission;
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,89 +19,94 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GradebookTest {
 
-    private static final String MOODLE = """
-    \ufeffIdentifier,"Full name","Email address",Grade,"Maximum grade","Feedback comments"
-    "Participant 11","Zo\u00eb van Dijk",zoe@uni.example,,20.00,
-    "Participant 12","Wei Li",wei1@uni.example,,20.00,
-    "Participant 13","Wei Li",wei2@uni.example,,20.00,
-    """;
-    private static final String CANVAS = """
-    Student,ID,SIS Login ID,Section,Essay (7),Lab 2: SWIM (8),Final Score
-    ,,,,Manual Posting,,
-        Points Possible,,,,10.00,50.00,(read only)
-    "Byron, Ada",21,ada,A,9.00,,90
-    "Hopper, Grace",22,grace,A,8.00,EX,80
-    """;
+    private static final String TEAMS = "Name,Team\nEmmy,Owls\nKurt,Owls\nMax,Larks\n";
 
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"Zoe van Dijk_11", "11.zip", "ZOE@uni.example", "zoe.tar.gz", "van Dijk, Zoe\u0308"})
-    void aLearnerIsFoundByIdMailOrName(String name) throws IOException {
-        assertThat(Roster.of(sheet(MOODLE)).find(name)).extracting(Learner::id).containsExactly("11");
-    }
-
-    @Test
-    void aNumberCountsWithoutTheNameOnlyIfThePlatformHasWrittenIt() throws IOException {
-        Gradebook book = marked(MOODLE, "Team A-Z_11_assignsubmission_file", "bob_12.zip", "bob_13");
-
-        assertThat(book.authorOf("Team A-Z_11")).map(Learner::id).contains("11");
-        assertThat(book.summary(folder)).contains("bob_12.zip: fits nobody", "bob_13: fits nobody");
-    }
-
-    @Test
-    void moodleGetsItsWorksheetBackOnItsOwnScale() throws IOException {
-        assertThat(imported(marked(MOODLE, "Wei Li_13")))
-                .endsWith(
-                        "Participant 12,Wei Li,wei1@uni.example,,20.00,",
-                        "Participant 13,Wei Li,wei2@uni.example,17.50,20.00,\"a &lt;remark>\"");
-    }
-
-    @Test
-    void canvasGetsOneAssignmentAndWhoIsExcusedStaysSo() throws IOException {
-        assertThat(imported(marked(CANVAS, "byronada_21")))
-                .containsExactly(
-                        "Student,ID,SIS Login ID,Section,Lab 2: SWIM (8)",
-                        ",,,,",
-                        "Points Possible,,,,50.00",
-                        "\"Byron, Ada\",21,ada,A,43.75",
-                        "\"Hopper, Grace\",22,grace,A,EX");
-        assertThat(folder.resolve(Gradebook.MARKS)).content().contains("\"Hopper, Grace\",,,,,handed in nothing");
-    }
-
-    @Test
-    void anyOtherTableGetsAColumnMore() throws IOException {
-        assertThat(imported(marked("First name;Last name\nAda;Byron\n", "byronada_21")))
-                .containsExactly("First name,Last name,swim", "Ada,Byron,87.5");
-    }
-
     @Test
     void whatIsUnclearGetsNoMark() throws IOException {
-        Gradebook book = marked(MOODLE, "wei li.zip", "Zoe van Dijk_99", "zoe.zip", "11.java");
+        TestCourse course =
+                course(MOODLE).handIn("wei li.zip", "Nobody_99_assignsubmission_file", "zoe.zip", "11.java");
 
-        assertThat(imported(book)).noneMatch(line -> line.contains("17.50"));
-        assertThat(book.summary(folder))
+        assertThat(course.imported()).noneMatch(line -> line.contains("17.50"));
+        assertThat(course.summary())
                 .contains(
                         "wei li.zip: fits 2 learners",
-                        "Dijk_99: fits nobody",
-                        "has several submissions, keep one: zoe.zip, 11.java");
+                        "Nobody_99: fits nobody",
+                        "has several submissions, keep one: 11.java, zoe.zip",
+                        "Wei Li (13): no submission is clearly theirs: see wei li.zip")
+                .endsWith("""
+                0 marks written to column "Grade", out of 20
+                3 learners have no mark
+                2 submissions fit nobody
+                """);
     }
 
     @Test
     void anAdjustmentGivesAMarkToWhoHandedInNothing() throws IOException {
-        Gradebook book = marked(CANVAS, "ada");
-        book.adjust(sheet("grace,0,no excuse"));
+        TestCourse course = course(CANVAS).overwriting().handIn("ada").adjust("grace,0,no excuse");
 
-        assertThat(imported(book)).endsWith("\"Hopper, Grace\",22,grace,A,0.00");
-        assertThat(book.problems()).isEmpty();
+        assertThat(course.imported()).endsWith("\"Hopper, Grace\",22,grace,A,0.00");
+        assertThat(course.book().problems()).isEmpty();
+        assertThat(course.summary()).contains("1 is 0; 1 is from --adjust, without a submission");
+    }
+
+    @Test
+    void anAdjustmentDoesNotHideAFileThatMayBeTheLearners() throws IOException {
+        TestCourse course = course(MOODLE).handIn("wei li.zip").adjust("wei1,5,found a typo");
+
+        assertThat(course.imported()).contains("Participant 12,Wei Li,wei1@uni.example,,20.00,");
+    }
+
+    @Test
+    void lateDaysAloneGiveNoMark() throws IOException {
+        TestCourse course = course(PLAIN).handIn("work.zip").late("Emmy Noether,2");
+
+        assertThat(course.imported()).contains("Noether,Emmy,3071,");
+        assertThat(course.summary()).contains("no mark for Emmy Noether: handed in nothing, but has late days");
+    }
+
+    @Test
+    void aSubmissionWithoutAScoreIsListedWithTheReason() throws IOException {
+        Gradebook book = course(PLAIN).handIn("3071.7z").adjust("3071,5,helped").book();
+        book.withhold("3071.7z", "it cannot be opened");
+
+        assertThat(book.summary(folder)).contains("no mark for Emmy Noether: it cannot be opened", "0 marks written");
+    }
+
+    @Test
+    void eachMemberOfATeamHasTheirOwnAdjustments() throws IOException {
+        TestCourse course = course(TEAMS).handIn("owls.zip", "larks.zip").late("Team,Days late\nOwls,1\n");
+        assertThat(course.book().adjustmentsOf("owls.zip")).hasSize(1);
+
+        course.adjust("Kurt,-20,was absent");
+
+        assertThat(course.imported()).endsWith("Emmy,Owls,77.5", "Kurt,Owls,57.5", "Max,Larks,87.5");
+        assertThat(course.book().adjustmentsOf("owls.zip")).isEmpty();
+    }
+
+    @Test
+    void theFileOfOneMemberIsNotTheTeams() throws IOException {
+        assertThat(course(TEAMS).handIn("emmy.zip").summary())
+                .contains("Kurt: handed in nothing; if emmy.zip is the work of the whole team, rename it to Owls")
+                .contains("1 mark written");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ada,1.5", "name,days\r\n\r\nada , 1.5\r\n,\r\n", "Days;Name\n1,5;Byron, Ada", "ada\t1.50"})
+    @ValueSource(
+            strings = {
+                "ada,1.5",
+                "name,days\r\n\r\nada , 1.5\r\n,\r\ngrace,\r\n",
+                "Days;Name\n1,5;Byron, Ada",
+                "ada\t1.50",
+                "byronada_21,1.4999999",
+                "Student,SIS User ID,Days late\nAda Byron,555,1.5",
+                "Last name,ID,Late days\nByron,21,1.5",
+                "Week,3\nada,1.5\nname,days\ngrace,0"
+            })
     void lateDaysAreReadAsSpreadsheetsSaveThem(String late) throws IOException {
-        Gradebook book = marked(CANVAS, "byronada_21");
-        book.subtract(sheet(late), BigDecimal.TEN);
+        Gradebook book = course(CANVAS).handIn("byronada_21").late(late).book();
 
         assertThat(book.adjustmentsOf("byronada_21")).singleElement().hasToString("1.5 days late: -15.0");
     }
@@ -114,55 +115,48 @@ class GradebookTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "bob,1|is nobody",
-                "Wei Li,1|fits 2 learners",
-                "12,two|is not a number",
-                "12,-1|is negative",
-                "12,1,5|one cell too many",
-                "11,2|earlier line"
+                "zoe,1~bob,1|is nobody",
+                "zoe,1~Wei Li,1|fits 2 learners",
+                "zoe,1~12,two|is not a number",
+                "zoe,1~12,-1|is negative",
+                "zoe,1~12,1,5|one cell too many",
+                "zoe,1~11,2|earlier line",
+                "Name,Email,Days~Wei Li,zoe@uni.example,1|does not agree",
+                "Name,Email,Days~Zoe van Dijk,other@uni.example,1|has another id",
+                "Student ID,Days~12,1|is nobody"
             })
-    void aWrongLineIsNamed(String line, String error) throws IOException {
-        Gradebook book = marked(MOODLE);
+    void aWrongLineIsNamed(String late, String error) throws IOException {
+        TestCourse course = course(MOODLE).handIn("zoe");
 
-        assertThatThrownBy(() -> book.subtract(sheet("zoe,1\n" + line + "\n"), BigDecimal.TEN))
+        assertThatThrownBy(() -> course.late(late.replace('~', '\n')))
                 .isInstanceOf(UsageError.class)
-                .hasMessageContainingAll("sheet.csv, line 2", error);
+                .hasMessageContainingAll("sheet.csv, line 2, column", error);
     }
 
     @Test
-    void anAssignmentThatCanvasDoesNotHaveIsAnError() {
-        assertThatThrownBy(() -> new ImportFile(sheet(CANVAS), "rumour"))
-                .hasMessageContainingAll("--column", "Essay (7)");
-    }
+    void aLongListIsCutOnTheScreenButNotInTheFile() throws IOException {
+        String roster = IntStream.range(0, 500)
+                .mapToObj(number -> "learner" + number + "\n")
+                .collect(Collectors.joining("", "Username\n", ""));
+        TestCourse course = course(roster).handIn("learner499.zip", "learner499.java");
 
-    private Gradebook marked(String roster, String... submissions) throws IOException {
-        Sheet sheet = sheet(roster);
-        List<Submission> all = new ArrayList<>();
-        for (String name : submissions) {
-            all.add(Submissions.single(Files.createFile(folder.resolve(name)).toString()));
-        }
-        Gradebook book = new Gradebook(Roster.of(sheet), Optional.of(new ImportFile(sheet, "swim")), all, 70);
-        all.forEach(one -> book.enter(one.name(), new Mark(Points.of(90), new Points(875), true, "a <remark>")));
-        return book;
-    }
-
-    private List<String> imported(Gradebook book) throws IOException {
-        book.write(new OutputFolder(folder));
-        return Files.readAllLines(folder.resolve(Gradebook.IMPORT));
-    }
-
-    private Sheet sheet(String text) throws IOException {
-        return Sheet.read(Files.writeString(folder.resolve("sheet.csv"), text));
+        assertThat(course.summary().lines())
+                .hasSizeLessThan(20)
+                .contains("... and 490 more: see final.csv")
+                .anyMatch(line -> line.contains("learner499: has several submissions"));
+        assertThat(course.graded().resolve(Gradebook.MARKS)).content().hasLineCount(501);
     }
 
     @Test
-    void theNameOfAnUploadCannotMakeItAClassmates() {
-        assertThat(DownloadName.of("evil_21_900_Grace_22_assignsubmission_file_A.java"))
-                .map(DownloadName::id)
-                .contains("21");
-        assertThat(DownloadName.of("Evil_21_assignsubmission_file_grace_22_900_A.java"))
-                .map(DownloadName::id)
-                .contains("21");
-        assertThat(DownloadName.of("lab_2_1_alice.zip")).isEmpty();
+    void ifNothingFitsTheKnownColumnsAndLanguagesAreNamed() throws IOException {
+        assertThat(course("ID,Volledige naam\nDeelnemer 11,Zoe\n")
+                        .handIn("Zoe_11_assignsubmission_file")
+                        .summary())
+                .contains("no submission fits anybody", "Student ID", "English, German, French or Spanish");
+        assertThatThrownBy(() -> course("Naam,Cijfer\nZoe,\n")).hasMessageContainingAll("Naam,Cijfer", "English");
+    }
+
+    private TestCourse course(String roster) throws IOException {
+        return new TestCourse(folder, roster);
     }
 }

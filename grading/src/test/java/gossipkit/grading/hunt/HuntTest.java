@@ -16,6 +16,7 @@ import gossipkit.grading.subject.LoadedSubject;
 import gossipkit.grading.subject.Sources;
 import gossipkit.grading.subject.Subjects;
 import gossipkit.grading.subject.Submission;
+import gossipkit.grading.table.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +60,16 @@ class HuntTest {
         assertThat(hunt("one").deal(roster(45), BUGS, 1)).isEqualTo(5);
 
         assertThat(bugs("one", roster(45))).doesNotHaveDuplicates().containsSequence(first);
+    }
+
+    @Test
+    void whoIsListedUnderAnIdKeepsTheBugWhenTheRostersNamesAreRead() throws IOException {
+        Roster byId = roster("ID\nTeilnehmer/in7\nTeilnehmer/in8\n");
+        Roster byName = roster("ID,Vollst\u00e4ndiger Name,Bewertung\nTeilnehmer/in7,Emmy,\nTeilnehmer/in8,Kurt,\n");
+        hunt("one").deal(byId, BUGS, 1);
+
+        assertThat(hunt("one").deal(byName, BUGS, 1)).isZero();
+        assertThat(bugs("one", byName)).isEqualTo(bugs("one", byId));
     }
 
     @Test
@@ -125,6 +136,11 @@ class HuntTest {
                 .map(hunt(name)::bugOf)
                 .map(bug -> bug.orElseThrow().mutant())
                 .toList();
+    }
+
+    private Roster roster(String table) throws IOException {
+        Path file = Files.writeString(folder.resolve("roster.csv"), table);
+        return Roster.of(Table.read(file, Roster.LAYOUT, warning -> {}));
     }
 
     private static Roster roster(int size) {

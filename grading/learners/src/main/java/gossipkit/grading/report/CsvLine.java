@@ -26,7 +26,12 @@ public final class CsvLine {
     /** Text that somebody else has chosen, made a cell that no spreadsheet takes for a formula. */
     public static String text(String chosen) {
         String safe = Harmless.line(chosen, TEXT_CHARS_MAX);
-        return !safe.isEmpty() && FORMULA.indexOf(safe.charAt(0)) >= 0 ? "'" + safe : safe;
+        return isFormula(safe) ? "'" + safe : safe;
+    }
+
+    /** Whether a spreadsheet may take that cell for a formula. */
+    public static boolean isFormula(String cell) {
+        return !cell.isEmpty() && FORMULA.indexOf(cell.charAt(0)) >= 0;
     }
 
     /** Several such texts in one cell. */
