@@ -28,7 +28,8 @@ import java.util.random.RandomGenerator;
 /**
  * Each timer is a task under a number. All that it knows of a message is in one object: who has it, who waits for it, and
  * who was asked. It announces nothing to those who have shown that they know. Holders are asked in random order, and if
- * the one that was asked goes down, the next is asked at once.
+ * the one that was asked goes down, the next is asked at once. From its first peer on, a timer that does nothing sets
+ * itself again for ever.
  */
 public final class BroadcastTree implements BroadcastProtocol {
 
@@ -43,6 +44,7 @@ public final class BroadcastTree implements BroadcastProtocol {
     private final List<MessageId> remembered = new ArrayList<>();
     private final Map<String, Runnable> tasks = new HashMap<>();
     private boolean announces;
+    private boolean idles;
     private int tasksSoFar;
 
     private static final class Story {
@@ -87,7 +89,12 @@ public final class BroadcastTree implements BroadcastProtocol {
         if (!peer.equals(self)) {
             isEager.putIfAbsent(peer, true);
         }
-        return List.of();
+        return idles ? List.of() : acting(this::idle);
+    }
+
+    private void idle() {
+        idles = true;
+        schedule(Duration.ofMillis(50), this::idle);
     }
 
     @Override

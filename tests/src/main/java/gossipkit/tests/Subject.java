@@ -50,7 +50,7 @@ public final class Subject {
 
     /**
      * Makes an object of the implementation under test: the one that is bound, or else the one that {@link #PROPERTY}
-     * names.
+     * names. It gets a copy of each argument, here and in every call.
      *
      * @param type the interface of the lab that it is to implement
      * @param arguments what the constructor of the lab takes
@@ -60,7 +60,7 @@ public final class Subject {
         if (bound == null) {
             bound = NamedSubject.find(System.getProperty(PROPERTY));
         }
-        return type.cast(bound.make(type, arguments));
+        return Copies.passedTo(type.cast(bound.make(type, Copies.ofAll(arguments))), type);
     }
 
     /** The seed of the grade. Nothing is drawn from it directly: see {@link #seedFor}. */

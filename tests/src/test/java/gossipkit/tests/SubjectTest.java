@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import gossipkit.tests.swim.harness.Peer;
+import gossipkit.swim.MemberUpdate;
+import gossipkit.swim.GossipAction;
+import gossipkit.swim.GossipMessage;
+import java.util.ArrayList;
+import java.util.List;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.MemberId;
@@ -29,13 +35,13 @@ class SubjectTest {
     void whatIsNotBoundIsFoundByName() {
         System.setProperty(Subject.PROPERTY, Named.class.getName());
 
-        assertThat(create()).isInstanceOf(Named.class);
+        assertThat(create().toString()).startsWith(Named.class.getName());
     }
 
     @Test
     void ofSeveralNamesTheOneThatImplementsTheInterfaceIsMeant() {
         System.setProperty(Subject.PROPERTY, "java.lang.String," + Named.class.getName());
-        assertThat(create()).isInstanceOf(Named.class);
+        assertThat(create().toString()).startsWith(Named.class.getName());
     }
 
     @Test
@@ -43,7 +49,32 @@ class SubjectTest {
         System.setProperty(Subject.PROPERTY, Named.class.getName());
         Idle bound = new Idle();
         Subject.bind((type, arguments) -> bound, 1);
-        assertThat(create()).isSameAs(bound);
+        assertThat(create()).hasToString(bound.toString());
+    }
+
+    @Test
+    void eachArgumentIsEqualButDistinct() {
+        List<GossipMessage> received = new ArrayList<>();
+        Subject.bind(
+                (type, arguments) -> new Idle() {
+                    @Override
+                    public List<GossipAction> handleMessage(Address from, GossipMessage message) {
+                        received.add(message);
+                        return List.of();
+                    }
+                },
+                1);
+        Peer peer = Peer.number(2);
+        GossipMessage sent = peer.ack(7, peer.alive(1));
+
+        create().handleMessage(peer.address(), sent);
+
+        assertThat(received).containsExactly(sent);
+        MemberUpdate claim = received.get(0).updates().get(0);
+        assertThat(claim.id().value()).isNotSameAs(peer.id().value());
+        assertThat(claim.address()).isNotSameAs(peer.address());
+        assertThat(claim.metadata().get("life"))
+                .isNotSameAs(sent.updates().get(0).metadata().get("life"));
     }
 
     @Test

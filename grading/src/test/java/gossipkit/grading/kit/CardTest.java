@@ -103,6 +103,7 @@ class CardTest {
                 .containsExactly(
                         "solution",
                         "mutants/variants/swim/all-timers",
+                        "mutants/variants/swim/frugal",
                         "mutants/variants/swim/generous",
                         "mutants/variants/swim/one-class");
         assertThat(texts(validation.get("expected_fail"), "subject"))
@@ -214,7 +215,7 @@ class CardTest {
         assertThat(findings)
                 .containsExactly(
                         new Finding("the card names this kit's items, points and mutants", true, "2 mutants"),
-                        new Finding("what the card expects to pass passes", true, "4 subjects"),
+                        new Finding("what the card expects to pass passes", true, "5 subjects"),
                         new Finding(
                                 "what the card expects to fail fails, where it says",
                                 false,

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Nobody passes with one of the five mistakes that the exercise sheet warns of. */
+/** Nobody passes with one of the classic mistakes. */
 class ClassicMistakesTest {
 
     private final CheckCatalogue checks = CheckCatalogue.of(Swim.LAB);
@@ -44,7 +44,8 @@ class ClassicMistakesTest {
         "no-incarnation-bump, B",
         "no-suspect-state, C",
         "unbounded-fanout, D",
-        "unbounded-piggyback, E"
+        "unbounded-piggyback, E",
+        "timeout-ignores-the-ack, F"
     })
     void nobodyPassesWithOneAndTheFirstLineSaysWhy(String mutant, String letter) {
         Subjects subjects = new Subjects(KitFolder.find());

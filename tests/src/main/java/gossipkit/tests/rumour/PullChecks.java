@@ -12,6 +12,8 @@ import static gossipkit.tests.rumour.harness.Values.PEERS;
 import static gossipkit.tests.rumour.harness.Values.SOUP;
 import static gossipkit.tests.rumour.harness.Values.rumours;
 
+import net.jqwik.api.constraints.Size;
+import net.jqwik.api.constraints.IntRange;
 import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourMessage.Pull;
@@ -104,6 +106,18 @@ public class PullChecks {
                 pushes.size() == 1 && new HashSet<>(pushes.get(0).rumours()).size() == 10,
                 "one Push with 10 of 12 rumours",
                 actions);
+    }
+
+    @Property(tries = 60)
+    @Check(rules = "Q2")
+    void anyAnswerIsAsFullAsItCanBe(
+            @ForAll @IntRange(min = 1, max = 4) int maxRumours, @ForAll @Size(min = 1, max = 12) List<Boolean> named) {
+        List<Rumour> held = rumours(named.size());
+        Member ann = Member.watched(RumourSettings.defaults().withMaxRumours(maxRumours), "Q2");
+        held.forEach(ann::publish);
+        ann.isAsked(
+                BOB,
+                held.stream().filter(rumour -> named.get(held.indexOf(rumour))).toArray(Rumour[]::new));
     }
 
     @Property(tries = 200)

@@ -37,6 +37,12 @@ public class DeadTransitionChecks {
 
     private static final Duration MILLISECOND = Duration.ofMillis(1);
 
+    /** A suspicion ends before the next tick, and only a Ping tells the suspect of it. */
+    private static final GossipConfig HASTY = GossipConfig.defaults()
+            .withProbeTimeout(Duration.ofMillis(100))
+            .withSuspicionMultiplier(1)
+            .withFanout(1);
+
     @Property(tries = 10)
     @Check(rules = "T3")
     void aSuspicionThatRunsOutIsDeath(@ForAll @IntRange(min = 3, max = 9) int other) {
@@ -100,14 +106,20 @@ public class DeadTransitionChecks {
                 Optional.of(MemberState.DEAD),
                 member.state(suspect));
         demandChanges(List.of(change(suspect, MemberState.SUSPECT, MemberState.DEAD)), death);
-        if (others > 1) {
-            Actions tick = member.tick();
-            demand(
-                    "M4",
-                    tick.claimsAbout(suspect).contains(suspect.dead(incarnation)),
-                    Wording.of(suspect.dead(incarnation)) + " in a message of the next tick",
-                    tick);
+        // Where nobody has answered, the others may die before the news has its turn.
+        if (others > 1 && !heardAgain) {
+            demandPassedOn(suspect.dead(incarnation), member);
         }
+    }
+
+    /** A message need not be full, so the claim may wait behind all other news. */
+    private static void demandPassedOn(MemberUpdate claim, SoloMember member) {
+        Actions ticks = member.quieten();
+        demand(
+                "M4",
+                ticks.sends().stream().anyMatch(send -> send.message().updates().contains(claim)),
+                Wording.of(claim) + " in a message of the next ticks",
+                ticks);
     }
 
     @Property(tries = 20)
@@ -250,12 +262,7 @@ public class DeadTransitionChecks {
         member.receive(Peer.number(2), Peer.gossip(Peer.number(4).claim(state, incarnation)));
         MemberUpdate claim = demandPresent("M4", "node1 to remember node4", member.belief(Peer.number(4)))
                 .toUpdate();
-        Actions tick = member.answeredTick();
-        demand(
-                "M4",
-                tick.claimsAbout(Peer.number(4)).contains(claim),
-                Wording.of(claim) + " in a message of the next tick",
-                tick);
+        demandPassedOn(claim, member);
     }
 
     @Property(tries = 10)
@@ -328,6 +335,29 @@ public class DeadTransitionChecks {
         for (int viewer = 2; viewer <= members; viewer++) {
             cluster.demandState("T3", viewer, 1, MemberState.DEAD);
             cluster.demandState("T3", viewer, members, MemberState.ALIVE);
+        }
+    }
+
+    /**
+     * The purpose of the protocol, and so a classic mistake. It asks nothing about when a death comes. With {@code
+     * hasty}, a suspect has no time to refute, so only its Acks keep a member alive.
+     */
+    @Property(tries = 4)
+    @Check(rules = "T3")
+    void withoutLossOnlyTheCrashedAreDead(@ForAll boolean pair, @ForAll boolean hasty) {
+        int members = pair ? 2 : 4;
+        GossipConfig config = hasty ? HASTY : GossipConfig.defaults();
+        Cluster cluster = new Cluster(Cluster.calm(members, 0).withConfig(config), Invariants.noDeathBut(members));
+        cluster.introduceAll().demandAllAlive("T3");
+        cluster.runForSeconds(10).act(running -> running.crash(members)).runForSeconds(40);
+        for (int viewer = 1; viewer < members; viewer++) {
+            Optional<MemberState> held = cluster.belief(viewer, members).map(Member::state);
+            cluster.demandOf(
+                    members,
+                    "T3",
+                    held.filter(Active::is).isEmpty(),
+                    "node" + viewer + " to hold node" + members + " DEAD, 40 s after its crash",
+                    held);
         }
     }
 

@@ -325,7 +325,7 @@ public class FanoutLimitChecks {
                 Cluster.calm(members, seed),
                 Invariants.watching(
                         step -> new Actions(step.actions()).sends().forEach(send -> sent.add(send.message()))));
-        cluster.introduceAll().runForSeconds(40);
+        cluster.introduceAll().runUntilQuiet();
         sent.clear();
         cluster.runForSeconds(periods);
         long pings = sent.stream().filter(Ping.class::isInstance).count();

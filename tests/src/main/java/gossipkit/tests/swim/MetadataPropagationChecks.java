@@ -40,6 +40,9 @@ public class MetadataPropagationChecks {
     /** Also for a member whose ticks send nothing but the Ping: what else they send is a later task. */
     private static final int TICKS_FOR_ALL_NEWS = 150;
 
+    /** So many more ticks show that the news has ended. */
+    private static final int QUIET_TICKS = 5;
+
     @Property(tries = 10)
     @Check(rules = "K1")
     void metadataReachesAnotherMember(@ForAll @AlphaChars @StringLength(min = 1, max = 3) String value) {
@@ -129,7 +132,7 @@ public class MetadataPropagationChecks {
         SoloMember member = SoloMember.start().settledAmong(Peer.numbers(2, others + 1));
         Actions actions = member.updateMetadata("role", "leader");
         Peer asker = Peer.number(2);
-        for (int tick = 0; tick < TICKS_FOR_ALL_NEWS; tick++) {
+        for (int tick = 0; tick < 3 * Active.sizeFactor(others) + QUIET_TICKS; tick++) {
             actions = actions.and(member.answeredTick());
             if (pinged) {
                 actions = actions.and(member.receive(asker, asker.ping(tick)));
@@ -143,7 +146,7 @@ public class MetadataPropagationChecks {
     void whatDoesNotFitStaysQueued(
             @ForAll @IntRange(min = 1, max = 3) int maxPiggyback, @ForAll @IntRange(min = 4, max = 12) int others) {
         SoloMember member = SoloMember.start(GossipConfig.defaults().withMaxPiggyback(maxPiggyback));
-        Actions actions = member.learns(Peer.numbers(2, others + 1)).and(member.answeredTicks(TICKS_FOR_ALL_NEWS));
+        Actions actions = member.learns(Peer.numbers(2, others + 1)).and(allNews(member));
         for (Peer peer : Peer.numbers(2, others + 1)) {
             demandSends(peer, actions, others);
         }
@@ -159,7 +162,7 @@ public class MetadataPropagationChecks {
         member.answeredTicks(ticksBetween);
         Actions announced = member.updateMetadata("role", "leader");
         long newest = member.incarnation();
-        Actions actions = announced.and(member.answeredTicks(TICKS_FOR_ALL_NEWS));
+        Actions actions = announced.and(allNews(member));
         List<Long> incarnations = actions.transmissionsAbout(self).stream()
                 .map(MemberUpdate::incarnation)
                 .distinct()
@@ -175,7 +178,7 @@ public class MetadataPropagationChecks {
         member.receive(other, Peer.gossip(other.alive(1)));
         member.answeredTicks(ticksBetween);
         Actions heard = member.receive(other, Peer.gossip(other.alive(2)));
-        demandSends(other, heard.and(member.answeredTicks(TICKS_FOR_ALL_NEWS)), others);
+        demandSends(other, heard.and(allNews(member)), others);
     }
 
     @Property(tries = 10)
@@ -197,7 +200,7 @@ public class MetadataPropagationChecks {
             }
         }
         member.answeredTicks(lonelyTicks);
-        Actions actions = member.learns(Peer.numbers(2, 2)).and(member.answeredTicks(TICKS_FOR_ALL_NEWS));
+        Actions actions = member.learns(Peer.numbers(2, 2)).and(allNews(member));
         demandSends(self, actions, 1);
     }
 
@@ -209,10 +212,10 @@ public class MetadataPropagationChecks {
         MemberUpdate suspicion = Peer.number(4).suspect(0);
         member.receive(Peer.number(2), Peer.gossip(suspicion));
         member.settledAmong(Peer.numbers(2, 3));
-        Actions small = member.updateMetadata("role", "leader").and(member.answeredTicks(TICKS_FOR_ALL_NEWS));
+        Actions small = member.updateMetadata("role", "leader").and(allNews(member));
         demandSends(member.self(), small, 3);
         member.learns(Peer.numbers(5, 4 + joiners));
-        Actions grown = member.answeredTicks(TICKS_FOR_ALL_NEWS);
+        Actions grown = allNews(member);
         demand(
                 "G2",
                 grown.transmissionsAbout(member.self()).isEmpty(),
@@ -226,6 +229,11 @@ public class MetadataPropagationChecks {
                 repeated.isEmpty(),
                 "no more Gossip with " + Wording.of(suspicion) + ", which has been sent often enough",
                 Wording.list(repeated, Wording::of));
+    }
+
+    /** Periods in which everybody answers, until the news has ended. */
+    private static Actions allNews(SoloMember member) {
+        return member.quieten().and(member.answeredTicks(QUIET_TICKS));
     }
 
     private static void demandSends(Peer about, Actions actions, int others) {
@@ -295,7 +303,7 @@ public class MetadataPropagationChecks {
     }
 
     /**
-     * Each of the informed sends 15 copies to random ones of 15 others, within a few of the 25 periods. Given u
+     * Each of the informed sends 15 copies to random ones of 15 others, before the cluster is quiet. Given u
      * members are missed by all copies of the other 16 - u with probability ((15 - u) / 15)^(15 x (16 - u)) at most,
      * and there are (15 choose u) ways to choose them. Summed over u from 2 to 12 that is 9.4e-12; at u = 1 it is
      * 3e-6.
@@ -307,8 +315,8 @@ public class MetadataPropagationChecks {
     void metadataSpreadsThroughTheCluster(@ForAll @IntRange(max = 1000) int seed) {
         int members = 16;
         Cluster cluster = new Cluster(Cluster.calm(members, seed));
-        cluster.introduceAll().runForSeconds(25).act(running -> running.updateMetadata(1, "role", "leader"));
-        cluster.runForSeconds(25);
+        cluster.introduceAll().runUntilQuiet().act(running -> running.updateMetadata(1, "role", "leader"));
+        cluster.runUntilQuiet();
         long informed = IntStream.rangeClosed(1, members)
                 .filter(viewer ->
                         cluster.belief(viewer, 1).map(Member::metadata).equals(Optional.of(Map.of("role", "leader"))))
@@ -323,13 +331,12 @@ public class MetadataPropagationChecks {
         SoloMember member = SoloMember.start().settledAmong(Peer.numbers(2, 3));
         Actions sends = sentNews(member, 3 * Active.sizeFactor(2));
         demandSends(member.self(), sends, 2);
+        // The update may be retired already, or be news again because the cluster grows before its turn.
         member.learns(Peer.numbers(4, 3 + joiners));
-        Actions more = pinged(member, 3).and(member.answeredTicks(3));
-        demand(
-                "G2",
-                more.transmissionsAbout(member.self()).isEmpty(),
-                "no more messages with the news of node1, which has been sent often enough",
-                more);
+        Actions more = pinged(member, 3).and(allNews(member));
+        if (!more.transmissionsAbout(member.self()).isEmpty()) {
+            demandSends(member.self(), sends.and(more), 2 + joiners);
+        }
     }
 
     @Property(tries = 12)

@@ -185,6 +185,10 @@ exercise:
           - Somebody new asks, and you hold a thousand rumours. How large is your answer?
           - Q2 limits the answer like P2 limits a Push. Look at what both have in common.
           - Put at most settings.maxRumours() of the missing rumours into the answer. The next Pull gets others.
+        any-answer-is-as-full-as-it-can-be:
+          - You hold more than fits into one Push, and the Pull names some of it. Which rumours fill your answer?
+          - Q2 limits what is missing, not what you hold. Look at the order of your filter and your limit.
+          - First leave out what the Pull names. Then take at most settings.maxRumours() of the rest.
         any-questions:
           - "Look at the last call: what is held, hot or cold, and is it time to ask?"
           - Count the ticks since the last Pull. Q1 says when the next one comes, and Q2 what a Pull gets.

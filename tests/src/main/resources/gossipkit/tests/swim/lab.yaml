@@ -504,7 +504,7 @@ exercise:
           - At which instant does the suspect die, what is reported, and who else has to hear of it?
           - Look at what handleTimer returns for that timer, and at what it puts into the queue (T3, M4).
           - The death comes with its timer and no earlier. It is reported once, from SUSPECT to DEAD, and queued, so
-            that the next tick passes it on.
+            that the next ticks pass it on.
         every-change-is-reported-once:
           - When is a change reported, with which old state, and how often? Which deaths are not news?
           - Look at where your merging adds a MembershipChange, and at the old state that it puts in (M4).
@@ -516,6 +516,11 @@ exercise:
           - "Look at each member's way to DEAD: its own probe and suspicion, or the SUSPECT that it hears (P5, T2, T3)."
           - Within two passes everybody has probed the crashed one or heard of it. Each then waits the time of T2. The
             living refute, and stay ALIVE.
+        without-loss-only-the-crashed-are-dead:
+          - No message is lost here. Does every Ack end its probe, and does every suspicion of the crashed member end?
+          - Follow one probe to its Ack (P6), and one suspicion from its timer to the death (T2, T3).
+          - Compare ids with equals, because a message brings new objects. Give each suspicion a timer, also your own,
+            and declare the suspect DEAD when it fires.
         no-order-ends-a-new-suspicion-by-an-old-timer:
           - A suspect refutes, and is suspected once more. Which timer may declare it dead now?
           - Look at what handleTimer compares before it makes a suspect DEAD (T3).
@@ -616,10 +621,9 @@ exercise:
             NullPointerException.
         the-last-send-is-the-last:
           - An update has just been sent for the last time, and the next moment the cluster is larger. And now?
-          - >-
-            Look at the moment at which you compare an update's count with the limit: after a send, or before the next
-            one (G2)?
-          - When a send brings the count to 3 x L(n), the update is retired there and then, before n can change.
+          - Look at what happens to the count of an update when the cluster grows (G2).
+          - Retire the update at once. Or keep it and its count until its next turn, and then send it until it has been
+            sent 3 x L(n) times in all, with the new n.
         what-does-not-fit-stays-queued:
           - There is more news than a message can hold. What happens to the rest of the queue?
           - Look at what happens to the updates that a message had no room for, and to their counters (G2).
@@ -1043,3 +1047,7 @@ classicMistakes:
     name: messages without a bound
     rule: G1
     checks: [fanout_limit.messages-do-not-grow-with-the-news]
+  F:
+    name: a crash goes unnoticed, or a running member is declared dead
+    rule: T3
+    checks: [dead_transition.without-loss-only-the-crashed-are-dead]

@@ -29,10 +29,14 @@ public final class BroadcastCluster {
     /** Longer than any chain of members that wait for each other, each behind several dead ones. */
     private static final Duration REST = Duration.ofSeconds(20);
 
-    private static final long EVENTS_MAX = 20_000;
+    private static final long MESSAGES_MAX = 20_000;
+
+    /** Far more than the messages: timers that do nothing are free, also one that sets itself again for ever. */
+    private static final long EVENTS_MAX = 200_000;
 
     private final String endless;
-    private final Traffic traffic = new Traffic();
+    private final Duration longestSilence;
+    private final Traffic traffic;
     private final Cluster<BroadcastProtocol> cluster;
     private final Links links;
     private final List<Said> said = new ArrayList<>();
@@ -54,6 +58,12 @@ public final class BroadcastCluster {
      */
     public BroadcastCluster(String endless, Graph graph, BroadcastSettings config) {
         this.endless = endless;
+        this.traffic = new Traffic(endless, MESSAGES_MAX);
+        int slowest = graph.slowMillis().stream().max(Integer::compare).orElse(0);
+        this.longestSilence = config.announceDelay()
+                .plus(config.graftTimeout())
+                .plus(config.retryTimeout())
+                .plusMillis(2L * slowest);
         SimulationSettings settings = SimulationSettings.of(graph.members(), Subject.seedFor("broadcast cluster"))
                 .withLatency(LATENCY, LATENCY)
                 .withEventBudget(EVENTS_MAX);
@@ -88,9 +98,14 @@ public final class BroadcastCluster {
         return traffic.cost();
     }
 
-    /** Time passes until nobody has anything left to do. */
+    /** Time passes until nobody has anything left to do: nothing was sent for longer than all waits together. */
     public void rest() {
-        pass(REST);
+        long end = cluster.nowMillis() + REST.toMillis();
+        long before;
+        do {
+            before = traffic.messages();
+            pass(longestSilence);
+        } while (traffic.messages() > before && cluster.nowMillis() < end);
     }
 
     private void pass(Duration howLong) {

@@ -1,5 +1,6 @@
 package gossipkit.tests.broadcast.harness;
 
+import gossipkit.tests.RuleBroken;
 import gossipkit.broadcast.BroadcastAction.Deliver;
 import gossipkit.broadcast.BroadcastAction.Send;
 import gossipkit.broadcast.BroadcastMessage;
@@ -25,6 +26,15 @@ final class Traffic implements Invariant<BroadcastProtocol> {
 
     private final List<BroadcastMessage> sent = new ArrayList<>();
     private final Map<Bytes, List<String>> deliverers = new HashMap<>();
+    private final String endless;
+    private final long messagesMax;
+    private long messages;
+
+    /** @param endless the rule that is broken if the members send more than so many messages */
+    Traffic(String endless, long messagesMax) {
+        this.endless = endless;
+        this.messagesMax = messagesMax;
+    }
 
     /**
      * What was sent.
@@ -51,13 +61,22 @@ final class Traffic implements Invariant<BroadcastProtocol> {
         for (Object action : step.actions()) {
             if (action instanceof Send send) {
                 sent.add(send.message());
+                messages++;
             } else if (action instanceof Deliver deliver) {
                 deliverers
                         .computeIfAbsent(deliver.payload(), payload -> new ArrayList<>())
                         .add(step.member());
             }
         }
+        if (messages > messagesMax) {
+            throw new RuleBroken(endless, "a cluster that comes to rest", "more than " + messagesMax + " messages");
+        }
         return Optional.empty();
+    }
+
+    /** How many messages were sent in the whole run. */
+    long messages() {
+        return messages;
     }
 
     void countAnew() {

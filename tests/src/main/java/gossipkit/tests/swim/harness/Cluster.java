@@ -1,5 +1,6 @@
 package gossipkit.tests.swim.harness;
 
+import gossipkit.swim.GossipMessage;
 import gossipkit.sim.BudgetExhausted;
 import gossipkit.sim.InvariantBroken;
 import gossipkit.sim.ProtocolCrash;
@@ -36,6 +37,10 @@ public final class Cluster {
 
     private static final long EVENTS_MAX = 200_000;
     private static final long SCHEDULED_EVENTS_MAX = 2_000;
+    private static final long QUIET_SECONDS = 3;
+
+    /** Sixteen members pass on all news in 240 ticks, even with one update in each tick. */
+    private static final long QUIET_AFTER_MILLIS_MAX = 300_000;
 
     private final List<RuleInvariant> invariants;
     private final SimulationSettings settings;
@@ -115,6 +120,21 @@ public final class Cluster {
     /** Time passes, in seconds. */
     public Cluster runForSeconds(long seconds) {
         return runFor(Duration.ofSeconds(seconds));
+    }
+
+    /** Time passes until no message carries news: how long that takes depends on how full the messages are. */
+    public Cluster runUntilQuiet() {
+        long since;
+        do {
+            since = simulation.nowMillis();
+            runForSeconds(QUIET_SECONDS);
+        } while (simulation.nowMillis() < QUIET_AFTER_MILLIS_MAX && hasCarriedNews(since));
+        return this;
+    }
+
+    private boolean hasCarriedNews(long sinceMillis) {
+        return sent().anyMatch(sent -> sent.atMillis() > sinceMillis
+                && !((GossipMessage) sent.message()).updates().isEmpty());
     }
 
     /** Everybody is told at once of everybody. */

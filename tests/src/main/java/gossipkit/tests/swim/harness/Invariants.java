@@ -72,6 +72,17 @@ public final class Invariants {
         });
     }
 
+    /** T3: in a cluster without loss, nobody is declared dead but the member with that number, which crashes. */
+    public static RuleInvariant noDeathBut(int crashing) {
+        return new RuleInvariant("T3", "no running member to be declared DEAD, since no message is lost", step -> {
+            List<MembershipChange> deaths = actions(step).changes().stream()
+                    .filter(change -> change.newState() == MemberState.DEAD)
+                    .filter(change -> !change.member().equals(Peer.number(crashing).id()))
+                    .toList();
+            return found(!deaths.isEmpty(), step, Wording.ofAll(deaths));
+        });
+    }
+
     /** G1: no message is too full, or speaks of a member twice. */
     public static RuleInvariant boundedMessages(GossipConfig config) {
         return new RuleInvariant("G1", "at most maxPiggyback updates in a message, one for each member", step -> {

@@ -50,12 +50,6 @@ public record Peer(MemberId id, Address address) {
         return Optional.ofNullable(Directory.BY_ADDRESS.get(address));
     }
 
-    /** An equal peer that shares no object with this one: who compares objects, not values, tells the two apart. */
-    Peer copy() {
-        MemberId sameId = new MemberId(String.valueOf(id.value().toCharArray()));
-        return new Peer(sameId, new Address(String.valueOf(address.host().toCharArray()), address.port()));
-    }
-
     /**
      * A claim about this peer. Its metadata depends on the incarnation alone, as in every run of a right protocol.
      */

@@ -51,9 +51,8 @@ public final class SoloMember {
         this.config = config;
         this.trace = SoloTrace.begin(self.id(), config, stream);
         SplittableRandom random = new SplittableRandom(Subject.seedFor("member " + stream));
-        Peer copy = self.copy();
         this.protocol = guarded(
-                constructor, () -> factory.create(copy.id(), copy.address(), config, random, () -> BIRTH.plus(now)));
+                constructor, () -> factory.create(self.id(), self.address(), config, random, () -> BIRTH.plus(now)));
     }
 
     /** The member {@code node1} with the default settings. */
@@ -181,10 +180,15 @@ public final class SoloMember {
     }
 
     /** Periods in which everybody answers, until no news is left. */
-    public void quieten() {
-        for (int period = 0; period < QUIETEN_PERIODS_MAX && answeredTick().carryNews(); period++) {
-            // Each period spends what is queued.
+    public Actions quieten() {
+        Actions all = Actions.NONE;
+        boolean news = true;
+        for (int period = 0; period < QUIETEN_PERIODS_MAX && news; period++) {
+            Actions actions = answeredTick();
+            news = actions.carryNews();
+            all = all.and(actions);
         }
+        return all;
     }
 
     /** How much time has passed since its birth. */
