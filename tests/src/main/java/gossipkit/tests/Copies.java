@@ -36,8 +36,8 @@ final class Copies {
 
     /** That object, behind a proxy that copies the arguments of each call. */
     static <T> T passedTo(T object, Class<T> type) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     try {
                         return method.invoke(object, arguments == null ? null : ofAll(arguments));
                     } catch (InvocationTargetException e) {

@@ -46,6 +46,7 @@ public final class Subject {
         bound = maker;
         seed = newSeed;
         lastRun = null;
+        SharedRuns.forget(maker != null);
     }
 
     /**

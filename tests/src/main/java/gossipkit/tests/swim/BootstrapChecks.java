@@ -18,6 +18,8 @@ import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.history.Histories;
+import gossipkit.tests.swim.history.Move;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -191,5 +193,11 @@ public class BootstrapChecks {
             cluster.act(running -> running.join(asker, members));
         }
         cluster.runFor(JOIN).demandAllAlive("J2");
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"V1", "V2", "G1", "J1", "J2"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demandRulesOf(1, history);
     }
 }

@@ -21,6 +21,8 @@ import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.history.Histories;
+import gossipkit.tests.swim.history.Move;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -399,5 +401,11 @@ public class DeadTransitionChecks {
             suspected.addAndGet(cluster.changesTo(MemberState.SUSPECT).size());
         });
         demand("T3", suspected.get() > 0, "a suspicion, since a Ping was lost", "nobody suspected");
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"M4", "M6", "T3", "T5"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demandRulesOf(7, history);
     }
 }

@@ -27,6 +27,8 @@ import gossipkit.tests.swim.harness.Invariants;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.history.Histories;
+import gossipkit.tests.swim.history.Move;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -419,5 +421,11 @@ public class FanoutLimitChecks {
                 held.filter(member -> member.incarnation() >= 1).isPresent(),
                 "node" + viewer + " to hold node" + about + " at incarnation 1 or higher",
                 held.map(Wording::of).orElse("nothing"));
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"G1", "G3", "G4", "G5"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demandRulesOf(10, history);
     }
 }

@@ -18,6 +18,8 @@ import gossipkit.tests.swim.harness.Invariants;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.history.Histories;
+import gossipkit.tests.swim.history.Move;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -270,5 +272,11 @@ public class IndirectProbeChecks {
     /** Whether so many messages in a row arrive, if one in twenty is lost. */
     private static boolean arrive(int messages, SplittableRandom network) {
         return network.nextDouble() < StrictMath.pow(0.95, messages);
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"P4", "P6"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demandRulesOf(5, history);
     }
 }

@@ -28,6 +28,8 @@ import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.history.Histories;
+import gossipkit.tests.swim.history.Move;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -264,5 +266,11 @@ public class LeaveChecks {
                     "a report that node3 is LEFT",
                     "no such report");
         });
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"P8", "L1", "L2"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demandRulesOf(9, history);
     }
 }

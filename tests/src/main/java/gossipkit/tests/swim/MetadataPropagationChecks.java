@@ -17,6 +17,8 @@ import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.history.Histories;
+import gossipkit.tests.swim.history.Move;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -376,5 +378,11 @@ public class MetadataPropagationChecks {
             actions = actions.and(member.receive(asker, asker.ping(ping)));
         }
         return actions;
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"G1", "G2", "K1", "R1"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demandRulesOf(8, history);
     }
 }

@@ -23,6 +23,8 @@ import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.history.Histories;
+import gossipkit.tests.swim.history.Move;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -327,5 +329,17 @@ public class PingAckChecks {
                     .forEach(sent -> forwarded.incrementAndGet());
         });
         demand("P7", forwarded.get() > 0, "the relay to forward Acks", "none");
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"P2", "P3", "P6", "P7", "P8", "R1"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demandRulesOf(3, history);
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = "R1")
+    void noHistoryBreaksAMember(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demandNoCrash(history);
     }
 }

@@ -15,6 +15,8 @@ import gossipkit.tests.swim.harness.Input;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.history.Histories;
+import gossipkit.tests.swim.history.Move;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -230,5 +232,11 @@ public class ProbeCycleChecks {
                     pinged);
             last = pinged.get(tick).equals(peer.toString()) ? tick : last;
         }
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"V2", "P1", "P2", "G5"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demandRulesOf(2, history);
     }
 }

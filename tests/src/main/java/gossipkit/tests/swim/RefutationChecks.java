@@ -25,6 +25,8 @@ import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Storm;
 import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.history.Histories;
+import gossipkit.tests.swim.history.Move;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -502,5 +504,11 @@ public class RefutationChecks {
                         held.map(Wording::of).orElse("nothing"));
             }
         });
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"M1", "M2", "M3", "M5", "S1", "S2", "S3", "S4", "S5", "S6", "L3"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demandRulesOf(6, history);
     }
 }

@@ -20,6 +20,8 @@ import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.history.Histories;
+import gossipkit.tests.swim.history.Move;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -342,5 +344,11 @@ public class SuspicionTimeoutChecks {
                 !cluster.changesTo(MemberState.SUSPECT).isEmpty(),
                 "a report that node" + members + " is SUSPECT",
                 "no such report");
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"P5", "T1", "T2", "T6", "T7"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demandRulesOf(4, history);
     }
 }

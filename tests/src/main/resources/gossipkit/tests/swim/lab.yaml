@@ -129,6 +129,12 @@ exercise:
             V1.
           - allMembers is everybody you remember, sorted by id. aliveMembers is the part that is exactly ALIVE. A
             stranger is not alive and has no metadata.
+        any-history:
+          - Look at the last call of the run. What does the member hold there, and what does it tell of that?
+          - Compare your queries (V1), your SyncRequests (J1) and your Syncs (J2, G1) with your view after the earlier
+            steps.
+          - All of them read the view as it is now, whatever has changed it, and however large it is. A Sync goes to the
+            address that the request came from.
 
     probe_cycle:
       category: Core
@@ -183,6 +189,12 @@ exercise:
           - After a pass over the list, is the next pass in the same order?
           - Look at the place where your list starts over. Is anything drawn from random there (P1)?
           - At the end of the list, shuffle it again before the next pass begins. So each pass has an order of its own.
+        any-history:
+          - Look at the last tick of the run. Who has come, gone or moved since this pass began?
+          - Look at what your list does when a member is added, dies, comes back or gets another address (P1, G5), and
+            at your counter (P2).
+          - Each ALIVE or SUSPECT other is in the list once, and gets one Ping in each pass, at the address that your
+            view has now.
 
     ping_ack:
       category: Core
@@ -262,6 +274,17 @@ exercise:
             you first look the sender up (P3)?
           - Everybody is answered, known or not, whatever its state. The Ack goes to the address that handleMessage was
             given, not to the one that you remember.
+        any-history:
+          - Look at the last call of the run. Which Ping does it belong to, and what else is open at that moment?
+          - Look at how you tell open probes and relays apart, and at everything that removes one (P3, P6, P7, P8).
+          - Keep each open Ping under its own seq, with its target. Only an Ack with both ends it. A relay serves for
+            probeTimeout at least, and two periods at most.
+        no-history-breaks-a-member:
+          - Which step of the run makes your code throw, and what is unusual about it or about the settings?
+          - Look at the line that the exception names. Names, numbers and settings may be anything that the vocabulary
+            accepts (R1).
+          - A name may hold any character, a member may be forgotten, a setting may be huge or endless. Compare
+            durations instead of adding them to an instant.
 
     suspicion_timeout:
       category: Core
@@ -334,6 +357,13 @@ exercise:
             change (T2)?
           - The delay is probeTimeout x suspicionMultiplier x L(n). n counts you and all others that are ALIVE or
             SUSPECT just after the change, the suspect too.
+        any-history:
+          - Look at the last call of the run. Which probe or suspicion is open there, and what has happened since it
+            began?
+          - Look at what ends a period (P5), at the n in your delay (T2), and at what a message to an accused member
+            carries (T6, T7).
+          - Only a period without a valid Ack makes a suspect. Each new suspicion gets its own timer. Each Ping, Ack and
+            Sync tells its receiver what you hold against it now.
 
     indirect_probe:
       category: Core
@@ -387,6 +417,13 @@ exercise:
           - >-
             Without a candidate the probe is over at probeTimeout: the target is suspected there and then. SUSPECT
             members are no candidates.
+        any-history:
+          - Look at the last probe of the run. What does the member hold of the target and of the others at
+            probeTimeout?
+          - Look at when you choose the relays, and at everything that can end a probe before that (P4, P6).
+          - >-
+            Decide at probeTimeout, with the view of that moment. Only an Ack with the seq and the target of the probe
+            ends it: no other message does.
 
     refutation:
       category: Safety
@@ -484,6 +521,12 @@ exercise:
             (S1, S2, T7).
           - The answer to its first Ping says what the others hold of it. It refutes that, one incarnation higher, and
             its new claim then wins everywhere.
+        any-history:
+          - Look at the last message of the run. Which of its claims wins, and what did the member hold before?
+          - Take the claims one after another (M1, M2). Compare those about yourself with the incarnation that you had
+            before the message (S1, S4).
+          - A claim that loses or is ignored does not stop the next ones. A winner replaces everything. Compare
+            incarnations as long values, and everything else with equals.
 
     dead_transition:
       category: Core
@@ -558,6 +601,13 @@ exercise:
             (M4).
           - Every winning claim about a known member is queued, whether it changes the state or not. The next tick
             carries it, in its Ping or in Gossip.
+        any-history:
+          - Look at the end of the run. Which suspicion or death is it about, and was there an earlier one of that
+            member?
+          - Look at what a timer name stands for (T3, T5), at what you report (M4), and at all that you remove when you
+            forget a member (M6).
+          - A timer belongs to one member at one incarnation, whatever its name. Each change of state is reported once.
+            A forgotten member leaves nothing behind.
 
     metadata_propagation:
       category: Core
@@ -639,6 +689,12 @@ exercise:
           - "Look at when an update leaves the queue: is it removed, or only passed over as long as n is small (G2)?"
           - Once it has had its 3 x L(n) sends, it is gone for good. A cluster that grows later does not make it news
             again. No Gossip repeats it, not even to a suspect that it is about.
+        any-history:
+          - Follow the update that the failure names through the run. How often is it sent, and what is n each time?
+          - Look at what queues, counts and retires an update (G2), and at what updateMetadata checks and stores (K1,
+            R1).
+          - Each winning claim starts at 0. Each copy counts, also a compulsory one. Compare the count with the limit of
+            now. Check for null before you change anything.
 
     leave:
       category: Edge
@@ -700,6 +756,11 @@ exercise:
           - >-
             Each Ack to a Ping, or to a PingReq for you, carries your LEFT claim: first of all, and also when it was
             retired.
+        any-history:
+          - Look at the calls after leave. What was still open or queued when the member left?
+          - Look at each method for what it does once you have left (L1, L2), and at your relays (P8).
+          - After leave, ticks and timers send nothing and suspect nobody. Each Ack for you carries LEFT, and a claim
+            about you is outbid with LEFT.
 
     fanout_limit:
       category: Safety
@@ -791,6 +852,11 @@ exercise:
           - >-
             The bounds hold for a call as a whole: answers, refutation and Gossip are counted together, and compulsory
             updates take room from the news.
+        any-history:
+          - Look at the last call of the run. Who gets a message, who is a candidate, and what is still queued?
+          - Count the receivers of that call (G3, G4, G5), and the updates in each message (G1).
+          - Choose among the ALIVE and SUSPECT others that this call sends nothing else. The Ping of a tick and the
+            answer to an accuser each take one place of the fanout.
 
 # A second class, for 100 more points that are reported separately.
 bonus:

@@ -1,6 +1,5 @@
 package gossipkit.tests.broadcast.harness;
 
-import gossipkit.tests.RuleBroken;
 import gossipkit.broadcast.BroadcastAction.Deliver;
 import gossipkit.broadcast.BroadcastAction.Send;
 import gossipkit.broadcast.BroadcastMessage;
@@ -12,6 +11,7 @@ import gossipkit.broadcast.BroadcastProtocol;
 import gossipkit.net.Bytes;
 import gossipkit.sim.Invariant;
 import gossipkit.sim.Step;
+import gossipkit.tests.RuleBroken;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

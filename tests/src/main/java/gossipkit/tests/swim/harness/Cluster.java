@@ -1,6 +1,5 @@
 package gossipkit.tests.swim.harness;
 
-import gossipkit.swim.GossipMessage;
 import gossipkit.sim.BudgetExhausted;
 import gossipkit.sim.InvariantBroken;
 import gossipkit.sim.ProtocolCrash;
@@ -12,6 +11,7 @@ import gossipkit.swim.AdvancedGossipConfig;
 import gossipkit.swim.AdvancedMembershipProtocol;
 import gossipkit.swim.ConvergenceStats;
 import gossipkit.swim.GossipConfig;
+import gossipkit.swim.GossipMessage;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;

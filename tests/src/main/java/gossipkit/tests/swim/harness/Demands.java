@@ -29,7 +29,7 @@ public final class Demands {
     public static <T> void demandEqual(String rule, String what, T expected, T found) {
         if (!expected.equals(found)) {
             String head = what.replaceFirst("[,:]?$", ": ");
-            throw new RuleBroken(rule, head + Wording.ofAny(expected), Wording.ofAny(found));
+            throw new RuleBroken(rule, head + Wording.against(expected, found), Wording.against(found, expected));
         }
     }
 

@@ -77,7 +77,8 @@ public final class Invariants {
         return new RuleInvariant("T3", "no running member to be declared DEAD, since no message is lost", step -> {
             List<MembershipChange> deaths = actions(step).changes().stream()
                     .filter(change -> change.newState() == MemberState.DEAD)
-                    .filter(change -> !change.member().equals(Peer.number(crashing).id()))
+                    .filter(change ->
+                            !change.member().equals(Peer.number(crashing).id()))
                     .toList();
             return found(!deaths.isEmpty(), step, Wording.ofAll(deaths));
         });

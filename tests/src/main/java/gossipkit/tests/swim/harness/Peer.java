@@ -10,10 +10,11 @@ import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.Awkward;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -24,13 +25,21 @@ import java.util.stream.IntStream;
  */
 public record Peer(MemberId id, Address address) {
 
-    private static final int NUMBER_MAX = 250;
-    private static final String NETWORK = "10.0.0.";
+    private static final int NUMBER_MAX = 280;
+    private static final int HOSTS_OF_NETWORK = 256;
     private static final int PORT = 7946;
+    private static final int FIRST_OTHER_PORT = 8000;
 
-    /** The peer with that number, 1 to 250. */
+    /** The peer with that number, 1 to 280. */
     public static Peer number(int number) {
-        return new Peer(new MemberId("node" + number), new Address(NETWORK + number, PORT));
+        String host = "10.0." + number / HOSTS_OF_NETWORK + "." + number % HOSTS_OF_NETWORK;
+        return new Peer(new MemberId("node" + number), new Address(host, PORT));
+    }
+
+    /** A peer with one of the {@link Awkward#NAMES}, and an IPv6 address. */
+    public static Peer awkward(int index) {
+        int place = index % Awkward.NAMES.size();
+        return new Peer(new MemberId(Awkward.NAMES.get(place)), new Address("fd00::" + place, PORT));
     }
 
     /** The peers with those numbers. */
@@ -40,14 +49,18 @@ public record Peer(MemberId id, Address address) {
 
     /** The peer of that name. */
     public static Optional<Peer> named(String name) {
-        return Directory.BY_ADDRESS.values().stream()
-                .filter(peer -> peer.toString().equals(name))
-                .findFirst();
+        return Optional.ofNullable(Directory.BY_NAME.get(name));
     }
 
     /** Whose address that is. */
     public static Optional<Peer> at(Address address) {
         return Optional.ofNullable(Directory.BY_ADDRESS.get(address));
+    }
+
+    /** The same peer at its other address. Each has two; the second is on the host of {@code node1}. */
+    public Peer moved() {
+        Peer second = Directory.MOVED.get(id);
+        return equals(second) ? Directory.BY_NAME.get(id.value()) : second;
     }
 
     /**
@@ -114,7 +127,21 @@ public record Peer(MemberId id, Address address) {
     }
 
     private static final class Directory {
-        private static final Map<Address, Peer> BY_ADDRESS =
-                numbers(1, NUMBER_MAX).stream().collect(Collectors.toMap(Peer::address, peer -> peer));
+        private static final Map<String, Peer> BY_NAME = new HashMap<>();
+        private static final Map<MemberId, Peer> MOVED = new HashMap<>();
+        private static final Map<Address, Peer> BY_ADDRESS = new HashMap<>();
+
+        static {
+            numbers(1, NUMBER_MAX).forEach(Directory::add);
+            IntStream.range(0, Awkward.NAMES.size()).mapToObj(Peer::awkward).forEach(Directory::add);
+        }
+
+        private static void add(Peer peer) {
+            Peer moved = new Peer(peer.id(), new Address(number(1).address().host(), FIRST_OTHER_PORT + MOVED.size()));
+            BY_NAME.put(peer.toString(), peer);
+            MOVED.put(peer.id(), moved);
+            BY_ADDRESS.put(peer.address(), peer);
+            BY_ADDRESS.put(moved.address(), moved);
+        }
     }
 }

@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /** The timers that a member has asked for and that have not run yet. */
-final class PendingTimers {
+public final class PendingTimers {
 
     /** Longer than any check waits. */
     static final Duration FOR_EVER = Duration.ofDays(100_000);
 
-    record Timer(Duration due, long number, String name) {}
+    /** @param number tells the order of timers that are due at the same instant */
+    public record Timer(Duration due, long number, String name) {}
 
     private final PriorityQueue<Timer> pending =
             new PriorityQueue<>(Comparator.comparing(Timer::due).thenComparing(Timer::number));
@@ -31,8 +32,13 @@ final class PendingTimers {
         return delay.compareTo(FOR_EVER) > 0 ? FOR_EVER : delay;
     }
 
+    /** Whether one of them has that name. */
+    public boolean has(String name) {
+        return pending.stream().anyMatch(timer -> timer.name().equals(name));
+    }
+
     /** Removes the earliest timer that is due by then; the first scheduled first. */
-    Optional<Timer> takeDue(Duration end) {
+    public Optional<Timer> takeDue(Duration end) {
         Timer earliest = pending.peek();
         if (earliest == null || earliest.due().compareTo(end) > 0) {
             return Optional.empty();

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -125,9 +127,19 @@ public final class SoloMember {
             now = due.get().due();
             actions = actions.and(fire(due.get().name()));
         }
-        now = end;
-        trace.lasts(now);
+        setClock(end);
         return actions;
+    }
+
+    /** Sets the time since its birth, and runs no timer: for a host that takes them from {@link #timers} itself. */
+    public void setClock(Duration sinceBirth) {
+        now = sinceBirth;
+        trace.lasts(now);
+    }
+
+    /** The timers that it waits for. */
+    public PendingTimers timers() {
+        return timers;
     }
 
     /** The next tick: one probeInterval after the last one, once the timers until then have run. */
@@ -256,6 +268,24 @@ public final class SoloMember {
     /** What it knows a peer to say about itself. */
     public Optional<Map<String, String>> metadata(Peer peer) {
         return guarded("metadata(" + peer + ")", () -> protocol.metadata(peer.id()));
+    }
+
+    /** What a query returns. */
+    public <T> T ask(String text, Function<MembershipProtocol, T> query) {
+        return guarded(text, () -> query.apply(protocol));
+    }
+
+    /** Whether a call throws a NullPointerException. */
+    public boolean refuses(String text, Consumer<MembershipProtocol> call) {
+        trace.called(now, self.id(), text);
+        return guarded(text, () -> {
+            try {
+                call.accept(protocol);
+                return false;
+            } catch (NullPointerException refused) {
+                return true;
+            }
+        });
     }
 
     Actions call(String text, Supplier<List<GossipAction>> call) {

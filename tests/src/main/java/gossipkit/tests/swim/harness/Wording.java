@@ -13,6 +13,7 @@ import gossipkit.swim.Member;
 import gossipkit.swim.MemberUpdate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,10 +42,36 @@ public final class Wording {
         return String.valueOf(value);
     }
 
+    /** As {@link #ofAny}, but with what tells it from an unequal value, even if that is usually cut or left out. */
+    public static String against(Object value, Object other) {
+        if (!ofAny(value).equals(ofAny(other)) && !isCutBeforeDifference(value, other)) {
+            return ofAny(value);
+        } else if (value instanceof Optional<?> one && other instanceof Optional<?> two) {
+            return against(one.orElse(null), two.orElse(null));
+        } else if (value instanceof List<?> one && other instanceof List<?> two) {
+            int place = Arrays.mismatch(one.toArray(), two.toArray());
+            Object counterpart = place < two.size() ? two.get(place) : null;
+            return "at place " + (place + 1) + " of the list, "
+                    + (place < one.size() ? against(one.get(place), counterpart) : "nothing");
+        }
+        return String.valueOf(value);
+    }
+
+    private static boolean isCutBeforeDifference(Object value, Object other) {
+        return value instanceof List<?> one
+                && other instanceof List<?> two
+                && Arrays.mismatch(one.toArray(), two.toArray()) >= LIST_MAX;
+    }
+
     /** {@code node2 SUSPECT@3}, with its metadata if there is any. */
     public static String of(MemberUpdate claim) {
         String metadata = claim.metadata().isEmpty() ? "" : " " + claim.metadata();
         return claim.id() + " " + claim.state() + "@" + claim.incarnation() + metadata;
+    }
+
+    /** {@code node2 SUSPECT@3 at 10.0.0.2:7946}. */
+    public static String withAddress(MemberUpdate claim) {
+        return of(claim) + " at " + claim.address();
     }
 
     /** {@code node2 SUSPECT@3}. */
@@ -109,7 +136,8 @@ public final class Wording {
         return delay.compareTo(PendingTimers.FOR_EVER) > 0 ? delay.toString() : delay.toMillis() + " ms";
     }
 
-    static String receiver(Address to) {
+    /** Whose address it is; the address itself if it is nobody's. */
+    public static String receiver(Address to) {
         return Peer.at(to).map(Peer::toString).orElse(to.toString());
     }
 }

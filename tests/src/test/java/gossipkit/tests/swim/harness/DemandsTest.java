@@ -1,10 +1,14 @@
 package gossipkit.tests.swim.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import gossipkit.swim.MemberState;
 import gossipkit.tests.RuleBroken;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DemandsTest {
@@ -31,5 +35,28 @@ class DemandsTest {
 
         assertThat(broken.about()).contains("node2");
         assertThat(broken.found()).isEqualTo("nothing known of node2");
+    }
+
+    @Test
+    void aLongListIsShownWhereItDiffers() {
+        List<Peer> found = new ArrayList<>(Peer.numbers(1, 9));
+        found.set(7, Peer.number(20));
+
+        assertThatThrownBy(() -> Demands.demandEqual("V1", "members", Peer.numbers(1, 9), found))
+                .hasMessage(
+                        "V1: expected members: at place 8 of the list, node8, found at place 8 of the list, node20");
+    }
+
+    @Test
+    void claimsThatDifferInTheAddressOnlyShowIt() {
+        Peer peer = Peer.number(2);
+
+        assertThatThrownBy(() -> Demands.demandEqual(
+                        "M2",
+                        "held",
+                        Optional.of(peer.alive(0)),
+                        Optional.of(peer.moved().alive(0))))
+                .hasMessageContainingAll(
+                        peer.address().toString(), peer.moved().address().toString());
     }
 }

@@ -1,0 +1,44 @@
+package gossipkit.tests;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/** Well-formed values on which code breaks that was only tried with tame ones. All labs draw from them. */
+public final class Awkward {
+
+    /**
+     * Names that break keys and timer names which are built from text. Neighbours belong together: one is a prefix of the
+     * next, or they differ in case or by a space only, or their hash codes are equal. Others hold common separators.
+     */
+    public static final List<String> NAMES = List.of(
+            "a", "a1", "a:1", "a-1", "Aa", "BB", "aa", "aa ", "b@c/d", "e|f#g", "h_i.j", "k,l;m=n", "x y", "nœud", "10",
+            "9");
+
+    /** Around the limits of cached boxes, of short, of int, and of the whole numbers that a double holds. */
+    public static final List<Long> NUMBERS = List.of(
+            9L,
+            127L,
+            128L,
+            255L,
+            1000L,
+            32_767L,
+            65_535L,
+            (1L << 31) - 1,
+            1L << 31,
+            (1L << 32) - 1,
+            1L << 32,
+            1L << 53,
+            (1L << 53) + 1);
+
+    /** Just above the usual hidden caps. */
+    public static final List<Integer> SIZES = List.of(34, 66, 130, Awkward.MANY, 1030);
+
+    /** Above 256, and still cheap for a class that goes through all that it holds in each call. */
+    public static final int MANY = 260;
+
+    /** Overflows when it is added to an instant, or converted to milliseconds. */
+    public static final Duration ENDLESS = ChronoUnit.FOREVER.getDuration();
+
+    private Awkward() {}
+}

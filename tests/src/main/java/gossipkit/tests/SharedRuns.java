@@ -1,0 +1,46 @@
+package gossipkit.tests;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Lets the checks of several items judge the same runs without paying for each run several times. The first check plays
+ * a run and notes which other parts of the lab it blames. A later check plays it again only if its own part is blamed.
+ * So a check has the same result with the others and without them.
+ */
+public final class SharedRuns {
+
+    private static final Map<Object, Set<?>> BLAMED = new HashMap<>();
+    private static boolean sharing;
+
+    private SharedRuns() {}
+
+    /**
+     * Another subject is bound.
+     *
+     * @param share false where nobody says when the class changes, as under a mutation tester
+     */
+    static void forget(boolean share) {
+        BLAMED.clear();
+        sharing = share;
+    }
+
+    /**
+     * Plays a run, unless it is known not to blame that part.
+     *
+     * @param part what the calling check is about
+     * @param run equal for runs that are the same
+     * @param play throws if the run blames that part, and else returns the parts that it blames
+     */
+    public static <P> void judge(P part, Object run, Supplier<Set<P>> play) {
+        Set<?> known = BLAMED.get(run);
+        if (known == null || known.contains(part)) {
+            Set<P> blamed = play.get();
+            if (sharing) {
+                BLAMED.put(run, blamed);
+            }
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package gossipkit.tests.swim.history;
+
+import gossipkit.sim.ProtocolCrash;
+import gossipkit.tests.Draw;
+import gossipkit.tests.Scripts;
+import gossipkit.tests.SharedRuns;
+import gossipkit.tests.swim.harness.Demands;
+import gossipkit.tests.swim.harness.SoloMember;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ArbitrarySupplier;
+
+/**
+ * The histories of a grade, and what they show about one task. All items get the same ones, over the inputs of all tasks:
+ * a mistake in probing may show only after a death.
+ */
+public final class Histories implements ArbitrarySupplier<List<Move>> {
+
+    /** How many there are: the tries of a check that plays them. */
+    public static final int COUNT = 300;
+
+    /** Stands for the check of crashes, in place of a task. */
+    private static final int CRASHES = 0;
+
+    private static final int TASK_OF_R1 = 3;
+    private static final int EVENTS_MIN = 6;
+    private static final int EVENTS_MAX = 30;
+    private static final int EVENTS_OF_LONG_LIFE = 700;
+    private static final Pattern TODO = Pattern.compile("TODO (\\d{1,2})\\b");
+
+    @Override
+    public Arbitrary<List<Move>> get() {
+        return Scripts.of("swim history", Histories::write, Move::simpler);
+    }
+
+    /** The short ones come first, since their failures are easier to read. */
+    private static List<Move> write(Draw draw) {
+        int number = draw.number();
+        int randomOnes = COUNT - LargeHistories.ALL.size() - 1;
+        if (number < randomOnes) {
+            return new RandomHistory(draw).any(EVENTS_MIN + (EVENTS_MAX - EVENTS_MIN) * number / randomOnes);
+        }
+        return number < COUNT - 1
+                ? LargeHistories.ALL.get(number - randomOnes)
+                : new RandomHistory(draw).longLife(EVENTS_OF_LONG_LIFE);
+    }
+
+    /**
+     * Plays a history until the model loses track of the member.
+     *
+     * @param task the number of the task whose rules count
+     * @throws gossipkit.tests.RuleBroken for the first of them that is broken
+     * @throws ProtocolCrash at a TODO of that task, and if the member cannot even be made
+     */
+    public static void demandRulesOf(int task, List<Move> history) {
+        SharedRuns.judge(task, history, () -> play(task, history));
+    }
+
+    /** R1: as {@link #demandRulesOf}, but it fails only if a call throws. The report then shows the line. */
+    public static void demandNoCrash(List<Move> history) {
+        demandRulesOf(CRASHES, history);
+    }
+
+    /** Returns the other tasks that the history blames. */
+    private static Set<Integer> play(int task, List<Move> history) {
+        Setup setup = new Setup(history);
+        SoloMember member = SoloMember.start(setup.config(), setup.randomStream());
+        // Without this, a class that does nothing would pass: the model stops at its first mistake, which is of task 1.
+        Demands.demand("V2", !member.allMembers().isEmpty(), "node1 in its own view", "an empty view");
+        Set<Integer> blamed = new HashSet<>();
+        try {
+            new Player(setup, member, finding -> {
+                        if (finding.clause().task() == task) {
+                            throw finding.asFailure();
+                        }
+                        blamed.add(finding.clause().task());
+                    })
+                    .play(history);
+        } catch (WatchedMember.Diverged lost) {
+            return blamed;
+        } catch (ProtocolCrash crash) {
+            Set<Integer> waiting = tasksStoppedBy(crash);
+            if (waiting.contains(task)) {
+                throw crash;
+            }
+            blamed.addAll(waiting);
+        }
+        return blamed;
+    }
+
+    /** A TODO stops the check of its task. Any other exception breaks R1, and costs that rule only. */
+    private static Set<Integer> tasksStoppedBy(ProtocolCrash crash) {
+        Matcher todo = TODO.matcher(
+                crash.getCause() instanceof UnsupportedOperationException unwritten
+                        ? String.valueOf(unwritten.getMessage())
+                        : "");
+        if (!todo.find()) {
+            return Set.of(CRASHES);
+        }
+        int task = Integer.parseInt(todo.group(1));
+        return task == TASK_OF_R1 ? Set.of(task, CRASHES) : Set.of(task);
+    }
+}

@@ -1,0 +1,93 @@
+package gossipkit.tests.swim.history;
+
+import gossipkit.net.Address;
+import gossipkit.swim.GossipMessage;
+import gossipkit.swim.Member;
+import gossipkit.swim.MemberState;
+import gossipkit.swim.MembershipProtocol;
+import gossipkit.tests.swim.harness.Peer;
+import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.model.Clause;
+import gossipkit.tests.swim.model.Finding;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** V1 and R1: calls that must change nothing. */
+final class Queries {
+
+    /** How many calls can get null. */
+    static final int NULLS = 8;
+
+    private final WatchedMember watched;
+    private final SoloMember member;
+    private final Consumer<Finding> listener;
+
+    Queries(WatchedMember watched, Consumer<Finding> listener) {
+        this.watched = watched;
+        this.member = watched.member();
+        this.listener = listener;
+    }
+
+    /** The queries must agree with {@code allMembers()}, which the model has judged. */
+    void ask(Peer about) {
+        List<Member> alive = member.allMembers().stream()
+                .filter(one -> one.state() == MemberState.ALIVE)
+                .sorted(Comparator.comparing(Member::id))
+                .toList();
+        Optional<Member> held = watched.model().held(about.id());
+        compare("aliveMembers()", alive, MembershipProtocol::aliveMembers);
+        compare("clusterSize()", alive.size(), MembershipProtocol::clusterSize);
+        compare(
+                "isAlive(" + about + ")",
+                held.filter(alive::contains).isPresent(),
+                protocol -> protocol.isAlive(about.id()));
+        compare("metadata(" + about + ")", held.map(Member::metadata), protocol -> protocol.metadata(about.id()));
+        watched.demandUnchanged(Clause.V1);
+    }
+
+    private void compare(String query, Object expected, Function<MembershipProtocol, Object> call) {
+        Object found = member.ask(query, call);
+        if (!expected.equals(found)) {
+            listener.accept(new Finding(
+                    Clause.V1, query + ": " + Wording.against(expected, found), Wording.against(found, expected)));
+        }
+    }
+
+    /** @param message is sent from the address null, if that is the choice */
+    void passNull(int choice, GossipMessage message) {
+        Address address = Peer.number(2).address();
+        Clause later = Clause.R1_METADATA_AND_TIMERS;
+        switch (choice) {
+            case 0 ->
+                refuse(
+                        "handleMessage(null, " + Wording.of(message) + ")",
+                        Clause.R1,
+                        protocol -> protocol.handleMessage(null, message));
+            case 1 ->
+                refuse("handleMessage(node2, null)", Clause.R1, protocol -> protocol.handleMessage(address, null));
+            case 2 ->
+                refuse(
+                        "bootstrap([node2, null])",
+                        Clause.R1,
+                        protocol -> protocol.bootstrap(Arrays.asList(address, null)));
+            case 3 -> refuse("isAlive(null)", Clause.R1, protocol -> protocol.isAlive(null));
+            case 4 -> refuse("metadata(null)", Clause.R1, protocol -> protocol.metadata(null));
+            case 5 -> refuse("handleTimer(null)", later, protocol -> protocol.handleTimer(null));
+            case 6 -> refuse("updateMetadata(null, a)", later, protocol -> protocol.updateMetadata(null, "a"));
+            default -> refuse("updateMetadata(role, null)", later, protocol -> protocol.updateMetadata("role", null));
+        }
+    }
+
+    private void refuse(String text, Clause clause, Consumer<MembershipProtocol> call) {
+        if (!member.refuses(text, call)) {
+            listener.accept(new Finding(clause, text + " to throw a NullPointerException", "no exception"));
+            throw new WatchedMember.Diverged();
+        }
+        watched.demandUnchanged(clause);
+    }
+}

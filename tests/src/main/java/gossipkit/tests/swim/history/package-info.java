@@ -1,0 +1,5 @@
+/**
+ * Histories of one member: lists of {@link gossipkit.tests.swim.history.Move}s over all inputs, played beside the model.
+ * Every item has one check that plays them all, and fails if the model blames its task.
+ */
+package gossipkit.tests.swim.history;

@@ -1,0 +1,113 @@
+package gossipkit.tests.swim.model;
+
+import gossipkit.swim.GossipAction.MembershipChange;
+import gossipkit.swim.Member;
+import gossipkit.swim.MemberId;
+import gossipkit.swim.MemberState;
+import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.swim.Active;
+import gossipkit.tests.swim.harness.Actions;
+import gossipkit.tests.swim.harness.Wording;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Changes the view by the rules M and S, with all that follows: queue, probe order, timers and reports. */
+final class Beliefs {
+
+    /** M5. */
+    static final long INCARNATION_MAX = Long.MAX_VALUE / 2;
+
+    private final View view;
+    private final NewsQueue queue;
+    private final ProbeOrder order;
+    private final SuspicionTimers suspicions;
+    private final List<MembershipChange> unreported = new ArrayList<>();
+
+    Beliefs(View view, NewsQueue queue, ProbeOrder order, SuspicionTimers suspicions) {
+        this.view = view;
+        this.queue = queue;
+        this.order = order;
+        this.suspicions = suspicions;
+    }
+
+    /** Merges the claims of one message, and returns whether the member has to refute one of them. */
+    boolean merge(List<MemberUpdate> claims, Instant now) {
+        long highest = -1;
+        for (MemberUpdate claim : claims) {
+            if (mustBeRefuted(claim)) {
+                highest = Math.max(highest, claim.incarnation());
+            } else if (claim.incarnation() <= INCARNATION_MAX && !view.isSelf(claim.id()) && !view.hasLeft()) {
+                merge(claim, now);
+            }
+        }
+        if (highest >= 0) {
+            renew(view.self().state(), highest + 1, view.self().metadata(), now);
+        }
+        return highest >= 0;
+    }
+
+    private boolean mustBeRefuted(MemberUpdate claim) {
+        MemberUpdate own = view.self().toUpdate();
+        if (!view.isSelf(claim.id()) || claim.incarnation() > INCARNATION_MAX) {
+            return false;
+        }
+        return view.hasLeft() ? claim.supersedes(own) : claim.incarnation() >= own.incarnation() && !claim.equals(own);
+    }
+
+    private void merge(MemberUpdate claim, Instant now) {
+        if (view.get(claim.id()).map(held -> claim.supersedes(held.toUpdate())).orElse(true)) {
+            adopt(claim, now);
+        } else {
+            queue.heardInVain(claim.id());
+        }
+    }
+
+    /** A claim about another member has won, or the member has made it itself. */
+    void adopt(MemberUpdate claim, Instant now) {
+        Optional<MemberState> before = view.get(claim.id()).map(Member::state);
+        view.put(claim, now);
+        if (view.isDeadStranger(claim.id())) {
+            return;
+        }
+        queue.add(claim);
+        order.update(claim.id(), Active.is(claim.state()));
+        suspicions.update(claim, now);
+        if (!before.equals(Optional.of(claim.state()))) {
+            unreported.add(new MembershipChange(claim.id(), before, claim.state()));
+        }
+    }
+
+    /** The member has a new claim about itself. */
+    void renew(MemberState state, long incarnation, Map<String, String> metadata, Instant now) {
+        MemberUpdate claim = new MemberUpdate(
+                view.self().id(), state, incarnation, view.self().address(), metadata);
+        view.put(claim, now);
+        queue.add(claim);
+    }
+
+    /** M6. */
+    void forget(MemberId id) {
+        view.forget(id);
+        queue.drop(id);
+    }
+
+    /** M4: the call must report the changes since the last one, in any order. */
+    void judgeReports(Actions actions, Findings findings) {
+        List<MembershipChange> reported = actions.changes();
+        if (!reported.equals(unreported)) {
+            List<MembershipChange> missing = new ArrayList<>(unreported);
+            List<MembershipChange> surplus = new ArrayList<>(reported);
+            reported.forEach(missing::remove);
+            unreported.forEach(surplus::remove);
+            if (!missing.isEmpty()) {
+                findings.add(Clause.M4, "the report " + Wording.of(missing.get(0)), Wording.ofAll(reported));
+            } else if (!surplus.isEmpty()) {
+                findings.add(Clause.M4, "one report for each change of state", "also " + Wording.ofAll(surplus));
+            }
+        }
+        unreported.clear();
+    }
+}

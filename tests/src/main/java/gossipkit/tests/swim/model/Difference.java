@@ -1,0 +1,83 @@
+package gossipkit.tests.swim.model;
+
+import gossipkit.swim.Member;
+import gossipkit.swim.MemberId;
+import gossipkit.swim.MemberState;
+import gossipkit.tests.swim.harness.Wording;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * A member about which two views differ.
+ *
+ * @param id which member
+ * @param expected what the model holds of it
+ * @param found what the member under test holds
+ */
+record Difference(MemberId id, Optional<Member> expected, Optional<Member> found) {
+
+    /** All differences, by id. */
+    static List<Difference> between(View view, List<Member> foundView) {
+        List<Member> all = view.all();
+        if (all.equals(foundView)) {
+            return List.of();
+        }
+        Map<MemberId, Member> found = new TreeMap<>();
+        foundView.forEach(member -> found.put(member.id(), member));
+        Set<MemberId> ids = new TreeSet<>(found.keySet());
+        all.forEach(member -> ids.add(member.id()));
+        return ids.stream()
+                .map(id -> new Difference(id, view.get(id), Optional.ofNullable(found.get(id))))
+                .filter(difference -> !difference.expected.equals(difference.found))
+                .toList();
+    }
+
+    /** Whether both have the same state and incarnation. */
+    boolean isInContentOnly() {
+        return expected.map(Member::state).equals(found.map(Member::state)) && hasOneIncarnation();
+    }
+
+    /** Whether both claim the same, and differ in {@code lastUpdate}. */
+    boolean isInTimeOnly() {
+        return expected.map(Member::toUpdate).equals(found.map(Member::toUpdate));
+    }
+
+    /** Whether the member under test went from one state to another, at the same incarnation. */
+    boolean isStep(MemberState from, MemberState to) {
+        return isExpected(from) && isFound(to) && hasOneIncarnation();
+    }
+
+    boolean isExpected(MemberState state) {
+        return expected.filter(member -> member.state() == state).isPresent();
+    }
+
+    boolean isFound(MemberState state) {
+        return found.filter(member -> member.state() == state).isPresent();
+    }
+
+    private boolean hasOneIncarnation() {
+        return expected.map(Member::incarnation).equals(found.map(Member::incarnation));
+    }
+
+    /** Reports it: from here on, the model cannot follow the member. */
+    void blame(Clause clause, Findings findings) {
+        findings.diverge(clause, "in allMembers(), " + text(expected), text(found));
+    }
+
+    /** Shows the address and the time only if they are what differs. */
+    private String text(Optional<Member> side) {
+        if (side.isEmpty()) {
+            return "nothing about " + id;
+        }
+        Member member = side.get();
+        if (isInTimeOnly()) {
+            return id + " with lastUpdate " + Wording.ofAny(member.lastUpdate());
+        }
+        boolean moved = isInContentOnly() && !expected.map(Member::address).equals(found.map(Member::address));
+        return Wording.of(member) + (moved ? " at " + member.address() : "");
+    }
+}

@@ -1,0 +1,18 @@
+package gossipkit.tests.swim.model;
+
+import gossipkit.tests.RuleBroken;
+
+/**
+ * A broken rule.
+ *
+ * @param clause what is broken
+ * @param expected what it demands here, as the end of a sentence that begins with "expected"
+ * @param found what happened instead
+ */
+public record Finding(Clause clause, String expected, String found) {
+
+    /** As the failure of a check. */
+    public RuleBroken asFailure() {
+        return new RuleBroken(clause.rule(), expected, found);
+    }
+}

@@ -1,0 +1,146 @@
+package gossipkit.tests.swim.model;
+
+import gossipkit.swim.GossipAction.Send;
+import gossipkit.swim.Member;
+import gossipkit.swim.MemberId;
+import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.swim.Active;
+import gossipkit.tests.swim.harness.Wording;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * G2: how often each update was sent. Which update fills a message is free, and so are whether Syncs count and when an
+ * update that has reached its count is retired. So each has two counts: one for when it must stop, one for when it may.
+ */
+final class NewsQueue {
+
+    private static final int SENDS_PER_SIZE_FACTOR = 3;
+
+    private static final class Entry {
+        private final MemberUpdate claim;
+        private int sends;
+        private int sendsWithSyncs;
+        private boolean mayBeRetired;
+
+        Entry(MemberUpdate claim) {
+            this.claim = claim;
+        }
+    }
+
+    private final View view;
+    private final Findings findings;
+    private final Map<MemberId, Entry> entries = new LinkedHashMap<>();
+
+    /** Members of whom a losing claim came after their update was retired. */
+    private final Set<MemberId> heardInVain = new HashSet<>();
+
+    NewsQueue(View view, Findings findings) {
+        this.view = view;
+        this.findings = findings;
+    }
+
+    void add(MemberUpdate claim) {
+        entries.put(claim.id(), new Entry(claim));
+        heardInVain.remove(claim.id());
+        if (!Active.is(claim.state())) {
+            entries.values().forEach(this::mayRetire);
+        }
+    }
+
+    void drop(MemberId id) {
+        entries.remove(id);
+    }
+
+    void heardInVain(MemberId id) {
+        if (!entries.containsKey(id)) {
+            heardInVain.add(id);
+        }
+    }
+
+    /**
+     * Counts what one call sends. Its messages have no order, so the compulsory copies are taken to be the last.
+     *
+     * @param deaths how many members died in the same instant, so that n may count them or not
+     */
+    void count(Sends sends, int deaths) {
+        int limit = limit(view.clusterSize() + deaths);
+        sends.forEachCopy((send, claim) -> {
+            if (!Sends.isWholeView(send) && !sends.isCompulsory(send, claim.id())) {
+                judgeCopy(send, claim, limit);
+                countCopy(claim, 1);
+            }
+        });
+        sends.forEachCopy((send, claim) -> {
+            if (Sends.isWholeView(send) || sends.isCompulsory(send, claim.id())) {
+                countCopy(claim, Sends.isWholeView(send) ? 0 : 1);
+            }
+        });
+    }
+
+    private void judgeCopy(Send send, MemberUpdate claim, int limit) {
+        Entry entry = entries.get(claim.id());
+        boolean held = view.get(claim.id()).map(Member::toUpdate).equals(Optional.of(claim));
+        if (held && entry == null) {
+            findings.add(whyNotQueued(claim), "no " + Wording.of(claim) + ", which is not queued", Wording.of(send));
+        } else if (held && entry.sends >= limit) {
+            findings.add(
+                    Clause.G2,
+                    Wording.of(claim) + " in at most " + limit + " messages, with n = " + view.clusterSize(),
+                    "in message number " + (entry.sends + 1) + ": " + Wording.of(send));
+        }
+    }
+
+    private Clause whyNotQueued(MemberUpdate claim) {
+        if (view.isDeadStranger(claim.id())) {
+            return Clause.M4;
+        } else if (view.isSelf(claim.id()) && claim.incarnation() == 0) {
+            return Clause.V2_NOTHING_QUEUED;
+        }
+        return heardInVain.contains(claim.id()) ? Clause.M3 : Clause.G2;
+    }
+
+    private void countCopy(MemberUpdate claim, int sends) {
+        Entry entry = entries.get(claim.id());
+        if (entry != null && entry.claim.equals(claim)) {
+            entry.sends += sends;
+            entry.sendsWithSyncs++;
+            mayRetire(entry);
+        }
+    }
+
+    private void mayRetire(Entry entry) {
+        entry.mayBeRetired |= entry.sendsWithSyncs >= limit(view.clusterSize());
+    }
+
+    /** The updates that cannot have been retired yet. */
+    List<MemberUpdate> surelyQueued() {
+        return entries.values().stream()
+                .filter(entry -> !entry.mayBeRetired)
+                .map(entry -> entry.claim)
+                .toList();
+    }
+
+    /** G2: a tick had room, and sent no update at all. So each update has had its turn, and must have reached its count. */
+    void judgeEmpty(List<MemberUpdate> stillQueued, int deaths) {
+        for (MemberUpdate claim : stillQueued) {
+            Entry entry = entries.get(claim.id());
+            entry.mayBeRetired = true;
+            findings.add(
+                    Clause.G2,
+                    Wording.of(claim) + " in " + limit(view.clusterSize()) + " messages, with n = "
+                            + view.clusterSize(),
+                    "in " + entry.sends + ", and then a tick without news");
+        }
+        int limit = limit(view.clusterSize() + deaths);
+        entries.values().removeIf(entry -> entry.sends >= limit);
+    }
+
+    private static int limit(int clusterSize) {
+        return SENDS_PER_SIZE_FACTOR * Active.sizeFactor(clusterSize - 1);
+    }
+}

@@ -1,0 +1,66 @@
+package gossipkit.tests.swim.model;
+
+import gossipkit.swim.MemberId;
+import gossipkit.tests.swim.harness.Wording;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * P1: the Pings of the ticks must fall into passes, each with one Ping for each member. Nobody sees where a pass begins,
+ * so this keeps every turn at which the present one may have begun. A newcomer may sit out the pass in which it comes.
+ */
+final class ProbeOrder {
+
+    private static final int NEVER = -2;
+
+    private static final class Turns {
+        private final int joinedBefore;
+        private int last = NEVER;
+
+        Turns(int joinedBefore) {
+            this.joinedBefore = joinedBefore;
+        }
+
+        /** Whether a pass that began at that turn has to ping this member before it ends. */
+        boolean isWaitingSince(int start) {
+            return joinedBefore < start && last < start;
+        }
+    }
+
+    private final Map<MemberId, Turns> members = new TreeMap<>();
+    private final NavigableSet<Integer> starts = new TreeSet<>(Set.of(0));
+    private int turn;
+
+    void update(MemberId id, boolean active) {
+        if (active) {
+            members.putIfAbsent(id, new Turns(turn));
+        } else {
+            members.remove(id);
+        }
+    }
+
+    /** A tick has pinged that member. */
+    void pinged(MemberId id, Findings findings) {
+        Turns target = members.getOrDefault(id, new Turns(turn));
+        int earliest = starts.first();
+        List<MemberId> waiting = members.entrySet().stream()
+                .filter(member -> member.getValue().isWaitingSince(earliest))
+                .map(Map.Entry::getKey)
+                .toList();
+        starts.headSet(target.last, true).clear();
+        if (starts.isEmpty() && !waiting.isEmpty()) {
+            findings.add(
+                    Clause.P1,
+                    "a Ping to the rest of this pass first: " + Wording.ofAny(waiting),
+                    "another Ping to " + id);
+        }
+        if (starts.isEmpty() || waiting.isEmpty()) {
+            starts.add(turn);
+        }
+        target.last = turn++;
+    }
+}

@@ -1,0 +1,6 @@
+/**
+ * The rules of SWIM as one monitor of a single member. {@link gossipkit.tests.swim.model.Model} sees each call and its
+ * result, follows what the member must now hold, and reports each broken rule. It demands nothing that the instructions
+ * call free: an effect is allowed from one instant on, and required only when all timers that are due have run.
+ */
+package gossipkit.tests.swim.model;
