@@ -10,6 +10,7 @@ import gossipkit.repair.RepairMessage.Hashes;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.repair.harness.Letter;
 import gossipkit.tests.repair.harness.Replicas;
 import gossipkit.tests.repair.harness.Step;
@@ -121,7 +122,7 @@ public class DescentChecks {
         replicas.sync("a", "b").forEach(root -> replicas.deliver(root).forEach(replicas::deliver));
     }
 
-    @Property(tries = 60)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = "S2")
     void anyNodesMayBeNamed(@ForAll("puts") List<Step> steps, @ForAll @IntRange(max = 15) int first) {
         Replicas replicas = Replicas.begin(CONFIG, "S2");

@@ -9,6 +9,7 @@ import gossipkit.repair.RepairMessage.Buckets;
 import gossipkit.repair.RepairMessage.Entries;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.repair.harness.Replicas;
 import gossipkit.tests.repair.harness.Step;
 import gossipkit.tests.repair.harness.Step.Action;
@@ -117,7 +118,7 @@ public class ExchangeChecks {
         replicas.tell("b", "a", new Entries(old));
     }
 
-    @Property(tries = 100)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"S3", "S5", "S6", "C1"})
     void anySync(@ForAll("puts") List<Step> steps, @ForAll @IntRange(min = 1, max = 2) int depth) {
         Replicas replicas = Replicas.begin(CONFIG.withDepth(depth), "S3", "S5", "S6");

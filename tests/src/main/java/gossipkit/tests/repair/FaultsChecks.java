@@ -16,6 +16,7 @@ import gossipkit.repair.RepairMessage.Hashes;
 import gossipkit.repair.Replica;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.repair.harness.Letter;
 import gossipkit.tests.repair.harness.Replicas;
 import gossipkit.tests.repair.harness.Step;
@@ -183,7 +184,7 @@ public class FaultsChecks {
                 .toList();
     }
 
-    @Property(tries = 100)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"S7", "C3"})
     void anyNetwork(@ForAll("steps") List<Step> steps, @ForAll @IntRange(min = 1, max = 2) int maxBranches) {
         Replicas replicas = Replicas.begin(new RepairConfig(1, maxBranches), "S7", "C3");

@@ -8,6 +8,7 @@ import gossipkit.repair.RepairConfig;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.repair.harness.Pairs;
 import gossipkit.tests.repair.harness.Pairs.Pair;
 import gossipkit.tests.repair.harness.Replicas;
@@ -89,7 +90,7 @@ public class RootsChecks {
         Pairs.withSeparatorsInside().forEach(RootsChecks::demandToldApart);
     }
 
-    @Property(tries = 100)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"T2", "T4"})
     void anyPutsAtTwoReplicas(@ForAll("puts") List<Step> steps) {
         Replicas replicas = Replicas.begin(CONFIG);

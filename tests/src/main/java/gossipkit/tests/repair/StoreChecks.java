@@ -9,6 +9,7 @@ import gossipkit.repair.RepairConfig;
 import gossipkit.repair.Replica;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.repair.harness.Replicas;
 import gossipkit.tests.repair.harness.Step;
@@ -107,7 +108,7 @@ public class StoreChecks {
         demandHeld("R2", replicas, Map.of("ann", Entry.of(1, ONE), "bob", Entry.of(1, ONE)));
     }
 
-    @Property(tries = 100)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"M1", "M2"})
     void anyPuts(@ForAll("puts") List<Step> steps) {
         Replicas replicas = Replicas.begin(CONFIG);

@@ -82,7 +82,7 @@ public class ExpireChecks {
         demandEqual("E2", "hot()", Set.of("soup"), ann.hot());
     }
 
-    @Property(tries = 200)
+    @Property(tries = 120)
     @Check(rules = {"E1", "E2"})
     void anyEnds(@ForAll("ends") List<Step> steps) {
         Conversation.demand(steps, RumourSettings.defaults().withFanout(1).withPullEvery(2), "E1", "E2");

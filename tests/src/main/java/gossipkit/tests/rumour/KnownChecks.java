@@ -44,7 +44,7 @@ public class KnownChecks {
         demandSent("K1", ann.hears(BOB, CAKE, SOUP), BOB, new Known(Set.of("cake", "soup")));
     }
 
-    @Property(tries = 200)
+    @Property(tries = 120)
     @Check(rules = "K1")
     void anyPushes(@ForAll("pushes") List<Step> steps) {
         Conversation.demand(steps, RumourSettings.defaults(), "K1");

@@ -12,8 +12,6 @@ import static gossipkit.tests.rumour.harness.Values.PEERS;
 import static gossipkit.tests.rumour.harness.Values.SOUP;
 import static gossipkit.tests.rumour.harness.Values.rumours;
 
-import net.jqwik.api.constraints.Size;
-import net.jqwik.api.constraints.IntRange;
 import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourMessage.Pull;
@@ -35,6 +33,8 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
 
 /** Task 5: members also ask, so that nobody is missed. */
 @Checks("pull")
@@ -120,7 +120,7 @@ public class PullChecks {
                 held.stream().filter(rumour -> named.get(held.indexOf(rumour))).toArray(Rumour[]::new));
     }
 
-    @Property(tries = 200)
+    @Property(tries = 120)
     @Check(rules = {"Q1", "Q2"})
     void anyQuestions(@ForAll("questions") List<Step> steps) {
         RumourSettings settings =

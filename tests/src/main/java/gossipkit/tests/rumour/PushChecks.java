@@ -110,7 +110,7 @@ public class PushChecks {
                 "P1", "Pushes in the next tick", 1, actions.sends(Push.class).size());
     }
 
-    @Property(tries = 200)
+    @Property(tries = 120)
     @Check(rules = {"H3", "P1", "P2"})
     void anyTicks(@ForAll("ticks") List<Step> steps) {
         Conversation.demand(steps, PUSH_ONLY.withMaxRumours(2), "H3", "P1", "P2");

@@ -8,14 +8,23 @@ import static gossipkit.tests.rumour.harness.Values.rumour;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.sim.SimulationSettings;
+import gossipkit.tests.Awkward;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Scripts;
+import gossipkit.tests.rumour.harness.Conversation;
 import gossipkit.tests.rumour.harness.Group;
+import gossipkit.tests.rumour.harness.Step;
 import java.time.Duration;
+import java.util.List;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task 8: whole groups of the member. */
@@ -26,6 +35,9 @@ public class SpreadChecks {
     private static final int MANY = 16;
     private static final int SOME = 8;
     private static final double LOSS = 0.1;
+
+    /** With these, only a hidden cap limits a message or its receivers. */
+    private static final RumourSettings GENEROUS = new RumourSettings(Awkward.MANY, 5, 4, Awkward.MANY);
 
     /** Not at a moment at which anybody is called. */
     private static final Rumour BUS = rumour("bus", Duration.ofNanos(6_500_500_000L));
@@ -120,5 +132,26 @@ public class SpreadChecks {
         Group group = new Group(network, RumourSettings.defaults().withFanout(2).withMaxRumours(2), rules);
         group.publish(1, CAKE).runFor(2).publish(2, BUS).publish(1, SOUP).runFor(8);
         group.act(running -> running.restart(2)).runFor(10);
+    }
+
+    @Property(tries = Scripts.TRIES)
+    @Check(rules = {"H1", "H2", "H3", "V1", "K1", "P1", "P2", "C1", "C2", "Q1", "Q2", "E1", "E2"})
+    void anyConversation(@ForAll("conversations") List<Step> steps, @ForAll("settings") RumourSettings settings) {
+        String[] rules = {"H1", "H2", "H3", "V1", "K1", "P1", "P2", "C1", "C2", "Q1", "Q2", "E1", "E2"};
+        Conversation.demand(steps, settings, rules);
+        if (steps.size() > Awkward.SIZES.get(0)) {
+            Conversation.demand(steps, GENEROUS, rules);
+        }
+    }
+
+    @Provide
+    Arbitrary<List<Step>> conversations() {
+        return Step.growing();
+    }
+
+    @Provide
+    Arbitrary<RumourSettings> settings() {
+        Arbitrary<Integer> any = Arbitraries.of(3, 1, 2, 5, 1_000);
+        return Combinators.combine(any, any, any, any).as(RumourSettings::new);
     }
 }

@@ -12,6 +12,8 @@ import gossipkit.seal.Verdict;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.seal.harness.Delivery;
+import gossipkit.tests.seal.harness.Histories;
+import gossipkit.tests.seal.harness.Move;
 import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
 import gossipkit.tests.seal.harness.Traffic;
@@ -101,7 +103,7 @@ public class ForgedChecks {
         alice.admit(BOB, new Sealed("\u2615", 0, 0, Bytes.of(), message.signature()));
     }
 
-    @Property(tries = 100)
+    @Property(tries = 50)
     @Check(rules = {"A1", "A5"})
     void anyMessages(@ForAll("messages") List<Delivery> messages) {
         Traffic.demand("A5", Concern.ANY, SealConfig.defaults(), Traffic.FIRST, messages);
@@ -116,5 +118,23 @@ public class ForgedChecks {
                 List.of(BOB, CAROL, MALLORY),
                 Arbitraries.just(1),
                 Arbitraries.just(0));
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = "A1")
+    void anyHistoryOfStrangers(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demand("A1", history);
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = "A5")
+    void anyHistoryOfSignatures(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demand("A5", history);
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = "R1")
+    void noHistoryBreaksAGate(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demand("R1", history);
     }
 }

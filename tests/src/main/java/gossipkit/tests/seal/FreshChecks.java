@@ -9,9 +9,12 @@ import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.seal.harness.Histories;
+import gossipkit.tests.seal.harness.Move;
 import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
 import java.time.Duration;
+import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -67,5 +70,11 @@ public class FreshChecks {
     @Provide
     Arbitrary<Integer> distances() {
         return Arbitraries.of(0, 1, -1, TEN_SECONDS_MILLIS, -TEN_SECONDS_MILLIS);
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = "A2")
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demand("A2", history);
     }
 }

@@ -13,6 +13,8 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.seal.harness.Delivery;
+import gossipkit.tests.seal.harness.Histories;
+import gossipkit.tests.seal.harness.Move;
 import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
 import gossipkit.tests.seal.harness.Traffic;
@@ -137,7 +139,7 @@ public class LimitsChecks {
         alice.demand("L3", Verdict.ACCEPTED, DAVE, news);
     }
 
-    @Property(tries = 100)
+    @Property(tries = 50)
     @Check(rules = "L1")
     void anyPace(@ForAll("pace") List<Delivery> messages) {
         Traffic.demand("L1", Concern.TOKENS, SealConfig.defaults().withTotalRate(4), 0, messages);
@@ -153,7 +155,7 @@ public class LimitsChecks {
                 Arbitraries.of(0, 50, 100, 200));
     }
 
-    @Property(tries = 100)
+    @Property(tries = 50)
     @Check(rules = {"A4", "L1", "L2", "L3"})
     void anyTraffic(@ForAll("traffic") List<Delivery> messages) {
         Traffic.demand(
@@ -184,5 +186,11 @@ public class LimitsChecks {
             String range = min == max ? String.valueOf(min) : min + " to " + max;
             throw new RuleBroken(rule, range + " accepted of " + of, String.valueOf(found));
         }
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = "A4")
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demand("A4", history);
     }
 }

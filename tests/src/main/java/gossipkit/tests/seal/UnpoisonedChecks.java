@@ -11,6 +11,8 @@ import gossipkit.seal.Verdict;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.seal.harness.Delivery;
+import gossipkit.tests.seal.harness.Histories;
+import gossipkit.tests.seal.harness.Move;
 import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
 import gossipkit.tests.seal.harness.Traffic;
@@ -69,7 +71,7 @@ public class UnpoisonedChecks {
         }
     }
 
-    @Property(tries = 100)
+    @Property(tries = 50)
     @Check(rules = "A6")
     void anyForgeries(@ForAll("forgeries") List<Delivery> messages) {
         Traffic.demand("A6", Concern.TRUTH, SealConfig.defaults(), 0, messages);
@@ -84,5 +86,11 @@ public class UnpoisonedChecks {
                 List.of(BOB, CAROL),
                 Arbitraries.of(0, 1, 5),
                 Arbitraries.just(0));
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = "A6")
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demand("A6", history);
     }
 }

@@ -11,6 +11,8 @@ import gossipkit.seal.Verdict;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.seal.harness.Delivery;
+import gossipkit.tests.seal.harness.Histories;
+import gossipkit.tests.seal.harness.Move;
 import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
 import gossipkit.tests.seal.harness.Traffic;
@@ -78,7 +80,7 @@ public class WindowChecks {
         }
     }
 
-    @Property(tries = 100)
+    @Property(tries = 50)
     @Check(rules = "A3")
     void anyOrder(@ForAll("orders") List<Delivery> messages) {
         Traffic.demand("A3", Concern.ANY, SealConfig.defaults().withWindow(4), 0, messages);
@@ -90,7 +92,7 @@ public class WindowChecks {
     }
 
     /** A leap of 64 or 128 is one that shifts a long by nothing, if one is not careful. */
-    @Property(tries = 100)
+    @Property(tries = 50)
     @Check(rules = "A3")
     void anyLeaps(@ForAll("leaps") List<Delivery> messages) {
         Traffic.demand("A3", Concern.ANY, SealConfig.defaults(), 0, messages);
@@ -103,5 +105,11 @@ public class WindowChecks {
 
     private static Arbitrary<List<Delivery>> some(Arbitrary<Integer> ahead) {
         return Delivery.some(Arbitraries.just(false), List.of(BOB), List.of(BOB, CAROL), ahead, Arbitraries.just(0));
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = "A3")
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demand("A3", history);
     }
 }

@@ -8,6 +8,7 @@ import gossipkit.sets.SetState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.sets.harness.History;
 import gossipkit.tests.sets.harness.Meaning;
@@ -107,7 +108,7 @@ public class AnyOrderChecks {
         }
     }
 
-    @Property(tries = 120)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"E3", "M1", "M2", "M3"})
     void anyHistoryOfDeltas(@ForAll("histories") List<Step> steps) {
         History.demand(steps, "E3", "M1", "M2", "M3");

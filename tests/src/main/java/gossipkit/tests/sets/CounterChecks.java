@@ -6,6 +6,7 @@ import gossipkit.sets.SetReplica;
 import gossipkit.sets.SetState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.sets.harness.History;
 import gossipkit.tests.sets.harness.Step;
@@ -102,7 +103,7 @@ public class CounterChecks {
         demandEqual("C3", "counter of b", 2L, b.counter());
     }
 
-    @Property(tries = 100)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"C1", "C2", "C3"})
     void anyHistoryOfCounts(@ForAll("histories") List<Step> steps) {
         History.demand(steps, "C1", "C2", "C3");

@@ -9,6 +9,7 @@ import gossipkit.sets.SetState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.sets.harness.History;
 import gossipkit.tests.sets.harness.Step;
@@ -91,7 +92,7 @@ public class DeltasChecks {
         demandElements("D1", a, "bread");
     }
 
-    @Property(tries = 120)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = "D1")
     void anyHistoryTellsWhatChanged(@ForAll("histories") List<Step> steps) {
         History.demand(steps, "D1");

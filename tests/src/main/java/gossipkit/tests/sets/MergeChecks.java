@@ -9,6 +9,7 @@ import gossipkit.sets.SetState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.sets.harness.History;
 import gossipkit.tests.sets.harness.Step;
@@ -149,7 +150,7 @@ public class MergeChecks {
         demandEqual("M3", "answer to a new increment", true, b.merge(a.state()));
     }
 
-    @Property(tries = 120)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"E3", "E4", "M1", "M3"})
     void anyHistoryOfStates(@ForAll("histories") List<Step> steps) {
         History.demand(steps, "E3", "E4", "M1", "M3");

@@ -8,6 +8,7 @@ import gossipkit.sets.SetState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.sets.harness.History;
 import gossipkit.tests.sets.harness.Meaning;
@@ -83,7 +84,7 @@ public class NormalFormChecks {
         return new SetState(alive, clock, cloud, Map.of(), Map.of());
     }
 
-    @Property(tries = 120)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"N1", "D1"})
     void anyHistoryInNormalForm(@ForAll("histories") List<Step> steps) {
         History.demand(steps, "N1", "D1");

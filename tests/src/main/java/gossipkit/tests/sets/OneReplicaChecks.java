@@ -8,6 +8,7 @@ import gossipkit.sets.SetReplica;
 import gossipkit.sets.SetState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.sets.harness.Step;
 import gossipkit.tests.sets.harness.Step.Action;
@@ -111,7 +112,7 @@ public class OneReplicaChecks {
         return results;
     }
 
-    @Property(tries = 100)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"E1", "E2", "E4"})
     void anyEditsOfOneReplica(@ForAll("edits") List<Step> steps) {
         SetReplica a = Subject.make(SetReplica.class, "a");
@@ -131,6 +132,6 @@ public class OneReplicaChecks {
 
     @Provide
     Arbitrary<List<Step>> edits() {
-        return Step.edits("a");
+        return Step.growingEdits();
     }
 }

@@ -11,6 +11,7 @@ import static gossipkit.tests.versions.harness.Values.upTo;
 
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.versions.harness.History;
 import gossipkit.tests.versions.harness.Step;
@@ -78,7 +79,7 @@ public class AnswerChecks {
         demandValues("A1", a, TWO);
     }
 
-    @Property(tries = 120)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = "A1")
     void anyHistoryOfAnswers(@ForAll("histories") List<Step> steps) {
         History.demand(steps, "A1");

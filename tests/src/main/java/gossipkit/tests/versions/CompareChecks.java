@@ -5,18 +5,25 @@ import static gossipkit.tests.Demands.demandRefused;
 import static gossipkit.tests.versions.harness.Values.NOTHING;
 import static gossipkit.tests.versions.harness.Values.upTo;
 
+import gossipkit.tests.Awkward;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Subject;
 import gossipkit.versions.Context;
 import gossipkit.versions.Order;
 import gossipkit.versions.Register;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
@@ -46,15 +53,9 @@ public class CompareChecks {
     void contextsAreComparedAsSets(
             @ForAll @Size(3) List<@IntRange(max = 2) Integer> left,
             @ForAll @Size(3) List<@IntRange(max = 2) Integer> right) {
-        boolean leftHasMore = false;
-        boolean rightHasMore = false;
-        for (int i = 0; i < REPLICAS.size(); i++) {
-            leftHasMore |= left.get(i) > right.get(i);
-            rightHasMore |= left.get(i) < right.get(i);
-        }
-        Order expected =
-                leftHasMore ? rightHasMore ? Order.CONCURRENT : Order.AFTER : rightHasMore ? Order.BEFORE : Order.EQUAL;
-        demandOrder(expected, context(left), context(right));
+        Map<String, Long> one = context(left).vector();
+        Map<String, Long> other = context(right).vector();
+        demandOrder(order(hasMore(one, other), hasMore(other, one)), context(left), context(right));
     }
 
     private static Context context(List<Integer> numbers) {
@@ -73,6 +74,44 @@ public class CompareChecks {
         demandOrder(Order.EQUAL, upTo("a", number), upTo("a", number));
         demandOrder(Order.BEFORE, upTo("a", number), upTo("a", number + 1));
         demandOrder(Order.AFTER, upTo("a", number), upTo("a", 1));
+    }
+
+    /** The contexts are equal but for two entries at most, of which each may be missing on either side. */
+    @Property(tries = 100)
+    @Check(rules = "C1")
+    void anyReplicaMayMakeTheDifference(
+            @ForAll("sizes") int size,
+            @ForAll @IntRange(max = 999) int first,
+            @ForAll @Size(max = 2) List<@IntRange(max = 999) Integer> places,
+            @ForAll @Size(2) List<Boolean> lowerOnTheLeft,
+            @ForAll boolean missing) {
+        List<String> names = new ArrayList<>(Awkward.NAMES);
+        Collections.rotate(names, -first);
+        IntStream.range(names.size(), size).forEach(number -> names.add("r" + number));
+        Map<String, Long> left = new TreeMap<>();
+        for (int place = 0; place < size; place++) {
+            left.put(names.get(place), Awkward.NUMBERS.get((first + place) % Awkward.NUMBERS.size()));
+        }
+        Map<String, Long> right = new TreeMap<>(left);
+        for (int index = 0; index < places.size(); index++) {
+            (lowerOnTheLeft.get(index) ? left : right)
+                    .computeIfPresent(
+                            names.get(places.get(index) % size), (name, number) -> missing ? null : number - 1);
+        }
+        demandOrder(order(hasMore(left, right), hasMore(right, left)), new Context(left), new Context(right));
+    }
+
+    @Provide
+    Arbitrary<Integer> sizes() {
+        return Arbitraries.of(2, 3, Awkward.NAMES.size(), Awkward.MANY);
+    }
+
+    private static boolean hasMore(Map<String, Long> one, Map<String, Long> other) {
+        return one.entrySet().stream().anyMatch(entry -> entry.getValue() > other.getOrDefault(entry.getKey(), 0L));
+    }
+
+    private static Order order(boolean leftHasMore, boolean rightHasMore) {
+        return leftHasMore ? rightHasMore ? Order.CONCURRENT : Order.AFTER : rightHasMore ? Order.BEFORE : Order.EQUAL;
     }
 
     @Example

@@ -13,6 +13,7 @@ import gossipkit.net.Bytes;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.versions.harness.History;
 import gossipkit.tests.versions.harness.Step;
@@ -119,7 +120,7 @@ public class ConflictChecks {
         demandEqual("V2", "read() once more", expected, register.read());
     }
 
-    @Property(tries = 120)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"V1", "E1"})
     void anyHistoryAtOneReplica(@ForAll("histories") List<Step> steps) {
         History.demand(steps, "V1", "E1");

@@ -12,6 +12,7 @@ import static gossipkit.tests.versions.harness.Values.upTo;
 import gossipkit.net.Bytes;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.versions.harness.History;
 import gossipkit.tests.versions.harness.Step;
@@ -101,7 +102,7 @@ public class DeleteChecks {
         demandEqual("R1", "read() after delete(null), as before", before, a.read());
     }
 
-    @Property(tries = 120)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"E1", "V1", "A1"})
     void anyHistoryWithDeletes(@ForAll("histories") List<Step> steps) {
         History.demand(steps, "E1", "V1", "A1");

@@ -10,6 +10,7 @@ import static gossipkit.tests.versions.harness.Values.TWO;
 
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.versions.harness.History;
 import gossipkit.tests.versions.harness.Step;
@@ -146,7 +147,7 @@ public class MergeChecks {
         demandEqual("R1", "read() after merge(null) and the merge of an empty state", before, a.read());
     }
 
-    @Property(tries = 120)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"M1", "V1", "V2", "E2"})
     void anyHistoryOfThreeReplicas(@ForAll("histories") List<Step> steps) {
         History.demand(steps, "M1", "V1", "V2", "E2");

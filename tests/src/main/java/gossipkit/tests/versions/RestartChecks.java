@@ -10,6 +10,7 @@ import static gossipkit.tests.versions.harness.Values.upTo;
 
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.versions.harness.History;
 import gossipkit.tests.versions.harness.Step;
@@ -69,7 +70,7 @@ public class RestartChecks {
         demandEqual("E1", "events that a knows", upTo("a", 3), a.read().context());
     }
 
-    @Property(tries = 120)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"E1", "M1", "A1"})
     void anyHistoryWithRestarts(@ForAll("histories") List<Step> steps) {
         History.demand(steps, "E1", "M1", "A1");

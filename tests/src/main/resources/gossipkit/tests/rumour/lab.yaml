@@ -265,6 +265,12 @@ exercise:
           - "Look at the last call in the diagram: what had this member heard until then?"
           - The report names the rule that is broken. Grade the task of that rule, and read the rule again, such as P1.
           - Messages come late, twice, or not at all, and a member may start again. Each call still follows the rules.
+        any-conversation:
+          - >-
+            Look at the last call of the run. What is unusual there: an id, an end, a setting, or how many there are?
+          - The failure names the rule. R1 says that it holds for any id, any time and any number, however large.
+          - Tell rumours apart by their whole id, and peers by their whole address. Compare instants as they are, and
+            read each limit from the settings.
 
 # Any one of them means "not passed".
 classicMistakes:

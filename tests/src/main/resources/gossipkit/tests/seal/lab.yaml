@@ -119,6 +119,22 @@ exercise:
           - Look at the last message. Is its origin a member, and does its signature fit?
           - Ask A1 first and A5 after it. The neighbour that brings the message plays no part.
           - STRANGER if the origin is no member, FORGED if keys.verify says no, else ACCEPTED.
+        any-history-of-strangers:
+          - Look at the last message of the run. Is its origin a member, with exactly that name?
+          - A1 comes before all other rules. Look at how you compare the origin with the members.
+          - Ask keys.members() for the origin as it is, before anything else. The neighbour that brings the message
+            plays no part.
+        any-history-of-signatures:
+          - Look at the last message of the run. What is unusual about its names, its numbers or its signature?
+          - A5 holds for each message, whatever came before. Look at the bytes that you verify, and compare them with
+            S2.
+          - Verify each message anew, with the key of its origin. Count lengths in bytes of UTF-8, and write all 8 bytes
+            of each number.
+        no-history-breaks-a-gate:
+          - Which step of the run makes your code throw, and what is unusual about it or about the settings?
+          - Look at the line that the exception names. R1 holds for any number, any time and any setting.
+          - Numbers and times go up to Long.MAX_VALUE, and a gate may be idle for years. Check a distance before you use
+            it as an index or multiply it.
 
     once:
       category: Core
@@ -187,6 +203,12 @@ exercise:
           - How far is the last number below the highest one? And was it accepted before?
           - The window is 64, as long as a long has bits. A3 knows nothing of bits, so look at yours after a leap.
           - In Java, x << 64 is x. Clear all bits if the leap is as long as the window, or use a set of numbers.
+        any-history:
+          - Look at the last message of the run. How far is its number from the highest accepted one of its origin?
+          - A3 holds for any size of the window and any number. Look for a cast to int, a shift by 64 or more, and a sum
+            that overflows.
+          - For each origin, keep the highest number and those within the window, however many origins there are and
+            however long ago it was.
 
     unpoisoned:
       category: Safety
@@ -209,6 +231,11 @@ exercise:
           - Leave out all forged messages of the run. What would you answer to the last one then?
           - By A6, forgeries change no answer. Look for what else they change in your fields.
           - Check everything first, and change fields only where you return ACCEPTED.
+        any-history:
+          - An earlier message of this run was refused. What has your gate kept of it?
+          - Look at all that you change before the verdict is known. A6 allows tokens only.
+          - Move the window and note the number only when the verdict is ACCEPTED. A stale message, a forged one, and
+            one without a token leave no trace.
 
     fresh:
       category: Core
@@ -227,6 +254,11 @@ exercise:
           - How old is the message exactly, and how old may it be?
           - "Read A2 again: more than maxAge. Which verdict has a message that is exactly as old as that?"
           - Compare milliseconds with config.maxAge().toMillis(), and refuse only what is greater.
+        any-history:
+          - Look at the last message of the run. How far is its time from the clock, to the millisecond?
+          - A2 comes right after A1, for any maxAge. Look for whole seconds, a cast to int, and a sum that overflows.
+          - Subtract the two times as long milliseconds, and compare the distance with maxAge in both directions.
+            Exactly maxAge is still fresh.
 
     limits:
       category: Safety
@@ -273,6 +305,12 @@ exercise:
           - Write down both buckets before the last message. Which one is empty?
           - Go through the run with L1, L2 and L3, and mark each message that took a token.
           - Only ACCEPTED and FORGED messages have taken tokens, one from the neighbour's bucket and one from the common one.
+        any-history:
+          - Count the tokens along the run. What do both buckets hold when the last message comes?
+          - A4 follows from L1 to L3, for any rate and any pause. Look for a rounding that adds up, an overflow, and the
+            key of a bucket.
+          - Keep one bucket for each whole address, however many there are. Add rate x elapsed time without losing
+            fractions, up to the rate.
 
 # Any one of them means "not passed".
 classicMistakes:

@@ -50,6 +50,12 @@ exercise:
           - What does your method do with null if it finds the answer before it looks at that argument?
           - Rule R1 wants a NullPointerException for each of the two arguments, whatever the other one is.
           - Objects.requireNonNull at the beginning of the method throws the right exception.
+        any-replica-may-make-the-difference:
+          - The two contexts differ in one or two entries only. Does your code look at each of them?
+          - C1 holds for any names and any number of replicas. Look at how you go through both contexts, and how you
+            compare two numbers.
+          - Go through the replicas of both sides, and take 0 for one that is missing. Compare the numbers as long
+            values, not as objects.
 
     overwrite:
       category: Basic

@@ -19,7 +19,7 @@ public final class Pairs {
     private static final String BUCKET = "9";
 
     /** Keys in that bucket; fay, which lies there too, comes before all of them. */
-    private static final List<String> NEIGHBOURS =
+    static final List<String> NEIGHBOURS =
             names().filter(Pairs::isNeighbour).limit(300).toList();
 
     private static final List<String> BETWEEN_PARTS =

@@ -1,11 +1,17 @@
 package gossipkit.tests.rumour.harness;
 
+import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourSettings;
+import gossipkit.tests.Awkward;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Plays generated steps with one member, and a model beside it. */
 public final class Conversation {
@@ -13,15 +19,45 @@ public final class Conversation {
     /** So many of them last, at the beginning. The others end soon, but never with a tick: then both would be right. */
     static final int LASTING = 3;
 
-    static final List<Rumour> RUMOURS = List.of(
-            Values.CAKE,
-            Values.SOUP,
-            Values.RAIN,
-            Values.rumour("bus", Duration.ofMillis(3_500)),
-            Values.rumour("sale", Duration.ofMillis(7_500)));
+    /** So many have tame names. */
+    static final int TAME = 5;
+
+    /** The tame ones, then the odd ones, then many that last. */
+    static final List<Rumour> RUMOURS = Stream.of(
+                    List.of(
+                            Values.CAKE,
+                            Values.SOUP,
+                            Values.RAIN,
+                            Values.rumour("bus", Duration.ofMillis(3_500)),
+                            Values.rumour("sale", Duration.ofMillis(7_500))),
+                    oddRumours(),
+                    Values.rumours(Awkward.MANY))
+            .flatMap(List::stream)
+            .toList();
+
+    /** Five tame ones, then others on the host of the first. */
+    static final List<Address> PEERS = Stream.concat(
+                    Values.PEERS.stream(),
+                    IntStream.rangeClosed(1, Awkward.MANY).mapToObj(port -> new Address(Values.BOB.host(), port)))
+            .toList();
 
     private final Member ann;
     private final Set<Rumour> told = new HashSet<>();
+
+    private Instant lastTick = Values.START;
+
+    /** Odd ends; an id that comes back after its end; and awkward ids, all with the same text and end. */
+    private static List<Rumour> oddRumours() {
+        List<Rumour> odd = new ArrayList<>(List.of(
+                Values.rumour("bus", Duration.ofMillis(9_500)),
+                Values.rumour("soon", Duration.ofNanos(2_900_000_001L)),
+                Values.rumour("sooner", Duration.ofNanos(1_999_999_999L)),
+                new Rumour("for ever", Instant.MAX, "news"),
+                new Rumour("long ago", Instant.MIN, "news"),
+                new Rumour("", Values.CAKE.expires(), "")));
+        Awkward.NAMES.forEach(id -> odd.add(new Rumour(id, Values.CAKE.expires(), "")));
+        return odd;
+    }
 
     private Conversation(Member ann) {
         this.ann = ann;
@@ -34,10 +70,15 @@ public final class Conversation {
     }
 
     private void play(Step step) {
+        if (step.kind() == Step.Kind.TICK || step.kind() == Step.Kind.LONELY_TICK) {
+            lastTick = lastTick.plus(RumourAdapter.TICK);
+        }
         switch (step.kind()) {
             case PUSH -> {
-                told.addAll(List.of(step.rumours()));
-                ann.hears(step.from(), step.rumours());
+                List<Rumour> rumours =
+                        Stream.of(step.rumours()).filter(this::hasItsOwnId).toList();
+                told.addAll(rumours);
+                ann.hears(step.from(), rumours.toArray(Rumour[]::new));
             }
             case PUBLISH -> publish(step.rumours()[0]);
             case TICK -> ann.tick(step.reachable());
@@ -49,9 +90,18 @@ public final class Conversation {
         }
     }
 
+    /** An id is used again only when a tick has forgotten the rumour that had it before. */
+    private boolean hasItsOwnId(Rumour rumour) {
+        Rumour first = RUMOURS.stream()
+                .filter(one -> one.id().equals(rumour.id()))
+                .findFirst()
+                .orElseThrow();
+        return first.equals(rumour) || first.expires().isBefore(lastTick);
+    }
+
     /** What is published is new, so nobody has told it before. */
     private void publish(Rumour rumour) {
-        if (told.add(rumour)) {
+        if (hasItsOwnId(rumour) && told.add(rumour)) {
             ann.publish(rumour);
         }
     }

@@ -2,6 +2,9 @@ package gossipkit.tests.rumour.harness;
 
 import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
+import gossipkit.tests.Awkward;
+import gossipkit.tests.Draw;
+import gossipkit.tests.Scripts;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -46,7 +49,35 @@ public record Step(Kind kind, int peer, int first, int last) {
 
     /** The same, and some of the rumours end on the way. */
     public static Arbitrary<List<Step>> withEnds(Kind... kinds) {
-        return conversations(Conversation.RUMOURS.size(), kinds);
+        return conversations(Conversation.TAME, kinds);
+    }
+
+    /** Conversations in which everything happens, as {@link Scripts#growing}. */
+    public static Arbitrary<List<Step>> growing() {
+        int odd = Conversation.RUMOURS.size() - Awkward.MANY;
+        return Scripts.growing(
+                "rumour",
+                withEnds(Kind.values()),
+                draw -> {
+                    int first = draw.oneIn(2) ? Conversation.LASTING : draw.below(odd);
+                    return any(draw, 2 * LENGTH_MAX, Values.PEERS.size() + 2, first, first + 5);
+                },
+                draw -> switch (draw.number()) {
+                    case 0 -> any(draw, Awkward.MANY, Values.PEERS.size(), 0, odd);
+                    case 1 -> any(draw, 4 * LENGTH_MAX, Conversation.PEERS.size(), 0, odd);
+                    default -> {
+                        List<Step> steps = any(draw, 4 * LENGTH_MAX, Values.PEERS.size(), 0, odd + Awkward.MANY - 1);
+                        steps.add(0, new Step(Kind.PUSH, 0, 0, odd + Awkward.MANY - 1));
+                        yield steps;
+                    }
+                });
+    }
+
+    private static List<Step> any(Draw draw, int length, int peers, int first, int last) {
+        List<Kind> mix = draw.mix(List.of(Kind.values()));
+        return draw.steps(
+                length,
+                () -> new Step(draw.of(mix), draw.below(peers), draw.between(first, last), draw.between(first, last)));
     }
 
     private static Arbitrary<List<Step>> conversations(int rumourCount, Kind... kinds) {
@@ -64,11 +95,11 @@ public record Step(Kind kind, int peer, int first, int last) {
     }
 
     Address from() {
-        return Values.PEERS.get(peer);
+        return Conversation.PEERS.get(peer);
     }
 
     List<Address> reachable() {
-        return Values.PEERS.subList(0, peer + 1);
+        return Conversation.PEERS.subList(0, peer + 1);
     }
 
     Rumour[] rumours() {

@@ -43,7 +43,8 @@ public final class Values {
 
     /** Who has that address. */
     static String nameOf(Address address) {
-        return address.host().replaceFirst("^10\\.0\\.0\\.", "node");
+        return address.host().replaceFirst("^10\\.0\\.0\\.", "node")
+                + (address.port() == PORT ? "" : ":" + address.port());
     }
 
     /** A rumour that is over so long after the start of the run. */

@@ -28,7 +28,7 @@ final class ExpectedGate {
     /** What a right gate may say now: one verdict, or two where the fraction of a token decides. */
     List<Verdict> verdicts(String from, Sealed message) {
         long now = scene.nowMillis();
-        if (!Scene.keyring(self).members().contains(message.origin())) {
+        if (!scene.keyring(self).members().contains(message.origin())) {
             return List.of(Verdict.STRANGER);
         } else if (Math.abs(message.timeMillis() - now) > config.maxAge().toMillis()) {
             return List.of(Verdict.STALE);

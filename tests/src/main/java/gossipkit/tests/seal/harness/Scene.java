@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A cluster of four members, and mallory, who is none. Members whose gates are not under test are played: they sign as
@@ -31,19 +32,28 @@ public final class Scene {
     private static final int PORT = 7946;
 
     private final SealConfig config;
+    private final List<String> members;
     private final Time time = new Time();
     private final Tale tale;
     private final Map<String, Long> lastNumbers = new HashMap<>();
+    private final Map<String, Keyring> keyrings = new HashMap<>();
     private Signing signing;
 
-    private Scene(SealConfig config) {
+    private Scene(SealConfig config, List<String> members) {
         this.config = config;
+        this.members = members;
         this.tale = new Tale(header(config), time);
     }
 
     /** A new scene, which the report draws if the check fails. */
     public static Scene begin(SealConfig config) {
-        Scene scene = new Scene(config);
+        return begin(config, List.of());
+    }
+
+    /** The same with more members. */
+    static Scene begin(SealConfig config, List<String> more) {
+        Scene scene =
+                new Scene(config, Stream.concat(MEMBERS.stream(), more.stream()).toList());
         Subject.began(scene.tale);
         return scene;
     }
@@ -137,15 +147,18 @@ public final class Scene {
     }
 
     /** That of a member has the keys of all; mallory's has only her own. */
-    static Keyring keyring(String name) {
-        Map<String, Bytes> keys = new TreeMap<>();
-        (MEMBERS.contains(name) ? MEMBERS : List.of(name)).forEach(one -> keys.put(one, Bytes.utf8("key of " + one)));
-        return new Keyring(name, keys);
+    Keyring keyring(String name) {
+        return keyrings.computeIfAbsent(name, owner -> {
+            Map<String, Bytes> keys = new TreeMap<>();
+            (members.contains(owner) ? members : List.of(owner))
+                    .forEach(one -> keys.put(one, Bytes.utf8("key of " + one)));
+            return new Keyring(owner, keys);
+        });
     }
 
-    /** Where somebody is. */
+    /** Where somebody is; {@code bob:2} is another process on the host of bob. */
     public static Address address(String name) {
-        return new Address(name, PORT);
+        return name.contains(":") ? Address.parse(name) : new Address(name, PORT);
     }
 
     SealConfig config() {

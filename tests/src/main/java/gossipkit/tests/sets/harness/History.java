@@ -34,7 +34,12 @@ public final class History {
     }
 
     private void play(Step step) {
-        if (step.action() != Step.Action.MERGE) {
+        if (step.action() == Step.Action.RESTART) {
+            SetState saved = replica(step.replica()).state();
+            replicas.remove(step.replica());
+            known.remove(step.replica());
+            merge(step, saved);
+        } else if (step.action() != Step.Action.MERGE) {
             call(step);
         } else if (boxes.containsKey(step.box())) {
             merge(step, boxes.get(step.box()));
@@ -59,7 +64,7 @@ public final class History {
             case REMOVE -> replica.remove(step.element());
             case INCREMENT -> replica.increment();
             case DECREMENT -> replica.decrement();
-            case MERGE -> throw new IllegalArgumentException("a merge needs a state");
+            case MERGE, RESTART -> throw new IllegalArgumentException("a merge needs a state");
         };
     }
 
@@ -99,6 +104,13 @@ public final class History {
         news.dots().keySet().forEach(dot -> judge.stage("M1", dot, name, expected, after));
         judge.stages(judge.looksAt("M2") ? "M2" : "M1", name, expected, after);
         judge.counts("C3", name, expected, after);
+        if (judge.looksAt("M1")) {
+            judge.equal(
+                    "M1",
+                    "elements of " + name + " after the merge",
+                    after.elements(),
+                    replica(name).elements());
+        }
         boolean changed = !after.equals(before);
         String what = "answer to the last merge, which told " + name + (changed ? " news" : " nothing new");
         judge.equal("M3", what, changed, answer);

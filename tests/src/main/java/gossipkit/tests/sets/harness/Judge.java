@@ -4,6 +4,7 @@ import static gossipkit.tests.Demands.demandEqual;
 
 import gossipkit.sets.Dot;
 import gossipkit.tests.RuleBroken;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -26,7 +27,8 @@ record Judge(Set<String> rules) {
 
     /** @param where in whose eyes the dot has that stage: a replica, or something that was returned */
     void stage(String rule, Dot dot, String where, Meaning expected, Meaning found) {
-        if (looksAt(rule) && !expected.stage(dot).equals(found.stage(dot))) {
+        if (looksAt(rule)
+                && !Objects.equals(expected.dots().get(dot), found.dots().get(dot))) {
             throw new RuleBroken(rule, expected.stage(dot) + " in " + where, found.stage(dot));
         }
     }

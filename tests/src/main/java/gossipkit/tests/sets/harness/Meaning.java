@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * What a state says, however it is written down.
@@ -118,6 +119,11 @@ public record Meaning(Map<Dot, Optional<String>> dots, Map<String, Long> increme
     /** {@code increments {a=2} decrements {}}. */
     String counts() {
         return "increments " + increments + " decrements " + decrements;
+    }
+
+    /** Those that have a dot alive: rule E1. */
+    Set<String> elements() {
+        return dots.values().stream().flatMap(Optional::stream).collect(Collectors.toSet());
     }
 
     /** Increments less decrements: rule C2. */

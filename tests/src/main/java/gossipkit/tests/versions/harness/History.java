@@ -3,6 +3,7 @@ package gossipkit.tests.versions.harness;
 import static gossipkit.tests.Demands.demandEqual;
 
 import gossipkit.net.Bytes;
+import gossipkit.tests.Awkward;
 import gossipkit.tests.Subject;
 import gossipkit.versions.Context;
 import gossipkit.versions.Read;
@@ -46,6 +47,8 @@ public final class History {
             case READ -> seen.put(step.client(), register(replica).read().context());
             case WRITE -> write(step, Bytes.of((byte) (writes + 1)));
             case WRITE_SAME -> write(step, SAME);
+            case WRITE_EMPTY -> write(step, Bytes.of());
+            case WRITE_AFTER_MANY -> writeAfterMany(step);
             case DELETE -> happen(step, Optional.empty());
             case MERGE -> merge(replica, tell(step.from()));
             case MERGE_OLD -> merge(replica, lastTold.getOrDefault(step.from(), RegisterState.empty()));
@@ -59,6 +62,20 @@ public final class History {
     private void write(Step step, Bytes value) {
         writes++;
         happen(step, Optional.of(value));
+    }
+
+    /** The client's number says how many. If the replica is that far already, it is a plain write. */
+    private void writeAfterMany(Step step) {
+        Context known = expected(step.replica()).known();
+        long many = Awkward.NUMBERS.get(step.client()) - 1;
+        if (many > known.upTo(step.replica())) {
+            Map<String, Long> vector = new HashMap<>(known.vector());
+            vector.put(step.replica(), many);
+            seen.put(step.client(), new Context(vector));
+        }
+        write(step, SAME);
+        // Only the replica itself is told of these events: nobody else may know them before it has the write.
+        seen.remove(step.client());
     }
 
     private void happen(Step step, Optional<Bytes> value) {

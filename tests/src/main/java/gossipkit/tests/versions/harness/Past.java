@@ -3,6 +3,7 @@ package gossipkit.tests.versions.harness;
 import gossipkit.net.Bytes;
 import gossipkit.versions.Context;
 import gossipkit.versions.Dot;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,14 +22,16 @@ final class Past {
 
     /** V1, word for word: the writes that are known, if no known event has seen them. */
     Map<Dot, Bytes> living(Context known) {
+        Map<String, Long> seen = new HashMap<>();
+        seenBy.forEach((event, context) -> {
+            if (covers(known, event)) {
+                context.vector().forEach((replica, number) -> seen.merge(replica, number, Math::max));
+            }
+        });
         Map<Dot, Bytes> living = new TreeMap<>(written);
-        living.keySet().removeIf(write -> !covers(known, write) || isSeen(write, known));
+        living.keySet()
+                .removeIf(write -> !covers(known, write) || write.number() <= seen.getOrDefault(write.replica(), 0L));
         return living;
-    }
-
-    private boolean isSeen(Dot write, Context known) {
-        return seenBy.entrySet().stream()
-                .anyMatch(event -> covers(event.getValue(), write) && covers(known, event.getKey()));
     }
 
     /** Whether that set has all events that ever happened under that id. */

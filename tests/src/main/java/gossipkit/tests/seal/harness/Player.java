@@ -1,0 +1,215 @@
+package gossipkit.tests.seal.harness;
+
+import gossipkit.net.Bytes;
+import gossipkit.seal.Seal;
+import gossipkit.seal.SealConfig;
+import gossipkit.seal.Sealed;
+import gossipkit.seal.Verdict;
+import gossipkit.tests.Awkward;
+import gossipkit.tests.Subject;
+import gossipkit.tests.seal.harness.Move.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Brings the messages of a history to alice's gate, with the rules beside it, until a verdict is wrong. */
+final class Player {
+
+    /** Bob and carol, alice herself, a stranger, and the members with awkward names. After these, any number of others. */
+    static final List<String> ORIGINS = Stream.concat(
+                    Stream.of(Scene.BOB, Scene.CAROL, Scene.ALICE, Scene.MALLORY, "Alice", "BOB"),
+                    Awkward.NAMES.stream())
+            .toList();
+
+    /** In milliseconds. The last ones are beyond an int, and as far as from 1970 to today. */
+    static final List<Long> WAITS =
+            List.of(1L, 7L, 100L, 333L, 999L, 1_000L, 2_500L, 31_000L, 3_700_000L, 1L << 32, 1_700_000_000_000L);
+
+    static final int STEPS = 23;
+    static final int AGES = 9;
+    static final int FORGERIES = 7;
+
+    /** A verdict that the rules do not allow. */
+    record Mistake(List<Verdict> right, Verdict said, String from, Sealed message) {}
+
+    /** A message that has come, and when. */
+    private record Arrival(long atMillis, String from, Sealed message, Verdict said) {}
+
+    private final List<Move> history;
+    private final Scene scene;
+    private final ObservedGate gate;
+    private final ExpectedGate expected;
+    private final Map<String, Long> highest = new HashMap<>();
+    private final List<Sealed> sealed = new ArrayList<>();
+    private final List<Arrival> arrivals = new ArrayList<>();
+    private String neighbour = Scene.BOB;
+    private int age;
+    private int forgery;
+
+    Player(List<Move> history) {
+        this.history = history;
+        SealConfig usual = SealConfig.defaults();
+        SealConfig config = new SealConfig(
+                setting(Kind.CLUSTER).map(Awkward.NAMES::get).orElse(usual.cluster()),
+                setting(Kind.WINDOW).orElse(usual.window()),
+                setting(Kind.MAX_AGE).map(Duration::ofMillis).orElse(usual.maxAge()),
+                setting(Kind.PEER_RATE).orElse(usual.peerRate()),
+                setting(Kind.TOTAL_RATE).orElse(usual.totalRate()));
+        scene = Scene.begin(
+                config,
+                history.stream()
+                        .filter(move -> move.kind() == Kind.MESSAGE)
+                        .map(move -> origin(move.who()))
+                        .filter(origin -> !origin.equals(Scene.MALLORY) && !origin.equals("BOB"))
+                        .toList());
+        gate = scene.gate(Scene.ALICE);
+        expected = new ExpectedGate(Scene.ALICE, scene);
+    }
+
+    private Optional<Integer> setting(Kind kind) {
+        return history.stream()
+                .filter(move -> move.kind() == kind)
+                .map(Move::choice)
+                .findFirst();
+    }
+
+    private static String origin(int number) {
+        return number < ORIGINS.size() ? ORIGINS.get(number) : "member" + number;
+    }
+
+    Optional<Mistake> play() {
+        for (Move move : history) {
+            Optional<Mistake> mistake = play(move);
+            if (mistake.isPresent()) {
+                return mistake;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Mistake> play(Move move) {
+        switch (move.kind()) {
+            case WAIT -> scene.pass(WAITS.get(move.choice()));
+            case NEIGHBOUR -> neighbour = move.who() < 2 ? ORIGINS.get(move.who()) : Scene.BOB + ":" + move.who();
+            case AGE -> age = move.choice();
+            case FORGE -> forgery = move.choice();
+            case MESSAGE -> {
+                String origin = origin(move.who());
+                sealed.add(scene.message(
+                        origin, number(origin, move.choice()), move.choice() % 2 == 0 ? "node3 is up" : "", age()));
+                return bring(sealed.get(sealed.size() - 1));
+            }
+            case AGAIN -> {
+                return sealed.isEmpty()
+                        ? Optional.empty()
+                        : bring(sealed.get(Math.max(0, sealed.size() - 1 - move.choice())));
+            }
+            default -> {
+                // A setting holds from the start.
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Near the highest, at both edges of the window, around the widths of int and long, and at the ends of the range. */
+    private long number(String origin, int choice) {
+        long window = scene.config().window();
+        long step = List.of(
+                        1L,
+                        0L,
+                        -1L,
+                        2L,
+                        -2L,
+                        1 - window,
+                        -window,
+                        -1 - window,
+                        window - 1,
+                        window,
+                        window + 1,
+                        -window / 2,
+                        window / 2,
+                        32L,
+                        -32L,
+                        64L,
+                        -64L,
+                        65L,
+                        1L << 31,
+                        1L << 32,
+                        -(1L << 32),
+                        Long.MAX_VALUE,
+                        -Long.MAX_VALUE)
+                .get(choice);
+        long before = highest.getOrDefault(origin, Traffic.FIRST);
+        return step > Long.MAX_VALUE - before ? Long.MAX_VALUE : Math.max(0, before + step);
+    }
+
+    private long age() {
+        long limit = scene.config().maxAge().toMillis();
+        long now = scene.nowMillis();
+        long millis = List.of(
+                        0L, limit, limit + 1, -limit, -limit - 1, limit / 2, now, now - Long.MAX_VALUE, -(1L << 32))
+                .get(age);
+        age = 0;
+        return millis;
+    }
+
+    private Sealed forged(Sealed message) {
+        byte[] signature = message.signature().toArray();
+        Sealed forged = switch (forgery) {
+            case 0 -> message;
+            case 1 -> Scene.forged(message, "node3 leaves");
+            case 2 -> Scene.withSignature(message, Bytes.of());
+            case 3 -> Scene.withSignature(message, Bytes.of(Arrays.copyOf(signature, signature.length - 1)));
+            case 4 -> Scene.withSignature(message, Bytes.of(Arrays.copyOf(signature, signature.length + 1)));
+            case 5 ->
+                new Sealed(
+                        message.origin(),
+                        message.number() ^ 1L << 40,
+                        message.timeMillis(),
+                        message.payload(),
+                        message.signature());
+            default ->
+                new Sealed(Scene.DAVE, message.number(), message.timeMillis(), message.payload(), message.signature());
+        };
+        forgery = 0;
+        return forged;
+    }
+
+    private Optional<Mistake> bring(Sealed genuine) {
+        Sealed message = forged(genuine);
+        List<Verdict> right = expected.verdicts(neighbour, message);
+        Verdict said = gate.admit(neighbour, message);
+        arrivals.add(new Arrival(scene.nowMillis(), neighbour, message, said));
+        if (said == null || !right.contains(said)) {
+            return Optional.of(new Mistake(right, said, neighbour, message));
+        }
+        expected.said(said, neighbour, message);
+        if (said == Verdict.ACCEPTED) {
+            highest.merge(message.origin(), message.number(), Math::max);
+        }
+        return Optional.empty();
+    }
+
+    long nowMillis() {
+        return scene.nowMillis();
+    }
+
+    /** A6: whether a gate that has seen only the accepted messages takes the last one for no repetition. */
+    boolean isPoisoned() {
+        Time time = new Time();
+        Seal fresh = Subject.make(Seal.class, scene.keyring(Scene.ALICE), scene.config(), time);
+        Verdict said = null;
+        for (Arrival arrival : arrivals) {
+            if (arrival.said() == Verdict.ACCEPTED || arrival == arrivals.get(arrivals.size() - 1)) {
+                time.pass(arrival.atMillis() - time.millis());
+                said = fresh.admit(Scene.address(arrival.from()), arrival.message());
+            }
+        }
+        return said != Verdict.REPLAYED;
+    }
+}
