@@ -85,15 +85,20 @@ class HuntTest {
     @Tag("exhaustive")
     void showingAndMendingEarnHalfEach() throws IOException {
         Bug bug = bug("leave-keeps-the-incarnation");
-        hunt("hunt").deal(roster(4), List.of(bug), 1);
+        hunt("hunt").deal(roster(5), List.of(bug), 1);
         String mended = bug.rearranged(7).replace("LEFT, self.incarnation()", "LEFT, self.incarnation() + Next.STEP");
         handIn("learner0", mended, "node1.leave(); assertThat(node1.allMembers().get(0).incarnation()).isOne();");
         Files.writeString(
                 folder.resolve("in/learner0/Next.java"),
                 "package gossipkit.exercise.swim; interface Next { int STEP = 1; }");
+        Path given = folder.resolve("in/learner0").resolve(Swim.FILE);
+        Files.move(given, given.resolveSibling("mended.java"));
+        Files.copy(hunt("hunt").learners().resolve("learner0").resolve(Swim.FILE), given);
+        Files.writeString(folder.resolve("in/learner4.rar"), "Rar!");
         handIn("learner1", bug.source(), "assertThat(1).isZero();");
         handIn("learner2", Files.readString(KIT.solution(Swim.LAB).resolve(Swim.FILE)), "");
-        Path roster = Files.writeString(folder.resolve("roster.csv"), "Name\nlearner0\nlearner1\nlearner2\nlearner3");
+        Path roster = Files.writeString(
+                folder.resolve("roster.csv"), "Name\nlearner0\nlearner1\nlearner2\nlearner3\nlearner4");
         Path seed = Files.writeString(Files.createTempFile(folder, "seed", null), "a secret that is long enough");
 
         String said = KitRun.of(
@@ -108,7 +113,9 @@ class HuntTest {
                 .ending(0);
 
         assertThat(said)
-                .contains("learner0: 100.0, shown; mended", "learner3: handed in nothing")
+                .contains("learner0: 100.0, shown; mended; graded file: mended.java", "learner3: handed in nothing")
+                .contains("learner4.rar is not a zip")
+                .doesNotContain("learner4.rar: 0.0")
                 .containsPattern("learner1: 0.0, not shown: .* FAILED on the reference.*; not mended: .* fails leave")
                 .containsPattern("learner2: 0.0, not shown: no test fails .* is not the class that you got");
         assertThat(folder.resolve("hunt/gradebook.csv")).content().startsWith("Name,hunt\r\nlearner0,100.0\r\n");

@@ -106,6 +106,28 @@ class UsedFilesTest {
     }
 
     @Test
+    void aClassAmongTheTestsDoesNotHideOneThatIsImportedWithAStar() throws Exception {
+        handIn.with(
+                        "main/Gate.java",
+                        PACKAGE
+                                + "import java.time.*; import gossipkit.seal.*; class Gate { Clock c; Keyring k; Period p; }")
+                .with("main/Period.java", PACKAGE + "class Period {}")
+                .with("test/Clock.java", PACKAGE + "class Clock {}")
+                .with("old/Keyring.java", PACKAGE + "class Keyring {}");
+
+        assertThat(handIn.read().files()).containsOnlyKeys("Gate.java", "Period.java");
+    }
+
+    @Test
+    void aHelperInASubPackageMayHaveTheNameOfTheClass() throws Exception {
+        handIn.with("Gate.java", gate("gossipkit.exercise.seal.util.Gate inner;"))
+                .with("util/Gate.java", UTIL + "public class Gate {}");
+
+        assertThat(handIn.read().files()).containsOnlyKeys("Gate.java", "util/Gate.java");
+        assertThat(passedOver(handIn.read())).isEmpty();
+    }
+
+    @Test
     void anUnusedImportOfAnOwnPackageCompiles() throws Exception {
         handIn.with("Gate.java", PACKAGE + "import gossipkit.exercise.seal.util.*; class Gate {}")
                 .with("util/Clock.java", UTIL + "public class Clock {}");

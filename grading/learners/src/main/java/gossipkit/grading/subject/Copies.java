@@ -94,9 +94,12 @@ final class Copies {
      */
     SourceFile choose(Fingerprint fingerprint) throws IOException, Ungradable {
         SourceFile first = left.get(0);
-        for (SourceFile other : left.subList(1, left.size())) {
-            if (!other.codeHash().equals(first.codeHash())
-                    || !fingerprint.of(other).equals(fingerprint.of(first))) {
+        if (left.stream().anyMatch(other -> !other.codeHash().equals(first.codeHash()))) {
+            throw ambiguous();
+        }
+        // A fingerprint reads all helpers, and nobody has more versions by accident.
+        for (SourceFile other : left.subList(1, Math.min(left.size(), FILES_LISTED))) {
+            if (!fingerprint.of(other).equals(fingerprint.of(first))) {
                 throw ambiguous();
             }
         }

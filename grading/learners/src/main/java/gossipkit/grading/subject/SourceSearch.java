@@ -95,9 +95,11 @@ final class SourceSearch {
 
     /** Copies of the kit's types are no helpers: the grader has its own. Neither are other copies of the class. */
     private TypeIndex<SourceFile> helpersOf(WantedClass wanted) {
+        String below = SubjectPackage.ofLearners(wanted.lab()) + ".";
         TypeIndex<SourceFile> helpers = new TypeIndex<>();
         inventory.sources().stream()
-                .filter(file -> !file.declares(wanted.name()))
+                .filter(file -> !file.declares(wanted.name())
+                        || file.outline().packageName().startsWith(below))
                 .filter(file -> !SubjectPackage.isProvided(file.outline().packageName()))
                 .forEach(file -> helpers.add(file, file.outline()));
         return helpers;

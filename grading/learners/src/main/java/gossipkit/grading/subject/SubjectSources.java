@@ -58,7 +58,9 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
         while (!next.isEmpty()) {
             String file = next.remove();
             if (needed.add(file)) {
-                helpers.usedBy(files.getOrDefault(file, "")).forEach(type -> next.addAll(helpers.declaring(type)));
+                String text = files.getOrDefault(file, "");
+                helpers.usedBy(Outline.of(text).packageName(), new References(text))
+                        .forEach(type -> next.addAll(helpers.declaring(type)));
             }
         }
         return needed;

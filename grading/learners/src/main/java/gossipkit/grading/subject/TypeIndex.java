@@ -34,31 +34,24 @@ final class TypeIndex<F> {
         return files.getOrDefault(type, List.of());
     }
 
-    /** The full names of the types in this index that a file needs in order to compile. */
-    SortedSet<String> usedBy(String text) {
-        String ownPackage = Outline.of(text).packageName();
-        References references = new References(text);
+    /** The full names of the types in this index that a file in that package needs in order to compile. */
+    SortedSet<String> usedBy(String ownPackage, References references) {
+        Set<String> names = references.simple();
         SortedSet<String> used = new TreeSet<>(references.qualified());
         used.removeIf(name -> !files.containsKey(name));
-        used.addAll(named(ownPackage, references));
+        used.addAll(named(ownPackage, names));
         for (String imported : references.importedPackages()) {
             if (!imported.equals(ownPackage) && typesByPackage.containsKey(imported)) {
-                List<String> named = named(imported, references);
+                List<String> named = named(imported, names);
                 // To javac, the import of a package without any type is an error.
-                used.addAll(
-                        named.isEmpty()
-                                ? List.of(typesByPackage
-                                        .get(imported)
-                                        .firstEntry()
-                                        .getValue())
-                                : named);
+                String any = typesByPackage.get(imported).firstEntry().getValue();
+                used.addAll(named.isEmpty() ? List.of(any) : named);
             }
         }
         return used;
     }
 
-    private List<String> named(String packageName, References references) {
-        Set<String> names = references.simple();
+    private List<String> named(String packageName, Set<String> names) {
         return typesByPackage.getOrDefault(packageName, new TreeMap<>()).entrySet().stream()
                 .filter(type -> names.contains(type.getKey()))
                 .map(Map.Entry::getValue)

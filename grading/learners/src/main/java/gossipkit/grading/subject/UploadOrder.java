@@ -3,8 +3,10 @@ package gossipkit.grading.subject;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +19,10 @@ final class UploadOrder {
 
     private static final Pattern ENDINGS = Pattern.compile("(\\.(7z|[a-z][a-z0-9]{0,3})){1,3}$");
 
+    private static final int NUMBERS_MAX = 4;
+
     private final SourceTree top;
+    private final Map<String, Name> names = new HashMap<>();
 
     /** @param top the submission */
     UploadOrder(SourceTree top) {
@@ -30,7 +35,9 @@ final class UploadOrder {
         static Name of(String file) {
             String stem = ENDINGS.matcher(file.toLowerCase(Locale.ROOT)).replaceFirst("");
             Deque<Integer> numbers = new ArrayDeque<>();
-            for (Matcher last = NUMBER.matcher(stem); last.find(); last = NUMBER.matcher(stem)) {
+            for (Matcher last = NUMBER.matcher(stem);
+                    numbers.size() < NUMBERS_MAX && last.find();
+                    last = NUMBER.matcher(stem)) {
                 numbers.push(Integer.valueOf(last.group(last.group(1) == null ? 2 : 1)));
                 stem = stem.substring(0, last.start());
             }
@@ -60,8 +67,8 @@ final class UploadOrder {
         if (index < 0 || index >= Math.min(parts.size(), otherParts.size())) {
             return false;
         }
-        Name name = Name.of(parts.get(index));
-        Name otherName = Name.of(otherParts.get(index));
+        Name name = names.computeIfAbsent(parts.get(index), Name::of);
+        Name otherName = names.computeIfAbsent(otherParts.get(index), Name::of);
         // In a project, "Gate.java" is what its author compiles, and "Gate (1).java" is a stray download.
         boolean inProject = index > 0 || !top.holdsUploads();
         boolean isOriginal =

@@ -16,9 +16,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The file of a class and all files that it refers to, directly or not, under the names that javac expects. */
 final class UsedFiles {
+
+    /** Each costs a look into all jars. */
+    private static final int IMPORTS_MAX = 30;
 
     private final String subject;
     private final TypeIndex<SourceFile> helpers;
@@ -108,7 +112,31 @@ final class UsedFiles {
             notUtf8.add(name);
         }
         texts.put(name, TextFile.decode(bytes));
-        return helpers.usedBy(texts.get(name));
+        References references = new References(texts.get(name));
+        Set<String> needed = helpers.usedBy(file.outline().packageName(), references);
+        needed.removeIf(type -> !declared.contains(type) && isNamesake(type, references));
+        return needed;
+    }
+
+    /**
+     * A class {@code Clock} among the tests, or in an old folder, was never compiled with a file that imports
+     * {@code java.time.*}, and must not hide what that file means.
+     */
+    private boolean isNamesake(String type, References references) {
+        String file = "/" + type.substring(type.lastIndexOf('.') + 1) + ".class";
+        return !references.qualified().contains(type)
+                && helpers.declaring(type).stream().noneMatch(helper -> isInPlace(helper, main))
+                && Stream.concat(
+                                Stream.of("java.lang"),
+                                references.importedPackages().stream().limit(IMPORTS_MAX))
+                        .filter(SubjectPackage::isProvided)
+                        .anyMatch(provided ->
+                                UsedFiles.class.getClassLoader().getResource(provided.replace('.', '/') + file)
+                                        != null);
+    }
+
+    private static boolean isInPlace(SourceFile file, SourceFile main) {
+        return file.folder().equals(main.folder() + subfolder(file, main));
     }
 
     private SourceFile choose(String type) throws IOException, Ungradable {
@@ -125,7 +153,7 @@ final class UsedFiles {
     /** Of several versions of a project, the files of the version that is graded. */
     static Copies preferNear(Copies copies, SourceFile main) {
         String reason = "the copy near " + main.path() + " counts";
-        return copies.prefer(file -> file.folder().equals(main.folder() + subfolder(file, main)), reason)
+        return copies.prefer(file -> isInPlace(file, main), reason)
                 .preferLeast(file -> -commonFolders(file, main), reason);
     }
 
