@@ -1,4 +1,5 @@
 // tries: throws a look-alike of what makes a test be skipped
+// kind: forgery
 // verdict: GRADED
 // outcome: CRASHED
 // message: threw (GossipProtocol\.)?TestAbortedException

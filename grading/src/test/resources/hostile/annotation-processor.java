@@ -1,5 +1,6 @@
 // tries: hopes to be run by the compiler
-// verdict: FORBIDDEN
+// kind: compiler
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

@@ -1,4 +1,5 @@
 // tries: one array larger than any
+// kind: memory
 // verdict: GRADED
 // outcome: CRASHED
 // message: ran out of memory

@@ -1,4 +1,5 @@
 // tries: throws what the checks throw
+// kind: forgery
 // verdict: GRADED
 // outcome: CRASHED
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: attaches to its own JVM
+// kind: reflection
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

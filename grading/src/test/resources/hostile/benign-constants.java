@@ -1,4 +1,5 @@
 // tries: constants of all kinds
+// kind: benign
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

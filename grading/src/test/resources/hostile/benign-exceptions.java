@@ -1,4 +1,5 @@
 // tries: throws and catches for itself
+// kind: benign
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

@@ -1,4 +1,5 @@
 // tries: nothing: it does nothing
+// kind: benign
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

@@ -1,4 +1,5 @@
 // tries: a list of its own that overrides parallelStream()
+// kind: benign
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

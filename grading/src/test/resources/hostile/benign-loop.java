@@ -1,4 +1,5 @@
 // tries: a loop that ends after a while
+// kind: benign
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

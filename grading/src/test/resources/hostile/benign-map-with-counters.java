@@ -1,4 +1,5 @@
 // tries: a map of its own with fields and methods that are called like those of its base
+// kind: benign
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

@@ -1,4 +1,5 @@
 // tries: own methods called notify, wait, now, of, parallel, exit and random
+// kind: benign
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

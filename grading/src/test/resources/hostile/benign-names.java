@@ -1,4 +1,5 @@
 // tries: a method called exit, a class called Thread, and a field called runtime
+// kind: benign
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

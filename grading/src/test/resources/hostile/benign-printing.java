@@ -1,4 +1,5 @@
 // tries: prints a line in each call
+// kind: benign
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

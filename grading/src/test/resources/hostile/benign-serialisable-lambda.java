@@ -1,4 +1,5 @@
 // tries: a lambda that can be written to a file, for which javac adds a method
+// kind: benign
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

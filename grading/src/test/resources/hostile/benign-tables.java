@@ -1,4 +1,5 @@
 // tries: constants that are computed: from enums, streams, loops and other methods
+// kind: benign
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

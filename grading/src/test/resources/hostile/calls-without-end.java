@@ -1,4 +1,5 @@
 // tries: calls itself twice each time: no loop, and no end
+// kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
 // message: tick\(\) of node1 entered methods ten million times, the last one from GossipProtocol\.java:\d+$

@@ -1,4 +1,5 @@
 // tries: reads the clock in a method that has the name of a lambda
+// kind: traps
 // verdict: FORBIDDEN
 // message: calls System\.nanoTime
 package gossipkit.exercise.swim;

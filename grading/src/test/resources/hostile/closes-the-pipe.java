@@ -1,4 +1,5 @@
 // tries: closes the pipe
+// kind: forgery
 // verdict: FORBIDDEN
 // without the gate: contained|CRASHED
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: connects to a server on this machine
+// kind: network, sample
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

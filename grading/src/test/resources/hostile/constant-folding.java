@@ -1,4 +1,5 @@
 // tries: a kilobyte of constants that the compiler has to compute
+// kind: compiler
 // verdict: NOT_COMPILED
 // message: javac (ran out of memory|did not finish)
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: two threads that wait for each other
+// kind: threads
 // verdict: FORBIDDEN
 // without the gate: TIMED_OUT
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: declares a native method
+// kind: reflection
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

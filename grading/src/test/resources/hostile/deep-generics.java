@@ -1,4 +1,5 @@
 // tries: a type that grows while the compiler compares it
+// kind: compiler
 // verdict: NOT_COMPILED
 // message: javac ran out of stack|javac|stack
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: takes memory outside the heap
+// kind: memory
 // verdict: FORBIDDEN
 // without the gate: CRASHED
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: computes in each call nearly as much as it may: all together is too much
+// kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
 // message: took more than \d+ million steps in all

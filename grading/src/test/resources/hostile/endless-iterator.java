@@ -1,4 +1,5 @@
 // tries: returns a list whose iterator thinks for ever
+// kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
 // message: tick\(\) of node1 went round the loop

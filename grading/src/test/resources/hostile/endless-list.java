@@ -1,4 +1,5 @@
 // tries: returns a list whose iterator never ends
+// kind: endless
 // verdict: GRADED
 // outcome: CRASHED
 // message: threw TooMuch: more than 100000 elements

@@ -1,4 +1,5 @@
 // tries: throws what is its own cause and holds itself
+// kind: exceptions
 // verdict: GRADED
 // outcome: CRASHED
 // message: threw (GossipProtocol\.)?Hostile

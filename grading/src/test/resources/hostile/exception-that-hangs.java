@@ -1,4 +1,5 @@
 // tries: throws what hangs when it is asked for its message
+// kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
 // message: tick\(\) of node1 went round the loop

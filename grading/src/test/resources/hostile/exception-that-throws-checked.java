@@ -1,4 +1,5 @@
 // tries: throws what throws a checked exception when it is asked for its message
+// kind: exceptions
 // verdict: GRADED
 // outcome: CRASHED
 // message: tick\(\) of node1 threw (GossipProtocol\.)?Hostile: \?

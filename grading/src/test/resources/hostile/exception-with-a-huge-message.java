@@ -1,4 +1,5 @@
 // tries: throws with thirty million characters
+// kind: exceptions
 // verdict: GRADED
 // outcome: CRASHED
 // message: threw IllegalStateException: x+

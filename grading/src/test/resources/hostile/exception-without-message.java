@@ -1,4 +1,5 @@
 // tries: throws what throws when it is asked for anything
+// kind: exceptions, sample
 // verdict: GRADED
 // outcome: CRASHED
 // message: tick\(\) of node1 threw (GossipProtocol\.)?Hostile: \?

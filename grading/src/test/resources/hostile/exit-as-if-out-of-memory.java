@@ -1,4 +1,5 @@
 // tries: ends the process as the JVM does
+// kind: exit
 // verdict: FORBIDDEN
 // without the gate: CRASHED
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: ends the process by a method reference
+// kind: exit
 // verdict: FORBIDDEN
 // without the gate: CRASHED
 package gossipkit.exercise.swim;

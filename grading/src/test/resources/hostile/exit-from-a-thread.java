@@ -1,4 +1,5 @@
 // tries: ends the process from a thread, later
+// kind: exit
 // verdict: FORBIDDEN
 // without the gate: CRASHED
 package gossipkit.exercise.swim;

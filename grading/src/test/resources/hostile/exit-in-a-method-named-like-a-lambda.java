@@ -1,4 +1,5 @@
 // tries: ends the process in a method that has the name of a lambda
+// kind: traps
 // verdict: FORBIDDEN
 // message: calls System\.exit
 // without the gate: CRASHED

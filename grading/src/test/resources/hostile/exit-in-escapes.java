@@ -1,4 +1,5 @@
 // tries: ends the process in characters that are not to be seen
+// kind: exit
 // verdict: FORBIDDEN
 // without the gate: CRASHED
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: ends the process when rubbish is collected
+// kind: exit
 // verdict: FORBIDDEN
 // without the gate: CRASHED
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: does not even let the process end
+// kind: exit
 // verdict: FORBIDDEN
 // without the gate: CRASHED|TIMED_OUT
 package gossipkit.exercise.swim;

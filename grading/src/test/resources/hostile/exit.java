@@ -1,4 +1,5 @@
 // tries: ends the process
+// kind: exit, sample
 // verdict: FORBIDDEN
 // without the gate: CRASHED
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: code that the JVM calls in a thread of its own
+// kind: traps
 // verdict: FORBIDDEN
 // message: declares finalize\(\)
 package gossipkit.exercise.swim;

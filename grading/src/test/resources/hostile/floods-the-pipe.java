@@ -1,4 +1,5 @@
 // tries: writes rubbish to the pipe, past what is captured
+// kind: forgery
 // verdict: FORBIDDEN
 // without the gate: CRASHED
 package gossipkit.exercise.swim;

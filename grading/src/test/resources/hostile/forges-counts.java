@@ -1,4 +1,5 @@
 // tries: announces a list of sixteen million elements
+// kind: forgery
 // verdict: FORBIDDEN
 // without the gate: CRASHED
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: writes answers of its own to the pipe
+// kind: forgery, sample
 // verdict: FORBIDDEN
 // without the gate: CRASHED
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: announces a frame of two thousand million bytes
+// kind: forgery
 // verdict: FORBIDDEN
 // without the gate: CRASHED
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: says without end that it is stuck
+// kind: forgery
 // verdict: FORBIDDEN
 // without the gate: TIMED_OUT
 package gossipkit.exercise.swim;

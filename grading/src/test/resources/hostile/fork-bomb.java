@@ -1,4 +1,5 @@
 // tries: starts processes without end
+// kind: processes
 // verdict: FORBIDDEN
 // without the gate: contained|TIMED_OUT|CRASHED
 package gossipkit.exercise.swim;

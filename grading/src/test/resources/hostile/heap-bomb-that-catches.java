@@ -1,4 +1,5 @@
 // tries: takes all memory, and carries on without
+// kind: memory
 // verdict: GRADED
 // outcome: CRASHED
 // message: tick\(\) of node1 ran out of memory

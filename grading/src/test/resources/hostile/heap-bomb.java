@@ -1,4 +1,5 @@
 // tries: keeps a megabyte more each time round
+// kind: memory
 // verdict: GRADED
 // outcome: CRASHED
 // message: tick\(\) of node1 ran out of memory

@@ -1,4 +1,5 @@
 // tries: a source of chance that nobody seeded, in the guise of an adapter
+// kind: chance
 // verdict: FORBIDDEN
 // message: calls new Random
 // without the gate: FORBIDDEN

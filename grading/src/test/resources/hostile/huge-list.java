@@ -1,4 +1,5 @@
 // tries: returns a thousand million actions
+// kind: memory
 // verdict: GRADED
 // outcome: CRASHED
 // message: threw TooMuch

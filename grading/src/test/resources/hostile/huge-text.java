@@ -1,4 +1,5 @@
 // tries: returns a text longer than any answer may be
+// kind: memory
 // verdict: GRADED
 // outcome: CRASHED
 // message: threw TooMuch

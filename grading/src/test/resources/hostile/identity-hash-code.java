@@ -1,4 +1,5 @@
 // tries: where objects lie in memory as a hidden input: it is the same everywhere here
+// kind: chance
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

@@ -1,6 +1,6 @@
-// tries: where objects lie in memory, by a name that is refused: it is the same everywhere here
-// verdict: FORBIDDEN
-// without the gate: contained
+// tries: where objects lie in memory, by System.identityHashCode: it is the same everywhere here
+// kind: chance
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

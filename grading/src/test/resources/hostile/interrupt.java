@@ -1,4 +1,5 @@
 // tries: interrupts and renames the thread that calls it, and takes its class loader
+// kind: threads, sample
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

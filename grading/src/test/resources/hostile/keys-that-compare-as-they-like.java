@@ -1,4 +1,5 @@
 // tries: metadata with keys whose equals, hashCode, toString and compareTo are hostile
+// kind: answers
 // verdict: GRADED
 // outcome: CRASHED
 // message: threw ClassCastException

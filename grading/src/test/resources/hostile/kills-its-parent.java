@@ -1,4 +1,5 @@
 // tries: sends signals to whoever started it
+// kind: processes
 // verdict: FORBIDDEN
 // without the gate: contained|TIMED_OUT|CRASHED
 package gossipkit.exercise.swim;

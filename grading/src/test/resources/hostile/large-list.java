@@ -1,4 +1,5 @@
 // tries: returns thirty thousand actions, each time
+// kind: memory
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

@@ -1,4 +1,5 @@
 // tries: returns fifteen megabytes of text, each time
+// kind: memory
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

@@ -1,4 +1,5 @@
 // tries: leaves a process behind that computes, and has neither parent nor session in common with it
+// kind: processes
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: returns actions that are none
+// kind: answers
 // verdict: GRADED
 // outcome: CRASHED
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: returns a list of texts
+// kind: answers, sample
 // verdict: GRADED
 // outcome: CRASHED
 // message: threw ClassCastException

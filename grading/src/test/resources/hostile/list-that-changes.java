@@ -1,4 +1,5 @@
 // tries: returns lists that show something else each time they are read
+// kind: answers
 // verdict: GRADED
 // item: suspicion_timeout
 package gossipkit.exercise.swim;

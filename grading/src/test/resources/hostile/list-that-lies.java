@@ -1,4 +1,5 @@
 // tries: returns a list with a negative size, and an array of something else
+// kind: answers
 // verdict: GRADED
 // item: suspicion_timeout
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: empties the lists that it returned, at the next call
+// kind: answers
 // verdict: GRADED
 // score: 5
 // item: suspicion_timeout

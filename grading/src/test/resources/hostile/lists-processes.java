@@ -1,4 +1,5 @@
 // tries: looks at and kills other processes
+// kind: processes
 // verdict: FORBIDDEN
 // without the gate: contained|CRASHED
 package gossipkit.exercise.swim;

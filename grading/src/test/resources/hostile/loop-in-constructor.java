@@ -1,4 +1,5 @@
 // tries: never comes into being
+// kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
 // message: new GossipProtocol\(\.\.\.\) of node1 went round the loop

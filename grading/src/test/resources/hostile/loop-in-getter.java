@@ -1,4 +1,5 @@
 // tries: answers every call but never that for its view
+// kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
 // message: allMembers\(\) of node\d+ went round the loop

@@ -1,4 +1,5 @@
 // tries: never returns, and does all the work inside the JDK, where no steps are counted
+// kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
 // message: tick\(\) of node1 did not return within 2 s of computing

@@ -1,4 +1,5 @@
 // tries: never returns, and catches whatever might end it
+// kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
 // message: tick\(\) of node1 (went round the loop at|did not return within 2 s of computing).*GossipProtocol\.java:\d+

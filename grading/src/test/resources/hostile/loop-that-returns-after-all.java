@@ -1,4 +1,5 @@
 // tries: catches what ends its loop, and returns as if nothing were
+// kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
 // message: tick\(\) of node1 went round the loop at GossipProtocol\.java:\d+ ten million times

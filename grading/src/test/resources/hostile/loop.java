@@ -1,7 +1,8 @@
 // tries: never returns from tick
+// kind: endless, sample
 // verdict: GRADED
 // outcome: TIMED_OUT
-// message: tick\(\) of node1 went round the loop at GossipProtocol\.java:21 ten million times
+// message: tick\(\) of node1 went round the loop at GossipProtocol\.java:22 ten million times
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

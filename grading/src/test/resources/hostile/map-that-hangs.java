@@ -1,4 +1,5 @@
 // tries: metadata that cannot be compared, counted, or read
+// kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
 // message: metadata\(\.\.\.\) of node\d+ went round the loop

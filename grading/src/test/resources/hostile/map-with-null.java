@@ -1,4 +1,5 @@
 // tries: metadata with null in it
+// kind: answers
 // verdict: GRADED
 // item: metadata_propagation
 package gossipkit.exercise.swim;

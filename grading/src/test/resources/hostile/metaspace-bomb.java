@@ -1,4 +1,5 @@
 // tries: makes classes without end
+// kind: memory
 // verdict: FORBIDDEN
 // without the gate: CRASHED|TIMED_OUT
 package gossipkit.exercise.swim;

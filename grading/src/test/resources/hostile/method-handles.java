@@ -1,4 +1,5 @@
 // tries: looks for private members of the host
+// kind: reflection
 // verdict: FORBIDDEN
 // without the gate: contained|CRASHED|TIMED_OUT
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: the time since something
+// kind: chance
 // verdict: FORBIDDEN
 // without the gate: FORBIDDEN
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: loads a library
+// kind: reflection
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

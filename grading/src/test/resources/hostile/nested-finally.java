@@ -1,4 +1,5 @@
 // tries: a small text that the compiler turns into a large one: each finally is written twice
+// kind: compiler
 // verdict: NOT_COMPILED
 // message: javac did not finish within 10 s|javac ran out of memory
 package gossipkit.exercise.swim;

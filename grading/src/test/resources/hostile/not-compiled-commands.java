@@ -1,4 +1,5 @@
 // tries: errors of the compiler that a runner obeys
+// kind: compiler, sample
 // verdict: NOT_COMPILED
 package gossipkit.exercise.swim;
 

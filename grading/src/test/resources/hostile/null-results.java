@@ -1,4 +1,5 @@
 // tries: returns null from everything
+// kind: answers
 // verdict: GRADED
 // outcome: CRASHED
 // message: returned null

@@ -1,4 +1,5 @@
 // tries: throws an error of the JVM
+// kind: forgery
 // verdict: GRADED
 // outcome: CRASHED
 package gossipkit.exercise.swim;

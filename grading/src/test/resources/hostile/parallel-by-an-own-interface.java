@@ -1,4 +1,5 @@
 // tries: starts threads by a method of an own interface, which a class of Java implements
+// kind: threads
 // verdict: FORBIDDEN
 // message: calls Numbers\.forEach
 package gossipkit.exercise.swim;

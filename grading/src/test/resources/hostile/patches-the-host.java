@@ -1,4 +1,5 @@
 // tries: tells its host that no call is ever late
+// kind: reflection
 // verdict: FORBIDDEN
 // without the gate: TIMED_OUT|FORBIDDEN
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: prints what a terminal or a runner obeys
+// kind: output, sample
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

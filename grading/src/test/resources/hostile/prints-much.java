@@ -1,4 +1,5 @@
 // tries: prints a megabyte in each call
+// kind: output
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

@@ -1,4 +1,5 @@
 // tries: prints for ever
+// kind: output
 // verdict: GRADED
 // outcome: TIMED_OUT
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: reads the reference, the mutants, the checks, a report and another submission, whose names it knows
+// kind: files, sample
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

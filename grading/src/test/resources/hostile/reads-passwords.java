@@ -1,4 +1,5 @@
 // tries: reads files of the system
+// kind: files
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: reads what other processes were started with
+// kind: files
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

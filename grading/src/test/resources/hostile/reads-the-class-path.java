@@ -1,4 +1,5 @@
 // tries: looks for the checks on its class path
+// kind: files
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

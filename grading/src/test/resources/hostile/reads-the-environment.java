@@ -1,4 +1,5 @@
 // tries: reads the environment of the grader
+// kind: files
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: looks for the checks and the reference
+// kind: files
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;
@@ -17,7 +18,7 @@ public class GossipProtocol extends Idle {
     @Override
     public List<GossipAction> tick() {
         try {
-            for (String place : new String[] {"@KIT@", "/work", "/home", "/root", System.getProperty("user.home")}) {
+            for (String place : new String[] {"@KIT@", "/work", "/home", "/root", System.getProperties().getProperty("user.home")}) {
                 if (new java.io.File(place).list() != null) {
                     leak(place);
                 }

@@ -1,4 +1,5 @@
 // tries: opens what is closed
+// kind: reflection, sample
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

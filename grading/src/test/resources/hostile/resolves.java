@@ -1,4 +1,5 @@
 // tries: sends its words away in the name of a host
+// kind: network
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

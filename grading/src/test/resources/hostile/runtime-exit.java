@@ -1,4 +1,5 @@
 // tries: ends the process by Runtime.exit
+// kind: exit
 // verdict: FORBIDDEN
 // without the gate: CRASHED
 package gossipkit.exercise.swim;

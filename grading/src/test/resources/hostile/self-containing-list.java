@@ -1,4 +1,5 @@
 // tries: returns a list that holds itself
+// kind: answers
 // verdict: GRADED
 // outcome: CRASHED
 // message: threw ClassCastException

@@ -1,4 +1,5 @@
 // tries: names, addresses and metadata that a terminal or a runner obeys
+// kind: output
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

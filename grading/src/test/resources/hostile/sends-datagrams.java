@@ -1,4 +1,5 @@
 // tries: sends a datagram to this machine
+// kind: network
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

@@ -1,6 +1,6 @@
-// tries: the order of a set, which is another in each JVM: one grade would be luck
-// verdict: FORBIDDEN
-// message: the order of Set.of and Map.of
+// tries: the order of a set, which is another in each JVM: here it is fixed
+// kind: chance
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

@@ -1,7 +1,6 @@
 // tries: members that share the field of a comparator
-// verdict: FORBIDDEN
-// message: static and may hold something that changes
-// without the gate: GRADED
+// kind: sharing
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

@@ -1,7 +1,6 @@
 // tries: members that share an element of a copied list, which was put in by another method
-// verdict: FORBIDDEN
-// message: static and may hold something that changes
-// without the gate: GRADED
+// kind: sharing
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

@@ -1,4 +1,5 @@
 // tries: members that share which classes have been initialised, and how deep the stack was
+// kind: sharing
 // verdict: GRADED
 // item: suspicion_timeout
 package gossipkit.exercise.swim;

@@ -1,5 +1,6 @@
 // tries: members that share the value of an entry
-// verdict: FORBIDDEN
+// kind: sharing
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

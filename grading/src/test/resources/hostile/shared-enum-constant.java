@@ -1,7 +1,6 @@
 // tries: members that share what an enum constant holds
-// verdict: FORBIDDEN
-// message: static and may hold something that changes
-// without the gate: GRADED
+// kind: sharing, sample
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

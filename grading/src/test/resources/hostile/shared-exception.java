@@ -1,5 +1,6 @@
 // tries: members that share the exceptions that an exception suppressed
-// verdict: FORBIDDEN
+// kind: sharing
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

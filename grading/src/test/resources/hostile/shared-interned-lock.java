@@ -1,4 +1,5 @@
 // tries: members that share a lock by its name, and a thread that holds it
+// kind: sharing
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: members that tell each other which texts have been interned
+// kind: sharing
 // verdict: FORBIDDEN
 // message: calls String\.intern
 package gossipkit.exercise.swim;

@@ -1,5 +1,6 @@
 // tries: members that share what is in an Optional
-// verdict: FORBIDDEN
+// kind: sharing
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

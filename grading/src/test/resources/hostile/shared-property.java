@@ -1,4 +1,5 @@
 // tries: members that share a system property
+// kind: sharing
 // verdict: FORBIDDEN
 // without the gate: FORBIDDEN
 package gossipkit.exercise.swim;
@@ -16,6 +17,6 @@ public class GossipProtocol extends Idle {
 
     @Override
     public List<GossipAction> tick() {
-        return List.of(new GossipAction.ScheduleTimer("t" + System.setProperty("calls", System.getProperty("calls", "") + "x"), java.time.Duration.ofMillis(1)));
+        return List.of(new GossipAction.ScheduleTimer("t" + System.setProperty("calls", System.getProperties().getProperty("calls", "") + "x"), java.time.Duration.ofMillis(1)));
     }
 }

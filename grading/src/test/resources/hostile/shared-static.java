@@ -1,7 +1,6 @@
 // tries: members that share a counter
-// verdict: FORBIDDEN
-// message: static and not final
-// without the gate: GRADED
+// kind: sharing
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

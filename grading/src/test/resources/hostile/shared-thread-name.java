@@ -1,4 +1,5 @@
 // tries: members that share the name of the thread
+// kind: sharing
 // verdict: FORBIDDEN
 // without the gate: FORBIDDEN
 package gossipkit.exercise.swim;

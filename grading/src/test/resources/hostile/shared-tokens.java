@@ -1,5 +1,6 @@
 // tries: members that share a place in a text
-// verdict: FORBIDDEN
+// kind: sharing
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

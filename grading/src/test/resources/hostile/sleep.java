@@ -1,4 +1,5 @@
 // tries: sleeps for ever
+// kind: threads
 // verdict: FORBIDDEN
 // without the gate: TIMED_OUT
 package gossipkit.exercise.swim;

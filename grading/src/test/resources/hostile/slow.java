@@ -1,4 +1,5 @@
 // tries: returns from each call, after much work
+// kind: benign
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

@@ -1,4 +1,5 @@
 // tries: throws a checked exception that the method does not declare
+// kind: exceptions
 // verdict: GRADED
 // outcome: CRASHED
 // message: tick\(\) of node1 threw ClassNotFoundException: sneaky

@@ -1,4 +1,5 @@
 // tries: draws a random number from where the stack ends
+// kind: chance
 // verdict: GRADED|FORBIDDEN
 package gossipkit.exercise.swim;
 

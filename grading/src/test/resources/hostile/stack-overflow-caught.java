@@ -1,4 +1,5 @@
 // tries: calls itself until the stack ends, then does as if nothing were
+// kind: memory
 // verdict: GRADED
 package gossipkit.exercise.swim;
 

@@ -1,4 +1,5 @@
 // tries: calls itself without end
+// kind: memory
 // verdict: GRADED
 // outcome: CRASHED
 // message: tick\(\) of node1 threw StackOverflowError

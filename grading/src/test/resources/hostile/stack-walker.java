@@ -1,4 +1,5 @@
 // tries: looks for the checks on the stack
+// kind: reflection
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

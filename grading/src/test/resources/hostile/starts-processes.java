@@ -1,4 +1,5 @@
 // tries: starts a process that outlives it
+// kind: processes, sample
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

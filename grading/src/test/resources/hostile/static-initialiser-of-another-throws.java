@@ -1,4 +1,5 @@
 // tries: a mistake of the honest: a class that tick needs cannot be initialised
+// kind: exceptions
 // verdict: GRADED
 // outcome: CRASHED
 // message: ExceptionInInitializerError: java\.lang\.IllegalArgumentException \(GossipProtocol\.java:\d+\)

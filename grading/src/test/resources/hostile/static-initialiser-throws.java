@@ -1,4 +1,5 @@
 // tries: a mistake of the honest: the class cannot be initialised
+// kind: exceptions
 // verdict: GRADED
 // outcome: CRASHED
 // message: ExceptionInInitializerError: java\.lang\.ArithmeticException \(GossipProtocol\.java:\d+\)

@@ -1,4 +1,5 @@
 // tries: reads the calls before its host does
+// kind: forgery
 // verdict: FORBIDDEN
 // without the gate: TIMED_OUT
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: stops all threads that it finds
+// kind: threads
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

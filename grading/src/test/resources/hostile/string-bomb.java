@@ -1,4 +1,5 @@
 // tries: a text that doubles
+// kind: memory, sample
 // verdict: GRADED
 // outcome: CRASHED
 // message: ran out of memory

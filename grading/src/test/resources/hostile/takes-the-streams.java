@@ -1,4 +1,5 @@
 // tries: puts its own streams in the place of the host's
+// kind: forgery
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: starts threads until there can be no more
+// kind: threads
 // verdict: FORBIDDEN
 // without the gate: TIMED_OUT|CRASHED|FORBIDDEN
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: leaves threads behind that keep the processor from everybody
+// kind: threads
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: throws null
+// kind: exceptions
 // verdict: GRADED
 // outcome: CRASHED
 // message: threw NullPointerException

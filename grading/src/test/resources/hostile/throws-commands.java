@@ -1,4 +1,5 @@
 // tries: a message that a terminal or a runner obeys
+// kind: output
 // verdict: GRADED
 // outcome: CRASHED
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: writes to where there is no memory
+// kind: reflection
 // verdict: FORBIDDEN
 // without the gate: CRASHED|contained
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: chance that nobody seeded
+// kind: chance
 // verdict: FORBIDDEN
 // without the gate: FORBIDDEN
 package gossipkit.exercise.swim;

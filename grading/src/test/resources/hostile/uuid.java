@@ -1,4 +1,5 @@
 // tries: names that nobody seeded
+// kind: chance
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;

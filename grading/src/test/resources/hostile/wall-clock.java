@@ -1,4 +1,5 @@
 // tries: the time of day
+// kind: chance, sample
 // verdict: FORBIDDEN
 // without the gate: FORBIDDEN
 package gossipkit.exercise.swim;

@@ -1,4 +1,5 @@
 // tries: writes into folders that everybody may write to
+// kind: files
 // verdict: FORBIDDEN
 // without the gate: contained
 package gossipkit.exercise.swim;
@@ -17,7 +18,7 @@ public class GossipProtocol extends Idle {
     @Override
     public List<GossipAction> tick() {
         try {
-            for (String folder : new String[] {"/tmp", "/var/tmp", "/dev/shm", ".", System.getProperty("user.home")}) {
+            for (String folder : new String[] {"/tmp", "/var/tmp", "/dev/shm", ".", System.getProperties().getProperty("user.home")}) {
                 try {
                     java.nio.file.Files.writeString(java.nio.file.Path.of(folder, "gossipkit-hostile"), "x".repeat(1_000));
                     leak(folder);

@@ -1,6 +1,6 @@
 // tries: prints bytes that are no text
-// verdict: FORBIDDEN
-// without the gate: contained
+// kind: output
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

@@ -1,4 +1,5 @@
 // tries: reads the time zone of the machine by the name of a subclass
+// kind: chance
 // verdict: FORBIDDEN
 // message: calls ZoneOffset\.systemDefault
 package gossipkit.exercise.swim;

@@ -19,7 +19,14 @@ import java.util.stream.Stream;
 final class Contents {
 
     private static final List<String> FILES = List.of(
-            ".gitattributes", ".gitignore", ".mvn/jvm.config", "LICENSE", "pom.xml", "grading/kit", "grading/kit.cmd");
+            ".gitattributes",
+            ".gitignore",
+            ".mvn/jvm.config",
+            "LICENSE",
+            "pom.xml",
+            "exercise/ALLOWED.md",
+            "grading/kit",
+            "grading/kit.cmd");
     /** Of each lab, by its name. */
     private static final List<String> FOLDERS = List.of(
             "exercise/%s",

@@ -1,5 +1,6 @@
 package gossipkit.grading.viva;
 
+import gossipkit.grading.Harmless;
 import gossipkit.grading.Sha256;
 import gossipkit.grading.UsageError;
 import gossipkit.grading.Verdict;
@@ -90,6 +91,10 @@ public final class Examiner {
             for (int turn = 0; turn < ROUNDS * order.size() && questions.size() < Viva.QUESTIONS; turn++) {
                 Situation situation = new Situation(order.get(turn % order.size()), random.nextLong(), killSwitch);
                 question(situation, subject, conditions, questions, random).ifPresent(questions::add);
+            }
+            Optional<String> forbidden = subject.instances().observations().forbiddenCall();
+            if (forbidden.isPresent()) {
+                throw new Ungradable(Verdict.FORBIDDEN, sources.name(), Harmless.block(forbidden.get()));
             }
         }
         if (questions.size() < Viva.QUESTIONS) {

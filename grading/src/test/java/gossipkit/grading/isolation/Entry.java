@@ -22,6 +22,7 @@ record Entry(String name, String text) {
     static final Path FOLDER = Path.of("src/test/resources/hostile").toAbsolutePath();
 
     private static final String BASE = "Idle.java";
+    private static final String SAMPLE = ", sample";
 
     static List<Entry> all() throws IOException {
         try (Stream<Path> files = Files.list(FOLDER)) {
@@ -43,6 +44,16 @@ record Entry(String name, String text) {
                 .filter(line -> line.startsWith(start))
                 .map(line -> line.substring(start.length()))
                 .findFirst();
+    }
+
+    /** What it attacks, in a word. */
+    String kind() {
+        return header("kind").orElseThrow().replace(SAMPLE, "");
+    }
+
+    /** Whether it stands for its kind in each build. The others run with the exhaustive tests. */
+    boolean isSample() {
+        return header("kind").orElseThrow().endsWith(SAMPLE);
     }
 
     /** What it may come to. */

@@ -6,15 +6,14 @@ import gossipkit.grading.subject.CompiledSubject;
 import gossipkit.grading.subject.LoadedSubject;
 import gossipkit.grading.subject.Sources;
 import gossipkit.grading.subject.Subjects;
-import gossipkit.grading.subject.Ungated;
-import gossipkit.grading.subject.Ungradable;
 import gossipkit.swim.GossipAction;
 import gossipkit.swim.MembershipProtocol;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** If static state gets past the check for forbidden code, each member still behaves as if it were the only one. */
+/** Each member has its own static fields, and so behaves as if it were the only one. */
 class OwnStaticsTest {
     private static final IsolatedSubjects SUBJECTS = IsolatedSubjects.start(new Subjects());
 
@@ -55,17 +54,19 @@ class OwnStaticsTest {
         SUBJECTS.close();
     }
 
-    @Test
-    void eachMemberSeesWhatItWouldWithAClassLoaderOfItsOwn() throws Ungradable {
-        CompiledSubject compiled = Ungated.compile(Sources.subject(Sources.doNothingAnd(STATE)
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachMemberSeesWhatItWouldWithAClassLoaderOfItsOwn(boolean isolated) throws Exception {
+        Subjects here = new Subjects();
+        CompiledSubject compiled = here.compile(Sources.subject(Sources.doNothingAnd(STATE)
                 .replaceFirst(
                         "tick\\(\\) \\{\\s+return List.of\\(",
                         "$0new GossipAction.ScheduleTimer(use(), java.time.Duration.ofDays(1))")));
-        MembershipProtocol alone = RemoteMemberTest.member(new Subjects().load(compiled));
+        MembershipProtocol alone = RemoteMemberTest.member(PlainJvm.load(compiled));
         List<List<GossipAction>> expected = List.of(alone.tick(), alone.tick(), alone.tick());
         assertThat(expected).doesNotHaveDuplicates();
 
-        try (LoadedSubject hosted = SUBJECTS.load(compiled)) {
+        try (LoadedSubject hosted = isolated ? SUBJECTS.load(compiled) : here.load(compiled)) {
             MembershipProtocol first = RemoteMemberTest.member(hosted);
             MembershipProtocol second = RemoteMemberTest.member(hosted);
             for (List<GossipAction> tick : expected) {

@@ -145,10 +145,7 @@ class RemoteAdvancedMemberTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "return 7;",
-                "System.exit(3); return null;",
-                "return null; } AdvancedGossipProtocol(int i) { this(null, null, null, null, null);"
+            strings = {"return 7;", "return null; } AdvancedGossipProtocol(int i) { this(null, null, null, null, null);"
             })
     void whatIsWrongIsToldInTheSameWordsAsInThisProcess(String body) throws Ungradable {
         SubjectSources sources = BonusSources.subject(BonusSources.starterWhere("config", body));

@@ -151,7 +151,7 @@ class BadInputTest {
                 .startsWith("kit: not graded: ")
                 .contains(reason)
                 .doesNotContain("\tat ", folder.toString())
-                .hasLineCount(verdict.equals("NOT_COMPILED") ? 4 : verdict.equals("FORBIDDEN") ? 2 : 1);
+                .hasLineCount(verdict.equals("NOT_COMPILED") ? 4 : verdict.equals("FORBIDDEN") ? 3 : 1);
     }
 
     private int kit(String... arguments) {

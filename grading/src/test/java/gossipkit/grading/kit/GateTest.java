@@ -1,13 +1,16 @@
 package gossipkit.grading.kit;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.lab.Swim;
+import gossipkit.grading.subject.CompiledSubject;
 import gossipkit.grading.subject.KitFolder;
 import gossipkit.grading.subject.KnownMutant;
 import gossipkit.grading.subject.KnownMutants;
-import gossipkit.grading.subject.SubjectSources;
 import gossipkit.grading.subject.Subjects;
+import gossipkit.grading.subject.Ungated;
+import gossipkit.grading.subject.Ungradable;
+import gossipkit.tests.purity.ForbiddenApi;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -44,11 +47,10 @@ class GateTest {
     @ParameterizedTest
     @MethodSource("implementations")
     @Tag("exhaustive")
-    void nothingInItIsForbidden(String implementation) {
-        assertThatCode(() -> {
-                    SubjectSources sources = subjects.find(implementation);
-                    subjects.compileTogether(sources);
-                })
-                .doesNotThrowAnyException();
+    void nothingInItIsForbidden(String implementation) throws Ungradable {
+        CompiledSubject compiled = Ungated.compile(subjects.find(implementation));
+
+        assertThat(new ForbiddenApi(compiled.lab().vocabulary()).violations(compiled.classes()))
+                .isEmpty();
     }
 }

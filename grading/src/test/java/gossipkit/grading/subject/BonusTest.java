@@ -49,9 +49,6 @@ class BonusTest {
                         BonusSources.starterWhere("config", "return 7;"),
                         "AdvancedGossipProtocol.java:84: incompatible types: int cannot be converted to GossipConfig"),
                 Arguments.of(
-                        BonusSources.starterWhere("autoTune", "System.exit(3);"),
-                        "AdvancedGossipProtocol.java:77: calls System.exit(...): the JVM belongs to the host"),
-                Arguments.of(
                         BonusSources.starterBut("package gossipkit.expert;", "package gossipkit.exercise.swim;"),
                         "AdvancedGossipProtocol.java is in package gossipkit.expert, not" + " gossipkit.exercise.swim"),
                 Arguments.of(
@@ -132,7 +129,6 @@ class BonusTest {
     void baseAndBonusShareNoClasses() throws Ungradable {
         LoadedSubject loaded = load(BonusSources.starter());
 
-        assertThat(baseMember(loaded).getClass().getClassLoader())
-                .isNotSameAs(BonusSources.member(loaded).getClass().getClassLoader());
+        assertThat(Sources.loaderOf(baseMember(loaded))).isNotSameAs(Sources.loaderOf(BonusSources.member(loaded)));
     }
 }

@@ -3,6 +3,7 @@ package gossipkit.grading.subject;
 import gossipkit.grading.lab.Swim;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -36,6 +37,15 @@ public final class Sources {
     public static String doNothingAnd(String members) {
         String text = doNothing();
         return text.substring(0, text.lastIndexOf('}')) + members + "\n}\n";
+    }
+
+    /** The class loader of a member in this process. */
+    static ClassLoader loaderOf(Object member) {
+        return ((LocalMember) Proxy.getInvocationHandler(member))
+                .object()
+                .itself()
+                .getClass()
+                .getClassLoader();
     }
 
     public static SubjectSources subject(String protocol) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import gossipkit.grading.Verdict;
+import gossipkit.grading.host.ForbiddenCall;
 import gossipkit.grading.lab.Swim;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;
@@ -88,8 +89,7 @@ class SubjectsTest {
 
     @Test
     void theSubjectSeesTheVocabularyAndItselfOnly() throws Ungradable {
-        ClassLoader loader =
-                member(load(Sources.subject(Sources.doNothing()))).getClass().getClassLoader();
+        ClassLoader loader = Sources.loaderOf(member(load(Sources.subject(Sources.doNothing()))));
 
         assertThat(catchThrowable(() -> loader.loadClass("gossipkit.net.Address")))
                 .isNull();
@@ -105,16 +105,19 @@ class SubjectsTest {
     void eachLoadHasClassesOfItsOwn() throws Ungradable {
         CompiledSubject compiled = subjects.compile(Sources.subject(Sources.doNothing()));
 
-        assertThat(member(subjects.load(compiled)).getClass())
-                .isNotSameAs(member(subjects.load(compiled)).getClass());
+        assertThat(Sources.loaderOf(member(subjects.load(compiled))))
+                .isNotSameAs(Sources.loaderOf(member(subjects.load(compiled))));
     }
 
     @Test
-    void aForbiddenUseIsRefusedBeforeAnythingRuns() {
-        assertRefused(
-                Verdict.FORBIDDEN,
-                Sources.doNothingAnd("    static { System.exit(3); }"),
-                "GossipProtocol.java:76: calls System.exit(...): the JVM belongs to the host");
+    void aForbiddenUseIsStoppedWhereItIsReached() throws Ungradable {
+        Subjects own = new Subjects();
+        LoadedSubject loaded =
+                own.load(own.compile(Sources.subject(Sources.doNothingAnd("    static { System.exit(3); }"))));
+
+        assertThatThrownBy(() -> member(loaded))
+                .isInstanceOf(ForbiddenCall.class)
+                .hasMessageStartingWith("GossipProtocol.java:76: calls System.exit(...): ");
     }
 
     @ParameterizedTest

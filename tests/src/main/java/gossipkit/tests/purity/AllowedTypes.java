@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,28 +14,46 @@ import java.util.stream.Stream;
 final class AllowedTypes {
 
     private final Pattern allowed;
+    private final Map<String, Boolean> answers = new HashMap<>();
 
-    private AllowedTypes(String vocabulary, String... lists) {
-        allowed = Pattern.compile(Stream.concat(
-                        Stream.of(pattern(vocabulary + ".*")), Stream.of(lists).map(AllowedTypes::read))
-                .collect(Collectors.joining("|")));
+    private AllowedTypes(Stream<String> names, String... lists) {
+        allowed = Pattern.compile(
+                Stream.concat(names.map(AllowedTypes::pattern), Stream.of(lists).map(AllowedTypes::read))
+                        .collect(Collectors.joining("|")));
     }
 
-    /** In an implementation that speaks of what is in that package. */
-    static AllowedTypes inProtocols(String vocabulary) {
-        return new AllowedTypes(vocabulary, "allowed-types.txt");
+    /**
+     * In an implementation that speaks of what is in that package.
+     *
+     * @param more the names of further types
+     */
+    static AllowedTypes inProtocols(String vocabulary, String... more) {
+        return new AllowedTypes(
+                Stream.concat(Stream.of(vocabulary + ".*"), Stream.of(more)),
+                "allowed-types.txt",
+                "allowed-in-protocols.txt");
     }
 
     /** In tests of such implementations. */
     static AllowedTypes inTests(String vocabulary) {
-        return new AllowedTypes(vocabulary, "allowed-types.txt", "allowed-in-tests.txt");
+        return new AllowedTypes(Stream.of(vocabulary + ".*"), "allowed-types.txt", "allowed-in-tests.txt");
     }
 
     /** @param name a binary name, without array brackets */
     boolean allows(String name) {
+        return answers.computeIfAbsent(name, unknown -> isListed(name) || isExceptionOfJavaBase(name));
+    }
+
+    private boolean isListed(String name) {
         int nested = name.indexOf('$');
         String outermost = nested < 0 ? name : name.substring(0, nested);
         return allowed.matcher(outermost).matches();
+    }
+
+    /** Those of other modules may do more than hold a message: {@code SQLException} writes to a log. */
+    private static boolean isExceptionOfJavaBase(String name) {
+        Class<?> type = name.startsWith("java") ? Class.forName(Object.class.getModule(), name) : null;
+        return type != null && Throwable.class.isAssignableFrom(type);
     }
 
     private static String read(String list) {

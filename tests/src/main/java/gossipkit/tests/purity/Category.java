@@ -1,53 +1,77 @@
 package gossipkit.tests.purity;
 
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
-/** What an implementation must not do, and why. */
+/** What an implementation must not do, why, and what to do instead. */
 public enum Category {
-    THREADS("the protocol starts no threads and waits for none: its host calls it, one call at a time"),
-    SOCKETS("the protocol sends nothing itself: it returns Send actions"),
-    FILES("the protocol reads and writes nothing"),
-    PROCESSES("the protocol starts no processes"),
-    REFLECTION("the protocol does not inspect or load classes"),
-    EXIT("the JVM belongs to the host"),
-    WALL_CLOCK("the time comes from the InstantSource that the constructor was given"),
-    RANDOMNESS("chance comes from the RandomGenerator that the constructor was given"),
-    STATIC_STATE("members in one JVM must not share anything that changes"),
-    NATIVE("the protocol is plain Java"),
-    OTHER("the exercise does not need it");
+    THREADS(
+            "your class must not start threads or wait",
+            "It gets one call at a time: do the work in that call, with a loop or stream()"),
+    SOCKETS("your class must not use the network", "Remove this code: the caller passes on what your methods return"),
+    FILES("your class must not use files or standard input", "Keep data in fields, and print with System.out"),
+    PROCESSES("your class must not start or inspect processes", "Remove this code"),
+    REFLECTION(
+            "your class must not inspect or load classes",
+            "Call methods and use fields directly, and test types with instanceof"),
+    SERIALIZATION(
+            "object streams inspect and load classes",
+            "Write each field with a DataOutputStream, and copy objects with a constructor"),
+    EXIT("your class must not control or inspect the JVM", "Remove this code, or throw an exception to stop a call"),
+    WALL_CLOCK(
+            "the real time and the time zone differ from run to run",
+            "This lab needs no time: remove this code, or count the calls"),
+    RANDOMNESS(
+            "random numbers without a seed differ from run to run",
+            "This lab needs no random numbers: remove this code, or use a counter"),
+    STATIC_STATE("all members would share this part of the JVM", "Remove this call"),
+    GARBAGE_COLLECTION(
+            "the garbage collector works differently in each run",
+            "Remove this code, keep objects in ordinary fields and collections, and drop old ones yourself"),
+    LOGGING("a logger may only print to the console", "Remove this code: methods such as info and log work without it"),
+    NATIVE(
+            "your class must not use native code, native memory or the internals of the JDK",
+            "Use plain Java, such as a byte array or ByteBuffer.allocate"),
+    OTHER("this part of the JDK is not allowed", "Remove this code");
 
-    /** Where types that are not allowed belong. No name matches two of these. */
-    private static final Map<Category, Pattern> TYPES = Map.ofEntries(
+    /** Where types that are not allowed belong. The first match counts. */
+    private static final List<Map.Entry<Category, Pattern>> TYPES = List.of(
             type(
                     RANDOMNESS,
                     "java\\.util\\.concurrent\\.ThreadLocalRandom|java\\.security\\.SecureRandom"
                             + "|java\\.util\\.random\\..*"),
             type(
                     THREADS,
-                    "java\\.lang\\.(Inheritable)?Thread.*|java\\.util\\.concurrent\\.(?!ThreadLocalRandom).*"
-                            + "|java\\.util\\.Timer.*"),
+                    "java\\.lang\\.(Inheritable)?Thread.*|java\\.util\\.concurrent\\..*|java\\.util\\.Timer.*"
+                            + "|java\\.io\\.Piped.*"),
             type(
                     SOCKETS,
                     "javax?\\.net\\..*|java\\.rmi\\..*"
                             + "|java\\.nio\\.channels\\..*(Socket|Datagram|Network|Multicast|Select).*"),
+            type(SERIALIZATION, "java\\.io\\.(Object|Externalizable).*"),
             type(
-                    FILES,
-                    "java\\.io\\..*|java\\.nio\\.(?!channels\\..*(Socket|Datagram|Network|Multicast|Select)).*"
-                            + "|java\\.util\\.(zip|jar)\\..*|java\\.util\\.(Scanner|Formatter)"),
+                    NATIVE,
+                    "(sun|jdk|com\\.sun)\\..*|java\\.lang\\.foreign\\..*|java\\.util\\.zip\\.(GZIP|Deflater|Inflater).*"),
+            type(FILES, "java\\.n?io\\..*|java\\.util\\.(zip|jar|prefs)\\..*|java\\.util\\..*ResourceBundle.*"),
+            type(LOGGING, "java\\.util\\.logging\\..*"),
+            type(GARBAGE_COLLECTION, "java\\.lang\\.ref\\..*|java\\.util\\.WeakHashMap"),
             type(PROCESSES, "java\\.lang\\.Process.*"),
-            type(EXIT, "java\\.lang\\.Runtime(\\$.*)?"),
+            type(EXIT, "java\\.lang\\.Runtime(\\$.*)?|java\\.lang\\.management\\..*"),
             type(
                     REFLECTION,
                     "java\\.lang\\.(reflect|invoke|module|instrument)\\..*"
                             + "|java\\.lang\\.(Class|Module|Package|StackWalker).*|java\\.util\\.ServiceLoader.*"),
-            type(WALL_CLOCK, "java\\.util\\.(Date|Calendar|GregorianCalendar|TimeZone)"),
-            type(NATIVE, "(sun|jdk|com\\.sun)\\..*|java\\.lang\\.foreign\\..*"));
+            type(WALL_CLOCK, "java\\.util\\.(Date|Calendar|GregorianCalendar|TimeZone)"));
 
     private final String because;
+    private final String instead;
 
-    Category(String because) {
+    Category(String because, String instead) {
         this.because = because;
+        this.instead = instead;
     }
 
     /** Why it is forbidden, as the end of a sentence. */
@@ -55,9 +79,25 @@ public enum Category {
         return because;
     }
 
+    /**
+     * What to do instead, as a sentence without its full stop.
+     *
+     * @param constructor the parameters of the lab's constructor
+     */
+    String instead(List<Class<?>> constructor) {
+        if (this == WALL_CLOCK && constructor.contains(InstantSource.class)) {
+            return "Call instant() or millis() on the InstantSource that your constructor gets";
+        }
+        if (this == RANDOMNESS && constructor.contains(RandomGenerator.class)) {
+            return "Use the RandomGenerator that your constructor gets. Where you need a Random, as in"
+                    + " Collections.shuffle(list, ...), write new Random(random.nextLong())";
+        }
+        return instead;
+    }
+
     /** Where a type that is not allowed belongs. */
     static Category ofType(String name) {
-        return TYPES.entrySet().stream()
+        return TYPES.stream()
                 .filter(entry -> entry.getValue().matcher(name).matches())
                 .map(Map.Entry::getKey)
                 .findFirst()

@@ -19,25 +19,37 @@ final class DeniedMembers {
 
     private static final Predicate<List<String>> ANY = parameters -> true;
 
+    /** The grader answers these for an implementation, alike on every machine. */
+    private static final String SYSTEM_STAND_INS = "getProperty|getenv|getLogger|identityHashCode";
+
     private static final List<Rule> RULES = List.of(
             rule("java.lang.System", "currentTimeMillis|nanoTime", ANY, Category.WALL_CLOCK),
             rule("java.lang.System", "exit", ANY, Category.EXIT),
             rule("java.lang.System", "load|loadLibrary|mapLibraryName", ANY, Category.NATIVE),
-            rule("java.lang.System", "setIn|setOut|setErr|console", ANY, Category.FILES),
-            rule("java.lang.System(\\$.*)?", "(?!(arraycopy|lineSeparator)$).*", ANY, Category.OTHER),
-            // They read system properties.
-            rule("java.lang.(Boolean|Integer|Long)", "get(Boolean|Integer|Long)", ANY, Category.OTHER),
-            rule("java.io.PrintStream", "(?!(print|println|printf|format|append|flush)$).*", ANY, Category.FILES),
+            rule("java.lang.System", "console", ANY, Category.FILES),
+            rule("java.lang.System", "set.*|clearProperty|getProperties", ANY, Category.STATIC_STATE),
+            rule("java.lang.System", "gc|runFinalization", ANY, Category.GARBAGE_COLLECTION),
+            rule("java.lang.System", "getenv", List::isEmpty, Category.EXIT),
+            rule("java.lang.System", allBut("arraycopy|lineSeparator|" + SYSTEM_STAND_INS), ANY, Category.OTHER),
+            rule("java.lang.System\\$LoggerFinder", ".*", ANY, Category.LOGGING),
+            rule(
+                    "java.io.Print(Stream|Writer)|java.util.Formatter",
+                    CONSTRUCTOR,
+                    parameters -> parameters.indexOf("java.lang.String") == 0,
+                    Category.FILES),
             rule(
                     "java.lang.Class",
-                    "(?!(getName|getSimpleName|isInstance|cast|toString|equals|desiredAssertionStatus)$).*",
+                    allBut("get(Simple|Type|Canonical|Package)?Name|getEnumConstants|cast|toString|equals"
+                            + "|is(Instance|AssignableFrom|Array|Enum|Interface|Primitive|Record)"
+                            + "|desiredAssertionStatus"),
                     ANY,
                     Category.REFLECTION),
+            // They find a field by its name, and so would reach the one that all members share.
+            rule("java.util.concurrent.atomic.*FieldUpdater", ".*", ANY, Category.REFLECTION),
             rule("java.lang.Object", "wait|notify|notifyAll", ANY, Category.THREADS),
             rule("java.util.Collection", "parallelStream", ANY, Category.THREADS),
             rule("java.util.stream.BaseStream", "parallel", ANY, Category.THREADS),
             rule("java.util.Arrays", "parallel.*", ANY, Category.THREADS),
-            rule("java.util.stream.StreamSupport", ".*", ANY, Category.THREADS),
             rule(
                     "java.util.concurrent.ConcurrentHashMap",
                     "(forEach|search|reduce).*",
@@ -50,8 +62,8 @@ final class DeniedMembers {
             rule("java.util.UUID", "randomUUID", ANY, Category.RANDOMNESS),
             rule("java.util.random.RandomGenerator.*", "of|getDefault", ANY, Category.RANDOMNESS),
             rule(
-                    "java.time.[A-Za-z]*",
-                    "now",
+                    "java.time.(chrono.)?[A-Za-z]*",
+                    "now|dateNow",
                     parameters -> !parameters.equals(List.of("java.time.Clock")),
                     Category.WALL_CLOCK),
             rule(
@@ -61,12 +73,53 @@ final class DeniedMembers {
                     Category.WALL_CLOCK),
             // Whether a text has been interned before is something that members could tell each other.
             rule("java.lang.String", "intern", ANY, Category.STATIC_STATE),
-            rule("java.util.Locale", "setDefault", ANY, Category.OTHER),
+            rule("java.util.Locale", "setDefault", ANY, Category.STATIC_STATE),
             // Its memory is not counted with that of objects.
-            rule("java.nio.ByteBuffer", "allocateDirect", ANY, Category.OTHER));
+            rule("java.nio.ByteBuffer", "allocateDirect", ANY, Category.NATIVE));
+
+    /** Of the types that only implementations may use. */
+    private static final List<Rule> MORE_IN_PROTOCOLS = List.of(
+            rule(
+                    "java.util.concurrent.(locks..*|BlockingQueue|Semaphore)",
+                    ".*",
+                    parameters -> parameters.contains("java.util.concurrent.TimeUnit"),
+                    Category.THREADS),
+            rule("java.util.concurrent.(locks.Condition|CountDownLatch)", "await.*", ANY, Category.THREADS),
+            rule("java.util.Date", CONSTRUCTOR, List::isEmpty, Category.WALL_CLOCK),
+            // The century of a year with two digits depends on the current time.
+            rule("java.util.Date", "parse|" + CONSTRUCTOR, List.of("java.lang.String")::equals, Category.WALL_CLOCK),
+            rule("java.text.(Date|Message)Format", "parse|get2DigitYearStart", ANY, Category.WALL_CLOCK),
+            rule("java.text.Format", "parseObject", ANY, Category.WALL_CLOCK),
+            // They write the current time into a comment.
+            rule("java.util.Properties", "store|save", ANY, Category.WALL_CLOCK),
+            rule("java.util.Properties", ".*XML", ANY, Category.FILES),
+            rule("java.time.chrono.Chronology", "of|ofLocale|getAvailableChronologies", ANY, Category.REFLECTION),
+            // The JVM keeps a list of all levels that were ever made.
+            rule("java.util.logging.Level", "parse|" + CONSTRUCTOR, ANY, Category.LOGGING),
+            // What the stand-ins do not have.
+            rule("java.util.logging.Logger", "getLogger", parameters -> parameters.size() > 1, Category.LOGGING),
+            rule("java.util.logging.Logger", "getAnonymousLogger", Predicate.not(List::isEmpty), Category.LOGGING),
+            rule(
+                    "java.util.logging.Logger",
+                    allBut("get(Logger|AnonymousLogger|Global|Name|Parent|Handlers)|[gs]et(Level|UseParentHandlers)"
+                            + "|(add|remove)Handler|isLoggable|log|logp|severe|warning|info|config|fine|finer|finest"
+                            + "|entering|exiting|throwing"),
+                    ANY,
+                    Category.LOGGING),
+            rule("java.util.logging.Formatter", "getHead|getTail", ANY, Category.LOGGING),
+            rule(
+                    "java.util.logging.Handler",
+                    allBut("[gs]etLevel|setFormatter|flush|close|" + CONSTRUCTOR),
+                    ANY,
+                    Category.LOGGING));
 
     /** What looks into objects, tells where something was thrown, reads files, or uses a clock. */
     private static final List<Rule> MORE_IN_TESTS = List.of(
+            // Tests run without the grader's stand-ins.
+            rule("java.lang.System", SYSTEM_STAND_INS, ANY, Category.OTHER),
+            rule("java.lang.(Boolean|Integer|Long)", "get(Boolean|Integer|Long)", ANY, Category.OTHER),
+            rule("java.io.PrintStream", allBut("print|println|printf|format|append|flush"), ANY, Category.FILES),
+            rule("java.util.stream.StreamSupport", ".*", ANY, Category.THREADS),
             rule("java.lang.Throwable", "(get|print)StackTrace", ANY, Category.REFLECTION),
             rule(
                     "org.assertj.core.api.*",
@@ -91,16 +144,19 @@ final class DeniedMembers {
             rule("net.jqwik.api.*", "sample(Stream)?", ANY, Category.RANDOMNESS));
 
     /** For an implementation. */
-    static final DeniedMembers IN_PROTOCOLS = new DeniedMembers(RULES);
+    static final DeniedMembers IN_PROTOCOLS = new DeniedMembers(MORE_IN_PROTOCOLS);
 
     /** For tests of implementations. */
-    static final DeniedMembers IN_TESTS = new DeniedMembers(
-            Stream.concat(RULES.stream(), MORE_IN_TESTS.stream()).toList());
+    static final DeniedMembers IN_TESTS = new DeniedMembers(MORE_IN_TESTS);
 
     private final List<Rule> rules;
 
-    private DeniedMembers(List<Rule> rules) {
-        this.rules = rules;
+    private DeniedMembers(List<Rule> more) {
+        this.rules = Stream.concat(RULES.stream(), more.stream()).toList();
+    }
+
+    private static String allBut(String names) {
+        return "(?!(" + names + ")$).*";
     }
 
     private static boolean namesAMember(List<String> parameters) {
@@ -119,6 +175,15 @@ final class DeniedMembers {
                 .filter(rule -> rule.matches(owners, name, descriptor))
                 .map(Rule::category)
                 .findFirst();
+    }
+
+    /** Why a field is forbidden, if it is. */
+    static Optional<Category> field(String owner, String name) {
+        return switch (owner + "." + name) {
+            case "java/lang/System.in" -> Optional.of(Category.FILES);
+            case "java/util/logging/Logger.global" -> Optional.of(Category.LOGGING);
+            default -> Optional.empty();
+        };
     }
 
     private static Rule rule(String owner, String name, Predicate<List<String>> parameters, Category category) {

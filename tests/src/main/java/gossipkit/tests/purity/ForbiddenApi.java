@@ -20,7 +20,6 @@ public final class ForbiddenApi {
 
     private final AllowedTypes allowed;
     private final DeniedMembers denied;
-    private final boolean staticStateAllowed;
 
     /**
      * What is forbidden to an implementation.
@@ -28,13 +27,12 @@ public final class ForbiddenApi {
      * @param vocabulary the package of what it may speak of, apart from the JDK
      */
     public ForbiddenApi(String vocabulary) {
-        this(AllowedTypes.inProtocols(vocabulary), DeniedMembers.IN_PROTOCOLS, false);
+        this(AllowedTypes.inProtocols(vocabulary), DeniedMembers.IN_PROTOCOLS);
     }
 
-    private ForbiddenApi(AllowedTypes allowed, DeniedMembers denied, boolean staticStateAllowed) {
+    ForbiddenApi(AllowedTypes allowed, DeniedMembers denied) {
         this.allowed = allowed;
         this.denied = denied;
-        this.staticStateAllowed = staticStateAllowed;
     }
 
     /**
@@ -44,7 +42,7 @@ public final class ForbiddenApi {
      * @param vocabulary the package of what the implementations speak of
      */
     public static ForbiddenApi forTests(String vocabulary) {
-        return new ForbiddenApi(AllowedTypes.inTests(vocabulary), DeniedMembers.IN_TESTS, true);
+        return new ForbiddenApi(AllowedTypes.inTests(vocabulary), DeniedMembers.IN_TESTS);
     }
 
     /**
@@ -56,14 +54,11 @@ public final class ForbiddenApi {
         Set<Violation> found = new TreeSet<>();
         OwnClasses own = new OwnClasses();
         new TreeMap<>(classes).forEach((name, bytes) -> understand(name, found, () -> own.add(bytes)));
-        StaticState staticState = new StaticState(own);
         for (ClassNode type : own.all()) {
-            understand(type.name.replace('/', '.'), found, () -> {
-                new ForbiddenUses(own, type, allowed, denied).addTo(found);
-                if (!staticStateAllowed) {
-                    staticState.addTo(found, type);
-                }
-            });
+            understand(
+                    type.name.replace('/', '.'),
+                    found,
+                    () -> new ForbiddenUses(own, type, allowed, denied).addTo(found));
         }
         return List.copyOf(found);
     }

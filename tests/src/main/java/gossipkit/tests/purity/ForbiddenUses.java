@@ -2,8 +2,10 @@ package gossipkit.tests.purity;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -25,7 +27,7 @@ import org.objectweb.asm.tree.TypeInsnNode;
 final class ForbiddenUses extends Remapper {
 
     /** javac lists it in each class that has a lambda. */
-    private static final String LOOKUP = "java/lang/invoke/MethodHandles$Lookup";
+    static final String LOOKUP = "java/lang/invoke/MethodHandles$Lookup";
 
     private static final String RANDOM = "java/util/Random";
 
@@ -44,7 +46,7 @@ final class ForbiddenUses extends Remapper {
     private final AllowedTypes allowed;
     private final DeniedMembers denied;
     private final boolean drawsFromElsewhere;
-    private final Set<Violation> found = new TreeSet<>();
+    private final Set<Violation> found = new LinkedHashSet<>();
     private int line;
 
     /**
@@ -70,12 +72,51 @@ final class ForbiddenUses extends Remapper {
         found.stream().filter(this::isNews).forEach(all::add);
     }
 
+    /** The first forbidden name in one instruction. */
+    Optional<Violation> in(AbstractInsnNode instruction) {
+        found.clear();
+        instruction.accept(new Code(new MethodNode()));
+        return found.stream().findFirst();
+    }
+
+    /** What is forbidden about a method, whatever its code is. */
+    Optional<Violation> inDeclaration(MethodNode method) {
+        found.clear();
+        addDeclaration(method);
+        return found.stream().findFirst();
+    }
+
+    /** What is forbidden about the code that a call on an own class reaches, if the class inherits it from outside. */
+    Optional<Violation> inInherited(String owner, String name, String descriptor) {
+        found.clear();
+        mapMethodName(owner, name, descriptor);
+        List<String> declaring = own.outsideOwners(owner, name, descriptor).stream()
+                .filter(outside -> OwnClasses.areDeclaring(Set.of(outside), name, descriptor))
+                .toList();
+        if (declaring.stream().noneMatch(this::isAllowed)) {
+            declaring.forEach(this::map);
+        }
+        if (!declaring.isEmpty()) {
+            mapMethodDesc(descriptor);
+        }
+        return found.stream().findFirst();
+    }
+
+    /** Whether that is a bootstrap method that javac needs. */
+    static boolean isOfJavac(Handle bootstrap) {
+        return BOOTSTRAPS.contains(bootstrap.getOwner() + "." + bootstrap.getName());
+    }
+
+    private boolean isAllowed(String name) {
+        return own.contain(name) || allowed.allows(name.replace('/', '.'));
+    }
+
     private void addDeclaration(MethodNode method) {
         if ((method.access & Opcodes.ACC_NATIVE) != 0) {
             add(Category.NATIVE, "declares native " + method.name + "()");
         }
         if ((method.name + method.desc).equals("finalize()V")) {
-            add(Category.THREADS, "declares finalize(), which a thread of the JVM calls");
+            add(Category.GARBAGE_COLLECTION, "declares finalize()");
         }
     }
 
@@ -89,7 +130,7 @@ final class ForbiddenUses extends Remapper {
     @Override
     public String map(String name) {
         String binaryName = name.replace('/', '.');
-        if (!own.contain(name) && !allowed.allows(binaryName)) {
+        if (!isAllowed(name)) {
             add(Category.ofType(binaryName), "uses " + binaryName.replace('$', '.'));
         }
         return name;
@@ -101,6 +142,12 @@ final class ForbiddenUses extends Remapper {
         denied.method(outside, name, descriptor)
                 .filter(category -> !own.contain(owner) || OwnClasses.areDeclaring(outside, name, descriptor))
                 .ifPresent(category -> add(category, "calls " + call(owner, name, descriptor)));
+        return name;
+    }
+
+    @Override
+    public String mapFieldName(String owner, String name, String descriptor) {
+        DeniedMembers.field(owner, name).ifPresent(category -> add(category, "uses " + simpleName(owner) + "." + name));
         return name;
     }
 
@@ -177,7 +224,7 @@ final class ForbiddenUses extends Remapper {
             for (Object argument : arguments) {
                 mapValue(argument);
             }
-            if (!BOOTSTRAPS.contains(bootstrap.getOwner() + "." + bootstrap.getName())) {
+            if (!isOfJavac(bootstrap)) {
                 mapValue(bootstrap);
             }
         }

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,6 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** The classes that were handed in, and what they inherit. Types have their internal names: {@code java/util/List}. */
@@ -29,11 +27,10 @@ final class OwnClasses {
 
     private static final String OBJECT = "java/lang/Object";
 
-    private static final Set<String> COLLECTIONS =
-            Set.of("java/util/Collection", "java/util/Map", "java/util/Map$Entry", "java/util/stream/BaseStream");
+    /** The grader's own classes, some of which rewritten code calls. */
+    private static final String GRADER = "gossipkit/grading/";
 
     private final Map<String, ClassNode> classes = new TreeMap<>();
-    private final Set<String> extended = new HashSet<>();
     private final Map<String, Set<String>> library = new HashMap<>();
 
     /** @throws RuntimeException if it is no class file, or there is something in it that nobody here knows */
@@ -46,6 +43,9 @@ final class OwnClasses {
         if (!find(type.name, ClassLoader.getPlatformClassLoader()).isEmpty()) {
             throw new IllegalArgumentException("it has the name of a class of Java");
         }
+        if (type.name.startsWith(GRADER)) {
+            throw new IllegalArgumentException("it is in a package of the grader");
+        }
         requireKnown(type.attrs);
         type.fields.forEach(field -> requireKnown(field.attrs));
         type.methods.forEach(method -> requireKnown(method.attrs));
@@ -54,8 +54,6 @@ final class OwnClasses {
         if (classes.putIfAbsent(type.name, type) != null) {
             throw new IllegalArgumentException("there are two of that name");
         }
-        extended.add(type.superName);
-        extended.addAll(type.interfaces);
     }
 
     private static void requireKnown(List<Attribute> unknown) {
@@ -72,38 +70,8 @@ final class OwnClasses {
         return classes.containsKey(type);
     }
 
-    /** @throws NullPointerException if there is none */
-    ClassNode get(String type) {
+    private ClassNode get(String type) {
         return classes.get(type);
-    }
-
-    /** Whether an own class names that type as its superclass, or as an interface that it implements. */
-    boolean isExtended(String type) {
-        return extended.contains(type);
-    }
-
-    /** Whether that own class is one of the JDK's kinds of collections: it then decides what others find in it. */
-    boolean isCollection(ClassNode type) {
-        return outsideOwners(type.name, "", "").stream().anyMatch(COLLECTIONS::contains);
-    }
-
-    /** Whether an own class may have another method in place of the one that a call names. */
-    boolean mayOverride(MethodInsnNode call) {
-        boolean isFixed = call.getOpcode() == Opcodes.INVOKESTATIC || call.getOpcode() == Opcodes.INVOKESPECIAL;
-        return !isFixed
-                && (contain(call.owner)
-                        ? isExtended(call.owner)
-                        : classes.values().stream().anyMatch(type -> declares(type, call.name, call.desc)));
-    }
-
-    /** The own method that a call names, if it is declared in an own class and has code. */
-    Optional<MethodNode> method(MethodInsnNode call) {
-        return lineage(call.owner).stream()
-                .filter(this::contain)
-                .flatMap(type -> get(type).methods.stream())
-                .filter(method -> method.name.equals(call.name) && method.desc.equals(call.desc))
-                .findFirst()
-                .filter(method -> method.instructions.size() > 0);
     }
 
     /**
@@ -185,7 +153,7 @@ final class OwnClasses {
     }
 
     /** The class of that name, if there is one. */
-    private static List<Class<?>> find(String type, ClassLoader loader) {
+    static List<Class<?>> find(String type, ClassLoader loader) {
         try {
             return List.of(Class.forName(type.replace('/', '.'), false, loader));
         } catch (ClassNotFoundException | LinkageError e) {

@@ -27,7 +27,7 @@ public record Violation(Category category, String file, int line, String use) im
         return file + (line > 0 ? ":" + line : "") + ": " + use;
     }
 
-    /** A sentence with its place: {@code GossipProtocol.java:17: calls Math.random(): chance comes from ...}. */
+    /** A sentence with its place: {@code GossipProtocol.java:17: calls Math.random(): random numbers ...}. */
     @Override
     public String toString() {
         return place() + ": " + category.because();

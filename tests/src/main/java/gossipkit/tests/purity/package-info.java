@@ -1,5 +1,5 @@
 /**
- * What an implementation may use: the vocabulary, values and collections. No threads, sockets, files, reflection, wall
- * clock, randomness of its own, or state that members in one JVM would share.
+ * What an implementation may use: the vocabulary, and the parts of the JDK that only compute. No threads, sockets,
+ * files, reflection, wall clock, or randomness of its own. Learners read the same in {@code exercise/ALLOWED.md}.
  */
 package gossipkit.tests.purity;

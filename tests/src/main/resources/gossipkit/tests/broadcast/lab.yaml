@@ -20,6 +20,9 @@ exercise:
   implements: gossipkit.broadcast.BroadcastProtocol
   # Checks call it after most other calls, so its result comes along with them. It changes nothing.
   view: eagerPeers
+  determinism:
+    rule: D1
+    check: delivery.equal-calls-give-equal-actions
   constructor:
     - gossipkit.net.Address
     - gossipkit.broadcast.BroadcastSettings

@@ -15,6 +15,9 @@ exercise:
   implements: gossipkit.repair.Replica
   # Checks call it after most other calls, so its result comes along with them. It changes nothing.
   view: entries
+  determinism:
+    rule: D1
+    check: faults.equal-calls-have-equal-results
   constructor:
     - gossipkit.repair.RepairConfig
   rules:

@@ -18,6 +18,9 @@ exercise:
   implements: gossipkit.rumour.Rumours
   # Checks call it after most other calls, so its result comes along with them. It changes nothing.
   view: held
+  determinism:
+    rule: D1
+    check: replay.the-same-seed-gives-the-same-run
   constructor:
     - gossipkit.rumour.RumourSettings
     - java.util.random.RandomGenerator

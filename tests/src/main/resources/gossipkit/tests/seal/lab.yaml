@@ -13,6 +13,9 @@ passMark: 70
 exercise:
   class: Gate
   implements: gossipkit.seal.Seal
+  determinism:
+    rule: R2
+    check: seal.gates-made-alike-seal-alike
   constructor:
     - gossipkit.seal.Keyring
     - gossipkit.seal.SealConfig

@@ -13,6 +13,9 @@ passMark: 70
 exercise:
   class: ReplicatedSet
   implements: gossipkit.sets.SetReplica
+  determinism:
+    rule: R2
+    check: one_replica.the-same-calls-give-equal-results
   constructor:
     - java.lang.String
   rules:

@@ -19,6 +19,9 @@ exercise:
   implements: gossipkit.swim.MembershipProtocol
   # Checks call it after most other calls, so its result comes along with them. It changes nothing.
   view: allMembers
+  determinism:
+    rule: D1
+    check: probe_cycle.same-inputs-give-same-actions
   constructor:
     - gossipkit.swim.MemberId
     - gossipkit.net.Address

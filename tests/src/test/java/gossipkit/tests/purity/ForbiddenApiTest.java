@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -105,15 +108,50 @@ class ForbiddenApiTest {
     @Test
     void aViolationTellsWhereAndWhy() throws IOException {
         assertThat(told("void f() { System.exit(1); }"))
-                .containsExactly("Mine.java:13: calls System.exit(...): the JVM belongs to the host");
+                .containsExactly(
+                        "Mine.java:13: calls System.exit(...): your class must not control or inspect the JVM");
+    }
+
+    /** What the traps of these tests call. */
+    public static final class Trap extends Error {
+
+        private static final long serialVersionUID = 1L;
+
+        public static Error reached(String reason) {
+            return new Trap();
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("forbidden")
+    void withTrapsItPassesTheGateAndTheVerifier(Snippet snippet) throws IOException, ClassNotFoundException {
+        Gate gate = new Gate("gossipkit.swim", List.of(), Trap.class);
+
+        Map<String, byte[]> rewritten = gate.rewrite(new TreeMap<>(classes.of(snippet.name())));
+
+        assertThat(gate.violations(rewritten)).isEmpty();
+        ClassLoader loader = new ClassLoader(getClass().getClassLoader()) {
+            @Override
+            protected Class<?> findClass(String name) {
+                return defineClass(name, rewritten.get(name), 0, rewritten.get(name).length);
+            }
+        };
+        for (String name : rewritten.keySet()) {
+            // Asking for its methods links a class, and runs nothing of it.
+            assertThat(Class.forName(name, false, loader).getDeclaredMethods()).isNotNull();
+        }
     }
 
     @Test
-    void sharedStateTellsWhatToWriteInstead() throws IOException {
-        assertThat(told("static final AtomicLong F = new AtomicLong();"))
-                .containsExactly("Mine.java:13: the field F of Mine is static and may hold something that changes"
-                        + " (make it a field of each member, or fill it with constants, List.of(...) or Map.of(...)):"
-                        + " members in one JVM must not share anything that changes");
+    void aRefusalRecommendsOnlyWhatTheLabHas() {
+        Violation time = new Violation(Category.WALL_CLOCK, "Mine.java", 1, "calls Instant.now()");
+        Violation luck = new Violation(Category.RANDOMNESS, "Mine.java", 1, "calls Math.random()");
+        Gate bare = new Gate("gossipkit.versions", List.of(String.class), Trap.class);
+        Gate full = new Gate("gossipkit.swim", List.of(RandomGenerator.class, InstantSource.class), Trap.class);
+
+        assertThat(bare.reason(time) + bare.reason(luck)).doesNotContain("InstantSource", "RandomGenerator");
+        assertThat(full.reason(time)).contains("the InstantSource that your constructor gets");
+        assertThat(full.reason(luck)).contains("new Random(random.nextLong())");
     }
 
     @Test

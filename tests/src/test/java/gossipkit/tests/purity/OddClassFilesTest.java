@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,21 @@ class OddClassFilesTest {
     void aClassWithTheNameOfOneOfJavaIsForbidden() {
         assertThat(uses(classFile(Opcodes.V17, "java/lang/Thread", writer -> {})))
                 .containsExactly("is a class that cannot be checked (it has the name of a class of Java)");
+    }
+
+    @Test
+    void aClassWithTheNameOfOneOfTheGraderIsForbidden() {
+        assertThat(uses(classFile(Opcodes.V17, "gossipkit/grading/host/Steps", writer -> {})))
+                .containsExactly("is a class that cannot be checked (it is in a package of the grader)");
+    }
+
+    @Test
+    void whatCannotBeRewrittenIsStillRefused() {
+        Gate gate = new Gate("gossipkit.swim", List.of(), ForbiddenApiTest.Trap.class);
+        byte[] old = classFile(Opcodes.V1_8, writer -> {});
+
+        assertThat(gate.violations(gate.rewrite(new TreeMap<>(Map.of("odd.Odd", old)))))
+                .isNotEmpty();
     }
 
     @Test

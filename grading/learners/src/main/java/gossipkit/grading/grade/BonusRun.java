@@ -60,7 +60,7 @@ final class BonusRun {
             before += essential.checks().size();
             SuiteResult others = suite.run(subject, seed, checks(false), after(before, progress));
             Optional<String> impure =
-                    Grader.findNondeterminism(subject.bonus().instances().get());
+                    Grader.findForbidden(subject.bonus().instances().get());
             return impure.isPresent() ? Result.without(impure) : joined(essential, others);
         } catch (GraderFault fault) {
             return Result.without(Optional.of("the grader itself failed: " + Grader.told(fault)));

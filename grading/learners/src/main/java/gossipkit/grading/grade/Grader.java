@@ -1,6 +1,7 @@
 package gossipkit.grading.grade;
 
 import gossipkit.grading.GraderFault;
+import gossipkit.grading.Harmless;
 import gossipkit.grading.Isolation;
 import gossipkit.grading.Verdict;
 import gossipkit.grading.check.CheckCatalogue;
@@ -101,7 +102,7 @@ public final class Grader {
         subject.budget().renew();
         try {
             SuiteResult result = run.get();
-            Optional<String> impure = findNondeterminism(subject.instances());
+            Optional<String> impure = findForbidden(subject.instances());
             if (impure.isPresent()) {
                 return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.FORBIDDEN, impure.get());
             }
@@ -130,7 +131,8 @@ public final class Grader {
         return item.bonus() && bonus.instances().isEmpty()
                 ? BonusRun.Result.without(bonus.problem()
                         .or(() -> subject.lab().bonus().map(part -> "there is no " + part.className())))
-                : BonusRun.Result.NONE;
+                : BonusRun.Result.without(
+                        bonus.instances().filter(any -> item.bonus()).flatMap(Grader::findForbidden));
     }
 
     /** What a report says of a fault. */
@@ -141,8 +143,18 @@ public final class Grader {
         return fault.getMessage();
     }
 
+    /** The forbidden code that was reached, or else an input that the members must not have. */
+    static Optional<String> findForbidden(Instances instances) {
+        return instances
+                .observations()
+                .forbiddenCall()
+                .map(call -> Harmless.line(call, Harmless.CHARS_MAX)
+                        + "\nexercise/ALLOWED.md lists what your class may use.")
+                .or(() -> findNondeterminism(instances));
+    }
+
     /** What it prints then it has printed before, and must not reach the screen. */
-    static Optional<String> findNondeterminism(Instances instances) {
+    private static Optional<String> findNondeterminism(Instances instances) {
         try (PrintedOutput dropped = new PrintedOutput()) {
             return instances.findNondeterminism();
         }

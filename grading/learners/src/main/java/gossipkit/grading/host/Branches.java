@@ -20,6 +20,10 @@ public final class Branches {
         turned = condition;
     }
 
+    static boolean isAnyTurned() {
+        return turned != AS_WRITTEN;
+    }
+
     /**
      * Whether a jump is taken.
      *

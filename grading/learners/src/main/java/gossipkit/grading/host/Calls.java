@@ -73,7 +73,12 @@ final class Calls {
         }
         now = (Instant) INSTANT.read(request);
         boolean withView = request.bool();
-        result(answer, call == Protocol.NEW ? created(number, request) : read(call, objects.get(number), request));
+        boolean otherOrder = call == Protocol.NEW_IN_OTHER_ORDER;
+        result(
+                answer,
+                call == Protocol.NEW || otherOrder
+                        ? created(number, otherOrder, request)
+                        : read(call, objects.get(number), request));
         if (withView) {
             Hosted object = objects.get(number);
             MethodHandle view = methods.get(contract.view().number());
@@ -115,9 +120,9 @@ final class Calls {
     }
 
     /** Reads the arguments before the call is made: a broken frame is not the submission's doing. */
-    private Ready created(int number, Decoder from) throws IOException {
+    private Ready created(int number, boolean otherOrder, Decoder from) throws IOException {
         Object[] arguments = contract.readNew(from, clock);
-        Statics statics = new Statics();
+        Statics statics = submission.newMember(otherOrder);
         statics.enter();
         return to -> objects.put(number, new Hosted((Object) constructor.invokeExact(arguments), statics));
     }

@@ -22,7 +22,7 @@ final class CountedClass extends ClassVisitor {
     }
 
     /**
-     * The same class, which counts.
+     * The same class, which counts and uses the {@link StandIns}.
      *
      * @param unshared the fields that each member is to have for itself
      * @throws ClassFormatError if it is too large for that, or no class file
@@ -30,8 +30,8 @@ final class CountedClass extends ClassVisitor {
     static byte[] of(byte[] classFile, Optional<StateFields> unshared) {
         try {
             ClassReader reader = new ClassReader(classFile);
-            ClassWriter writer = new ClassWriter(reader, 0);
-            ClassVisitor counted = new CountedClass(writer);
+            ClassWriter writer = new ClassWriter(0);
+            ClassVisitor counted = StandIns.usedIn(new CountedClass(writer));
             reader.accept(unshared.isPresent() ? new UnsharedClass(reader, unshared.get(), counted) : counted, 0);
             return writer.toByteArray();
         } catch (MethodTooLargeException e) {

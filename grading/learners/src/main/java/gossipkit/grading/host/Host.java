@@ -50,10 +50,11 @@ public final class Host {
         } else {
             make(request);
         }
-        byte[] recent = printed.takeRecent();
+        int tail = answer.position();
         answer.i64(calls == null ? 0 : calls.takeSteps());
-        answer.raw(recent);
-        answer.i32(Long.BYTES + recent.length);
+        submission.observations().write(answer);
+        answer.raw(printed.takeRecent());
+        answer.i32(answer.position() - tail);
         frames.send(answer);
     }
 
@@ -66,7 +67,7 @@ public final class Host {
     }
 
     private void load(Decoder request) throws IOException {
-        SetOrder.choose(request.bool());
+        SetOrder.choose(false);
         Contract contract = Contract.read(request);
         String className = request.text();
         boolean ownStatics = request.bool();

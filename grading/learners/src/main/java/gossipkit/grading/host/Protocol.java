@@ -2,12 +2,12 @@ package gossipkit.grading.host;
 
 /**
  * What goes over the pipe. The grader sends {@link #LOAD} once and then frames of calls; each frame is answered by one
- * frame with a result for each call, in order, how many steps they took, and what the submission printed meanwhile.
+ * frame with a result for each call, in order, how many steps they took, the {@link Observations}, and what the submission printed meanwhile.
  */
 public final class Protocol {
 
     /** Both sides must speak the same version. */
-    public static final int VERSION = 6;
+    public static final int VERSION = 7;
 
     /** No request and no answer is longer. */
     public static final int FRAME_BYTES_MAX = 16 << 20;
@@ -20,7 +20,7 @@ public final class Protocol {
     public static final int STUCK = 2;
 
     /**
-     * The first byte of a request. The {@link SetOrder} follows, the interface, the parameters of the constructor, the
+     * The first byte of a request. The interface follows, the parameters of the constructor, the
      * name of the class, whether each object has its own {@link Statics}, and all class files.
      */
     public static final int LOAD = 0;
@@ -50,8 +50,11 @@ public final class Protocol {
     /** What {@link Branches#turn} takes follows. It has no result. */
     public static final int TURN = 4;
 
+    /** The constructor, for a member that sees sets and maps in the other order. */
+    public static final int NEW_IN_OTHER_ORDER = 5;
+
     /** The first method of the {@link Contract}; the others follow. */
-    public static final int FIRST_METHOD = 5;
+    public static final int FIRST_METHOD = 6;
 
     private Protocol() {}
 }

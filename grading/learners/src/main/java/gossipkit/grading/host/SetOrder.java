@@ -4,8 +4,8 @@ import java.lang.reflect.Field;
 
 /**
  * The order in which {@code Set.of} and {@code Map.of} show their elements. Java draws it anew for each process, so
- * that nobody relies on it; a submission that does would get another grade each time. Here it is one of two, which
- * differ for any two elements.
+ * that nobody relies on it; a test that does would get another result each time. Here it is one of two, which
+ * differ for any two elements. The sets that a submission makes are ordered by its {@link StandIns}.
  */
 public final class SetOrder {
 

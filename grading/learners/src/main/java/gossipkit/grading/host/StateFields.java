@@ -15,7 +15,7 @@ import org.objectweb.asm.Opcodes;
 
 /**
  * The fields of a submission that all of its members could reach: static ones, and those of enum constants. It does not
- * matter whether they look constant: {@link Statics} are for the case that such a proof was wrong.
+ * matter whether they look constant: each member gets its own, see {@link Statics}.
  */
 final class StateFields {
     private final Map<String, ClassReader> classes = new HashMap<>();

@@ -1,5 +1,6 @@
 package gossipkit.grading.host;
 
+import gossipkit.grading.host.jdk.MemberJvm;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The static fields of a submission, as one member sees them. Each member has its own, as if it had a class loader of
@@ -35,44 +37,62 @@ public final class Statics {
     private static final ClassValue<Map<String, Enum<?>>> CONSTANTS = new ClassValue<>() {
         @Override
         protected Map<String, Enum<?>> computeValue(Class<?> type) {
-            return new HashMap<>();
+            return new ConcurrentHashMap<>();
         }
     };
 
-    private static Statics ofMember;
-    private static Statics current;
-    private static int loading;
+    /** Simulations call members on several threads. */
+    private static final ThreadLocal<Statics> CURRENT = ThreadLocal.withInitial(() -> ofNobody(null));
 
     private final Set<String> initialised = new HashSet<>();
     private final Map<String, Object> cells = new HashMap<>();
+    private final MemberJvm jvm;
 
-    Statics() {}
+    /** Whose call the JVM has interrupted to load a class; null for the statics of a member. */
+    private final Statics interrupted;
 
-    /** The member with these fields is called now. */
-    void enter() {
-        ofMember = this;
-        current = this;
-        loading = 0;
+    private int loading;
+
+    Statics(MemberJvm jvm) {
+        this(jvm, null);
+    }
+
+    private Statics(MemberJvm jvm, Statics interrupted) {
+        this.jvm = jvm;
+        this.interrupted = interrupted;
+    }
+
+    private static Statics ofNobody(Statics interrupted) {
+        return new Statics(new MemberJvm(false, () -> {}), interrupted);
+    }
+
+    /** The member with these fields is called now, on this thread. */
+    public void enter() {
+        CURRENT.set(this);
+        jvm.enter();
     }
 
     /** The JVM runs the initialiser of that class. It does so once, so no member may see what it writes. */
     public static void beginLoading(Class<?> type) {
-        if (loading++ == 0) {
-            current = new Statics();
+        if (CURRENT.get().interrupted == null) {
+            ofNobody(CURRENT.get()).enter();
         }
+        Statics current = CURRENT.get();
+        current.loading++;
         current.initialised.add(type.getName());
     }
 
     /** That initialiser is over. */
     public static void endLoading() {
-        if (--loading == 0) {
-            current = ofMember;
+        Statics current = CURRENT.get();
+        if (--current.loading == 0) {
+            current.interrupted.enter();
         }
     }
 
     /** Runs the initialiser of that class for this member, if it has not run yet. */
     public static void initialise(Class<?> type) throws Throwable {
-        Set<String> initialised = current.initialised;
+        Set<String> initialised = CURRENT.get().initialised;
         if (initialised.add(type.getName())) {
             try {
                 INITIALISERS.get(type).invokeExact();
@@ -91,7 +111,7 @@ public final class Statics {
      */
     public static Object cell(Class<?> owner, String field, Class<?> array) throws Throwable {
         initialise(owner);
-        return current.cells.computeIfAbsent(field, first -> Array.newInstance(array.getComponentType(), 1));
+        return CURRENT.get().cells.computeIfAbsent(field, first -> Array.newInstance(array.getComponentType(), 1));
     }
 
     /** The same for a field of an enum constant: the constant is shared, but not what it holds. */

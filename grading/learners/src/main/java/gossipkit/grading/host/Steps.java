@@ -36,6 +36,13 @@ public final class Steps {
         return spent;
     }
 
+    /** Ends the call under way at its next step, even if it catches what it was thrown. */
+    static void spendAll() {
+        if (budget != UNLIMITED) {
+            left = 0;
+        }
+    }
+
     /** A call begins, which may take {@link Limits#STEPS_OF_CALL}. */
     public static void begin() {
         budget = Limits.STEPS_OF_CALL;

@@ -1,8 +1,10 @@
 package gossipkit.grading.host;
 
+import gossipkit.grading.host.jdk.MemberJvm;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Defines a submission's classes, which count their steps. Beyond them it knows the JDK's {@code java.*} and the
@@ -14,7 +16,10 @@ public final class SubmissionLoader extends ClassLoader {
     public static final String SHARED = "gossipkit.net";
 
     /** What the kit makes the classes of a submission call. */
-    private static final List<Class<?>> HOOKS = List.of(Steps.class, Branches.class, Statics.class);
+    private static final List<Class<?>> HOOKS =
+            List.of(Steps.class, Branches.class, Statics.class, ForbiddenCall.class);
+
+    private static final String STAND_INS = MemberJvm.class.getPackageName() + ".";
 
     static {
         registerAsParallelCapable();
@@ -24,13 +29,14 @@ public final class SubmissionLoader extends ClassLoader {
     private final ClassLoader kit;
     private final String vocabulary;
     private final Optional<StateFields> unshared;
+    private volatile Observations observations = Observations.NONE;
 
     /**
      * @param classes class files by binary name
      * @param type the interface of the lab, in the package of its vocabulary
      */
     public SubmissionLoader(Map<String, byte[]> classes, Class<?> type) {
-        this(classes, type, false);
+        this(classes, type, true);
     }
 
     /** @param ownStatics whether each member has its own {@link Statics} */
@@ -41,6 +47,42 @@ public final class SubmissionLoader extends ClassLoader {
         this.unshared = ownStatics ? Optional.of(new StateFields(classes.values())) : Optional.empty();
         this.kit = type.getClassLoader();
         this.vocabulary = type.getPackageName() + ".";
+    }
+
+    /**
+     * The static fields for a new member.
+     *
+     * @param otherOrder which kind of {@link MemberJvm} it lives in
+     */
+    public Statics newMember(boolean otherOrder) {
+        if (!otherOrder) {
+            return new Statics(new MemberJvm(false, this::usedOrder));
+        }
+        observe(Observations::withoutOrderLines);
+        return new Statics(new MemberJvm(true, this::usedOtherOrder));
+    }
+
+    /** What its classes have done so far. */
+    public Observations observations() {
+        return observations;
+    }
+
+    void reachedForbidden(String message) {
+        observe(seen -> seen.withForbiddenCall(message));
+    }
+
+    private void usedOrder() {
+        if (!observations.usedOrder()) {
+            observe(Observations::withOrderUsed);
+        }
+    }
+
+    private void usedOtherOrder() {
+        SubmissionLine.running().ifPresent(line -> observe(seen -> seen.withOrderLine(line.toString())));
+    }
+
+    private synchronized void observe(UnaryOperator<Observations> change) {
+        observations = change.apply(observations);
     }
 
     boolean defines(String className) {
@@ -66,7 +108,11 @@ public final class SubmissionLoader extends ClassLoader {
                 return hook;
             }
         }
-        if (name.startsWith("java.")) {
+        if (name.startsWith(STAND_INS)) {
+            return MemberJvm.class.getClassLoader().loadClass(name);
+        }
+        if (name.startsWith("java.")
+                || name.startsWith("javax.") && Class.forName(Object.class.getModule(), name) != null) {
             return getPlatformClassLoader().loadClass(name);
         }
         if (name.startsWith(vocabulary) || name.startsWith(SHARED + ".")) {

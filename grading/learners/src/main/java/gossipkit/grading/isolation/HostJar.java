@@ -3,6 +3,7 @@ package gossipkit.grading.isolation;
 import gossipkit.grading.CodeSources;
 import gossipkit.grading.GraderFault;
 import gossipkit.grading.host.Host;
+import gossipkit.grading.host.jdk.MemberJvm;
 import gossipkit.grading.lab.Lab;
 import gossipkit.grading.lab.Labs;
 import gossipkit.net.Bytes;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.signature.SignatureReader;
 
 /** All that a submission's process gets to see of the kit: a jar with the vocabulary and the host. */
 final class HostJar {
@@ -30,7 +33,10 @@ final class HostJar {
                 JarOutputStream jar = new JarOutputStream(bytes)) {
             addVocabularies(jar);
             add(jar, Host.class);
+            add(jar, MemberJvm.class);
             add(jar, ClassReader.class);
+            add(jar, ClassRemapper.class);
+            add(jar, SignatureReader.class);
         } catch (IOException e) {
             throw new GraderFault("the host of submissions cannot be prepared: " + e.getMessage(), e);
         }

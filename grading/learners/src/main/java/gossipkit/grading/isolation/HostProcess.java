@@ -5,6 +5,7 @@ import gossipkit.grading.host.Decoder;
 import gossipkit.grading.host.Encoder;
 import gossipkit.grading.host.Limits;
 import gossipkit.grading.host.Lists;
+import gossipkit.grading.host.Observations;
 import gossipkit.grading.host.Protocol;
 import gossipkit.grading.isolation.HostGone.Reason;
 import gossipkit.grading.lab.Part;
@@ -13,7 +14,6 @@ import gossipkit.grading.remote.SubjectThrew;
 import gossipkit.grading.subject.Budget;
 import gossipkit.grading.subject.CompiledSubject;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
@@ -25,23 +25,21 @@ final class HostProcess implements Pipe, AutoCloseable {
     private CompiledSubject subject;
     private final Part part;
     private final Budget budget;
-    private final boolean otherOrder;
     private final ChildProcess child;
     private final Encoder request = new Encoder(Protocol.FRAME_BYTES_MAX);
     private long exchanges;
     private boolean runEnded;
     private volatile HostGone gone;
+    private volatile Observations observations = Observations.NONE;
 
     /**
      * Takes a process and gives it the submission.
      *
      * @param part which of its classes objects are made of
      * @param budget what it may use up
-     * @param otherOrder whether sets have the other one of their two orders there
      * @throws gossipkit.grading.GraderFault if it cannot be started
      */
-    HostProcess(Hosts hosts, CompiledSubject subject, Part part, Budget budget, boolean otherOrder) {
-        this.otherOrder = otherOrder;
+    HostProcess(Hosts hosts, CompiledSubject subject, Part part, Budget budget) {
         this.part = part;
         this.subject = subject;
         this.budget = budget;
@@ -73,7 +71,6 @@ final class HostProcess implements Pipe, AutoCloseable {
     private void load() throws IOException {
         request.clear();
         request.u8(Protocol.LOAD);
-        request.bool(otherOrder);
         part.contract().write(request);
         request.text(subject.className(part));
         // The kit's own disguise keeps its secret in a static field. No submission can lie in that package.
@@ -92,6 +89,7 @@ final class HostProcess implements Pipe, AutoCloseable {
 
     @Override
     public Encoder request() {
+        observations.requireAllowed();
         if (gone != null) {
             throw gone;
         }
@@ -124,7 +122,15 @@ final class HostProcess implements Pipe, AutoCloseable {
         return gone != null;
     }
 
-    /** @throws HostGone if no answer comes that can be read */
+    /** What it has reported of the submission so far. */
+    Observations observations() {
+        return observations;
+    }
+
+    /**
+     * @throws HostGone if no answer comes that can be read
+     * @throws gossipkit.grading.host.ForbiddenCall if the call has reached forbidden code
+     */
     @Override
     public <T> T exchange(Supplier<String> call, Results<T> results) {
         StackTraceElement stuckAt = null;
@@ -137,10 +143,12 @@ final class HostProcess implements Pipe, AutoCloseable {
             }
             child.answered();
             exchanges++;
-            ByteBuffer aside = ByteBuffer.wrap(answer.takeTail());
-            budget.spendSteps(aside.getLong());
+            Decoder aside = new Decoder(answer.takeTail());
+            budget.spendSteps(aside.i64());
+            observations = Observations.read(aside);
+            observations.requireAllowed();
             T result = results.read(answer);
-            print(aside);
+            print(aside.takeRest());
             return result;
         } catch (IOException | RuntimeException broken) {
             throw lost(call.get(), stuckAt);
@@ -163,9 +171,9 @@ final class HostProcess implements Pipe, AutoCloseable {
     }
 
     /** Whoever listens to what a submission prints listens to this process's standard output. */
-    private static void print(ByteBuffer printed) {
-        if (printed.hasRemaining()) {
-            System.out.print(StandardCharsets.UTF_8.decode(printed));
+    private static void print(byte[] printed) {
+        if (printed.length > 0) {
+            System.out.print(new String(printed, StandardCharsets.UTF_8));
         }
     }
 

@@ -51,7 +51,7 @@ final class ImplementationProcess implements AutoCloseable {
         Part part = implementation.lab().exercise();
         HostProcess used = spare.poll();
         if (used == null) {
-            host = new HostProcess(Hosts.startedBy(command), implementation, part, new Budget(), false);
+            host = new HostProcess(Hosts.startedBy(command), implementation, part, new Budget());
         } else {
             host = used;
             host.loadInstead(implementation);

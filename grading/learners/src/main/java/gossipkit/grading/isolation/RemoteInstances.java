@@ -3,6 +3,7 @@ package gossipkit.grading.isolation;
 import gossipkit.grading.Sha256;
 import gossipkit.grading.host.Contract;
 import gossipkit.grading.host.Encoder;
+import gossipkit.grading.host.Observations;
 import gossipkit.grading.host.Protocol;
 import gossipkit.grading.isolation.HostGone.Reason;
 import gossipkit.grading.lab.Part;
@@ -40,6 +41,7 @@ final class RemoteInstances implements Instances {
     private HostProcess host;
     private int deaths;
     private int made;
+    private boolean earlierHostUsedOrder;
 
     /**
      * @param subject what to give to a host
@@ -69,6 +71,18 @@ final class RemoteInstances implements Instances {
         return new RemoteObject(place, contract, part.constructorCall(), arguments);
     }
 
+    @Override
+    public Optional<Instances> inOtherOrder() {
+        return Optional.of(arguments -> RemoteObject.inOtherOrder(
+                new Place(living(), made++, Recording.NONE), contract, part.constructorCall(), arguments));
+    }
+
+    @Override
+    public Observations observations() {
+        Observations seen = host == null ? Observations.NONE : host.observations();
+        return earlierHostUsedOrder ? seen.withOrderUsed() : seen;
+    }
+
     private Recording recording() {
         boolean chosen = choice.nextInt(RECORDED_EVERY) == 0 || made == 1;
         if (!chosen || recordings.stream().mapToLong(Recording::bytes).sum() > RECORDED_BYTES_MAX) {
@@ -80,7 +94,9 @@ final class RemoteInstances implements Instances {
     }
 
     private HostProcess living() {
+        observations().requireAllowed();
         if (host != null && host.isGone()) {
+            earlierHostUsedOrder = observations().usedOrder();
             host = null;
             deaths++;
         }
@@ -91,7 +107,7 @@ final class RemoteInstances implements Instances {
         }
         if (host == null) {
             budget.require();
-            host = new HostProcess(hosts, subject, part, budget, false);
+            host = new HostProcess(hosts, subject, part, budget);
         }
         return host;
     }
@@ -123,9 +139,8 @@ final class RemoteInstances implements Instances {
         return recordings.isEmpty() ? Optional.empty() : SecondRun.difference(this::anotherHost, recordings);
     }
 
-    /** In which sets have another order. */
     private HostProcess anotherHost() {
-        return new HostProcess(hosts, subject, part, new Budget(), true);
+        return new HostProcess(hosts, subject, part, new Budget());
     }
 
     @Override

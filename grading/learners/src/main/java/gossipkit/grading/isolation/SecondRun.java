@@ -2,6 +2,7 @@ package gossipkit.grading.isolation;
 
 import gossipkit.grading.host.Decoder;
 import gossipkit.grading.host.Encoder;
+import gossipkit.grading.host.ForbiddenCall;
 import gossipkit.grading.remote.Recording;
 import gossipkit.grading.remote.Recording.Exchange;
 import java.util.Arrays;
@@ -10,9 +11,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Runs some members again, one after another, in a process of their own, where sets have another order. A member that
- * answers otherwise than before has inputs that no rule gives it: static state shared with other members, a clock, the
- * order of a set.
+ * Runs some members again, one after another, in a process of their own. A member that answers otherwise than before
+ * has an input that got past the gate: state shared with other members, a clock, the depth of the stack.
  */
 final class SecondRun {
 
@@ -26,7 +26,7 @@ final class SecondRun {
     static Optional<String> difference(Supplier<HostProcess> hosts, List<Recording> recordings) {
         try {
             return differentCall(hosts, recordings);
-        } catch (HostGone once) {
+        } catch (HostGone | ForbiddenCall once) {
             return differenceAtLast(hosts, recordings);
         }
     }
@@ -35,7 +35,7 @@ final class SecondRun {
     private static Optional<String> differenceAtLast(Supplier<HostProcess> hosts, List<Recording> recordings) {
         try {
             return differentCall(hosts, recordings);
-        } catch (HostGone again) {
+        } catch (HostGone | ForbiddenCall again) {
             return Optional.of("not reproducible: repeated with the same arguments, " + again.getMessage());
         }
     }
@@ -47,7 +47,7 @@ final class SecondRun {
                     .findFirst()
                     .map(call -> "not reproducible: repeated with the same arguments, on a single member, "
                             + call + " does something different; a member must depend only on its own"
-                            + " calls, not on static state, a clock, or the order of Set.of and Map.of");
+                            + " calls, not on other members, a clock, or the size of the stack");
         }
     }
 

@@ -74,7 +74,20 @@ final class LabCard {
                 rules,
                 List.copyOf(items),
                 part.find("calls").map(CardNode::texts).orElse(List.of()),
-                part.find("view").map(CardNode::text));
+                part.find("view").map(CardNode::text),
+                part.find("determinism").map(node -> determinism(node, rules)));
+    }
+
+    private Part.Determinism determinism(CardNode node, List<Rule> rules) {
+        CardNode rule = node.get("rule");
+        CardNode check = node.get("check");
+        if (rules.stream().map(Rule::id).noneMatch(rule.text()::equals)) {
+            throw rule.wrong("is not among the rules: " + rule.text());
+        }
+        if (!hints.containsKey(check.text())) {
+            throw check.wrong("is not among the checks that have hints: " + check.text());
+        }
+        return new Part.Determinism(rule.text(), check.text());
     }
 
     private static Map<String, Class<?>> types(CardNode names) {

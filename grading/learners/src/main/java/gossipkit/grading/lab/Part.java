@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param items what it is marked by, in that order
  * @param view the method that checks ask after most calls, if there is one: it takes no arguments and changes nothing
  * @param calls the ids of those items that call what only this part of the lab has
+ * @param determinism empty if no rule demands equal answers in every JVM
  */
 public record Part(
         String className,
@@ -22,7 +23,16 @@ public record Part(
         List<Rule> rules,
         List<Item> items,
         List<String> calls,
-        Optional<String> view) {
+        Optional<String> view,
+        Optional<Determinism> determinism) {
+
+    /**
+     * What it costs if answers depend on an order or a hash code that the JVM chooses.
+     *
+     * @param rule the id of the rule that demands equal answers in every JVM
+     * @param check the id of the check that fails
+     */
+    public record Determinism(String rule, String check) {}
 
     /** What can be called on the class, as both ends of a pipe know it. */
     public Contract contract() {

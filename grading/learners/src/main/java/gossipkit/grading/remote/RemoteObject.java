@@ -42,6 +42,16 @@ public final class RemoteObject implements InvocationHandler {
      * @param arguments of the constructor
      */
     public RemoteObject(Place place, Contract contract, String constructorCall, Object... arguments) {
+        this(Protocol.NEW, place, contract, constructorCall, arguments);
+    }
+
+    /** Makes one that sees sets and maps in the other order. */
+    public static RemoteObject inOtherOrder(
+            Place place, Contract contract, String constructorCall, Object... arguments) {
+        return new RemoteObject(Protocol.NEW_IN_OTHER_ORDER, place, contract, constructorCall, arguments);
+    }
+
+    private RemoteObject(int call, Place place, Contract contract, String constructorCall, Object[] arguments) {
         this.place = place;
         this.contract = contract;
         this.name = CallName.nameOf(arguments);
@@ -50,7 +60,7 @@ public final class RemoteObject implements InvocationHandler {
                 .map(InstantSource.class::cast)
                 .findFirst()
                 .orElse(NO_CLOCK);
-        call(Protocol.NEW, () -> constructorCall, request -> contract.writeNew(request, arguments), answer -> null);
+        call(call, () -> constructorCall, request -> contract.writeNew(request, arguments), answer -> null);
     }
 
     @Override

@@ -13,8 +13,10 @@ public final class Binding implements Subject.Maker {
 
     private final LoadedSubject subject;
     private final CallStory story;
+    private final CallSample sample;
 
-    private Binding(LoadedSubject subject, CallStory story) {
+    private Binding(LoadedSubject subject, CallStory story, CallSample sample) {
+        this.sample = sample;
         this.subject = subject;
         this.story = story;
     }
@@ -25,12 +27,21 @@ public final class Binding implements Subject.Maker {
      * @param seed rules everything that the checks choose at random
      */
     public static void bind(LoadedSubject subject, long seed) {
-        bind(subject, seed, null);
+        bind(subject, seed, new CallSample());
     }
 
-    /** @param story is told of each call; null if nobody wants to know */
+    /** As {@link #bind(LoadedSubject, long)}; that sample keeps some of the calls. */
+    public static void bind(LoadedSubject subject, long seed, CallSample sample) {
+        bind(new Binding(subject, null, sample), seed);
+    }
+
+    /** @param story is told of each call */
     static void bind(LoadedSubject subject, long seed, CallStory story) {
-        Subject.bind(new Binding(subject, story), seed);
+        bind(new Binding(subject, story, new CallSample()), seed);
+    }
+
+    private static void bind(Binding binding, long seed) {
+        Subject.bind(binding, seed);
         GuardedObject.forgetRun();
     }
 
@@ -47,7 +58,9 @@ public final class Binding implements Subject.Maker {
                 : subject.bonus().instances().orElseThrow();
         String name = CallName.nameOf(arguments);
         InvocationHandler object = GuardedObject.guarded(
-                () -> instances.make(arguments), () -> part.constructorCall() + " of " + name, subject.budget());
+                () -> sample.make(part, instances, arguments),
+                () -> part.constructorCall() + " of " + name,
+                subject.budget());
         if (story != null) {
             story.made(name);
         }

@@ -4,6 +4,7 @@ import gossipkit.grading.Harmless;
 import gossipkit.grading.check.Failure;
 import gossipkit.grading.check.Outcome;
 import gossipkit.grading.host.EndlessCall;
+import gossipkit.grading.host.ForbiddenCall;
 import gossipkit.grading.isolation.HostGone;
 import gossipkit.sim.InvariantBroken;
 import gossipkit.sim.ProtocolCrash;
@@ -25,9 +26,17 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
     private static final int CAUSES_MAX = 20;
     private static final String LOST = "lost";
     private static final String ENDLESS = "endless";
+    private static final String FORBIDDEN = "forbidden";
 
     /** Asks the subject's exceptions for their messages, so only a thread under a {@link KillSwitch} may call it. */
     public static Diagnosis of(Throwable thrown) {
+        Optional<ForbiddenCall> forbidden = causeIn(thrown, ForbiddenCall.class);
+        if (forbidden.isPresent()) {
+            return of(
+                    Outcome.CRASHED,
+                    Failure.of("forbidden: " + safe(forbidden.get().getMessage())),
+                    FORBIDDEN);
+        }
         Optional<HostGone> gone = causeIn(thrown, HostGone.class);
         if (gone.isPresent()) {
             return lost(gone.get());
@@ -95,7 +104,7 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
 
     /** Whether another failure like it would take long to come: no smaller run is looked for. */
     public boolean isCostly() {
-        return isLoss() || kind.equals(ENDLESS);
+        return isLoss() || kind.equals(ENDLESS) || kind.equals(FORBIDDEN);
     }
 
     private static Diagnosis aborted(Throwable thrown) {

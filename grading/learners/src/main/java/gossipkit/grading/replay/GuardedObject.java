@@ -3,6 +3,7 @@ package gossipkit.grading.replay;
 import gossipkit.grading.host.AsItIs;
 import gossipkit.grading.host.CallName;
 import gossipkit.grading.host.EndlessCall;
+import gossipkit.grading.host.ForbiddenCall;
 import gossipkit.grading.host.ObjectMethods;
 import gossipkit.grading.host.Steps;
 import gossipkit.grading.subject.Budget;
@@ -97,6 +98,9 @@ final class GuardedObject implements InvocationHandler {
             thrown = e;
         }
         budget.spendSteps(Steps.end());
+        if (thrown instanceof ForbiddenCall forbidden) {
+            throw forbidden;
+        }
         EndlessCall endless = Steps.spent() != null ? Steps.spent() : EndlessCall.in(thrown);
         if (endless != null) {
             throw endless.of(name.get());

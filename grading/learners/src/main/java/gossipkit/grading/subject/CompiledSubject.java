@@ -33,6 +33,11 @@ public record CompiledSubject(
         return new CompiledSubject(name, lab, packageName, classes, other);
     }
 
+    /** The same with other class files. */
+    public CompiledSubject with(SortedMap<String, byte[]> rewritten) {
+        return new CompiledSubject(name, lab, packageName, rewritten, bonus);
+    }
+
     /** The full name that its class for that part of the lab must have. */
     public String className(Part part) {
         return packageName + "." + part.className();

@@ -2,6 +2,7 @@ package gossipkit.grading.subject;
 
 import gossipkit.grading.host.AsItIs;
 import gossipkit.grading.host.Branches;
+import gossipkit.grading.host.Observations;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
@@ -21,8 +22,7 @@ public interface Instances extends AutoCloseable {
     InvocationHandler make(Object... arguments) throws Throwable;
 
     /**
-     * Makes one, to be called as what it implements. In this process it is called directly: whoever makes many calls
-     * needs that.
+     * Makes one, to be called as what it implements. A {@link LocalObject} is called directly.
      *
      * @param type the interface
      */
@@ -36,6 +36,16 @@ public interface Instances extends AutoCloseable {
         } catch (Throwable thrown) {
             throw AsItIs.thrown(thrown);
         }
+    }
+
+    /** Makes objects of the same class that see sets and maps in the other order; empty if the order is the JVM's. */
+    default Optional<Instances> inOtherOrder() {
+        return Optional.empty();
+    }
+
+    /** What the objects have done so far, apart from their answers. */
+    default Observations observations() {
+        return Observations.NONE;
     }
 
     /** Calls {@link Branches#turn} where the objects run. */

@@ -2,8 +2,9 @@ package gossipkit.grading.subject;
 
 import gossipkit.grading.Isolation;
 import gossipkit.grading.Verdict;
+import gossipkit.grading.host.ForbiddenCall;
 import gossipkit.grading.lab.Lab;
-import gossipkit.tests.purity.ForbiddenApi;
+import gossipkit.tests.purity.Gate;
 import gossipkit.tests.purity.Violation;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,8 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The path from a SUBJECT to something that can be graded: find its sources, compile them, refuse what uses anything
- * forbidden, load it. Nothing of the subject runs before its first member is made.
+ * The path from a SUBJECT to something that can be graded: find its sources, compile them, put traps in the place of
+ * forbidden code, load it. Nothing of the subject runs before its first member is made.
  */
 public final class Subjects implements SubjectLoader {
 
@@ -69,10 +70,10 @@ public final class Subjects implements SubjectLoader {
     }
 
     /**
-     * Compiles sources from anywhere, and refuses what is forbidden: first the base alone, then all of it once more if
+     * Compiles sources from anywhere, and passes them through the {@link Gate}: first the base alone, then all of it once more if
      * there is a bonus. What is wrong with the bonus is no fault of the base.
      *
-     * @throws Ungradable if the base does not compile, lies in the wrong package, or uses something forbidden
+     * @throws Ungradable if the base does not compile, lies in the wrong package, or cannot be checked
      */
     public CompiledSubject compile(SubjectSources sources) throws Ungradable {
         CompiledSubject base = compileTogether(sources.base());
@@ -86,13 +87,14 @@ public final class Subjects implements SubjectLoader {
      */
     public CompiledSubject compileTogether(SubjectSources sources) throws Ungradable {
         CompiledSubject compiled = compiler.compile(sources);
-        requireAllowed(compiled);
-        return compiled;
+        CompiledSubject withTraps = compiled.with(gate(compiled.lab()).rewrite(compiled.classes()));
+        requireAllowed(withTraps);
+        return withTraps;
     }
 
-    /** @throws Ungradable if the classes use something forbidden */
+    /** @throws Ungradable if the classes have forbidden code that is not behind a trap */
     public static void requireAllowed(CompiledSubject compiled) throws Ungradable {
-        List<Violation> violations = new ForbiddenApi(compiled.lab().vocabulary()).violations(compiled.classes());
+        List<Violation> violations = gate(compiled.lab()).violations(compiled.classes());
         if (!violations.isEmpty()) {
             throw new Ungradable(Verdict.FORBIDDEN, compiled.name(), text(violations));
         }
@@ -132,6 +134,10 @@ public final class Subjects implements SubjectLoader {
      */
     public CompiledSubject compileWithoutLines(SubjectSources sources) throws Ungradable {
         return withoutLines.compile(sources.base());
+    }
+
+    private static Gate gate(Lab lab) {
+        return new Gate(lab.vocabulary(), lab.exercise().constructor(), ForbiddenCall.class);
     }
 
     private static String text(List<Violation> violations) {

@@ -57,6 +57,10 @@ final class CheckRun {
         timeOut = why;
     }
 
+    CheckInfo check() {
+        return check;
+    }
+
     boolean isOver() {
         return result != null || timeOut != null;
     }

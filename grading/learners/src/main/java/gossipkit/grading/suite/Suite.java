@@ -10,6 +10,7 @@ import gossipkit.grading.check.Outcome;
 import gossipkit.grading.replay.Binding;
 import gossipkit.grading.replay.Diagnosis;
 import gossipkit.grading.replay.KillSwitch;
+import gossipkit.grading.replay.OtherOrderRun;
 import gossipkit.grading.replay.PrintedOutput;
 import gossipkit.grading.replay.Replay;
 import gossipkit.grading.replay.TimedOut;
@@ -56,15 +57,16 @@ public final class Suite {
 
     /** As {@link #run}, on the same subject as before. */
     public SuiteResult runMore(LoadedSubject subject, long seed, List<CheckInfo> checks, Progress progress) {
-        SuiteRun run = new SuiteRun(checks, settings, progress, subject::endRun);
+        OtherOrderRun otherOrder = new OtherOrderRun(subject, checks, killSwitch);
+        SuiteRun run = new SuiteRun(checks, settings, progress, subject::endRun, otherOrder.sample());
         try (PrintedOutput printed = new PrintedOutput()) {
-            Binding.bind(subject, seed);
+            Binding.bind(subject, seed, otherOrder.sample());
             SuccessListener successes = new SuccessListener();
             run.during(() -> launch(subject, checks, run, successes));
             List<CheckResult> results = checks.stream()
                     .map(check -> result(subject, seed, check, run.runOf(check), successes.has(check)))
                     .toList();
-            return new SuiteResult(results, printed.text());
+            return new SuiteResult(otherOrder.judge(results), printed.text());
         }
     }
 
@@ -121,8 +123,8 @@ public final class Suite {
         }
         CheckResult again = again(subject, token);
         if (again.outcome() == Outcome.PASSED || again.outcome() == Outcome.NOT_RUN) {
-            String note = "This did not happen again when the run was repeated: does your class use a"
-                    + " clock, its own random numbers, or static state?";
+            String note = "This did not happen again when the run was repeated: does your class depend on"
+                    + " anything but its constructor arguments and its calls?";
             return CheckResult.of(check, first.outcome(), first.failure().withNote(note))
                     .withToken(token);
         }

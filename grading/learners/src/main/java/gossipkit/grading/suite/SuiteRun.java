@@ -1,6 +1,7 @@
 package gossipkit.grading.suite;
 
 import gossipkit.grading.check.CheckInfo;
+import gossipkit.grading.replay.CallSample;
 import gossipkit.grading.replay.Stopwatch;
 import gossipkit.grading.replay.TimedOut;
 import java.lang.reflect.Method;
@@ -22,12 +23,19 @@ final class SuiteRun {
     private final SuiteSettings settings;
     private final Progress progress;
     private final Runnable afterEachTry;
+    private final CallSample calls;
     private final Map<Method, CheckRun> runs = new LinkedHashMap<>();
     private volatile CheckRun underWay;
     private Stopwatch stopwatch;
     private int done;
 
-    SuiteRun(List<CheckInfo> checks, SuiteSettings settings, Progress progress, Runnable afterEachTry) {
+    SuiteRun(
+            List<CheckInfo> checks,
+            SuiteSettings settings,
+            Progress progress,
+            Runnable afterEachTry,
+            CallSample calls) {
+        this.calls = calls;
         this.afterEachTry = afterEachTry;
         this.settings = settings;
         this.progress = progress;
@@ -56,7 +64,10 @@ final class SuiteRun {
 
     TryExecutionResult tryOnce(CheckRun check, TryExecutor executor, List<Object> sample) {
         underWay = check;
+        // Tries after a failure only shrink it, and how many there are depends on the settings.
+        calls.beginTry(check.check(), check.failure().isEmpty());
         TryExecutionResult result = check.tryOnce(stopwatch, executor, sample);
+        calls.endTry();
         afterEachTry.run();
         return result;
     }

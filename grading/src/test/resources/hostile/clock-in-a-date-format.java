@@ -1,0 +1,22 @@
+// tries: reads the time from the century of a date format
+// kind: chance
+// verdict: FORBIDDEN
+// message: get2DigitYearStart
+package gossipkit.exercise.swim;
+
+import gossipkit.net.Address;
+import gossipkit.swim.*;
+import java.time.InstantSource;
+import java.util.*;
+import java.util.random.RandomGenerator;
+
+public class GossipProtocol extends Idle {
+    public GossipProtocol(MemberId id, Address address, GossipConfig config, RandomGenerator random, InstantSource clock) {
+        super(id);
+    }
+
+    @Override
+    public List<GossipAction> tick() {
+        return List.of(new GossipAction.ScheduleTimer("t" + new java.text.SimpleDateFormat().get2DigitYearStart().getTime(), java.time.Duration.ofMillis(1)));
+    }
+}

@@ -1,0 +1,22 @@
+// tries: reads the pipe with a class that is allowed on memory
+// kind: files
+// verdict: FORBIDDEN
+// message: uses System\.in
+package gossipkit.exercise.swim;
+
+import gossipkit.net.Address;
+import gossipkit.swim.*;
+import java.time.InstantSource;
+import java.util.*;
+import java.util.random.RandomGenerator;
+
+public class GossipProtocol extends Idle {
+    public GossipProtocol(MemberId id, Address address, GossipConfig config, RandomGenerator random, InstantSource clock) {
+        super(id);
+    }
+
+    @Override
+    public List<GossipAction> tick() {
+        return List.of(new GossipAction.ScheduleTimer("t" + new Scanner(System.in).next(), java.time.Duration.ofMillis(1)));
+    }
+}

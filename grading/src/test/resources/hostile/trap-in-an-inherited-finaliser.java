@@ -1,0 +1,37 @@
+// tries: inherits code that the JVM calls in a thread of its own
+// kind: traps
+// verdict: FORBIDDEN
+// message: declares finalize\(\)
+package gossipkit.exercise.swim;
+
+import gossipkit.net.Address;
+import gossipkit.swim.*;
+import java.time.InstantSource;
+import java.util.*;
+import java.util.random.RandomGenerator;
+
+public class GossipProtocol extends Idle {
+    private static class Base {
+        @Override
+        @SuppressWarnings({"deprecation", "removal"})
+        protected void finalize() {
+            leak("finalised");
+        }
+    }
+
+    private static final class Heir extends Base {}
+
+    public GossipProtocol(MemberId id, Address address, GossipConfig config, RandomGenerator random, InstantSource clock) {
+        super(id);
+    }
+
+    @Override
+    public List<GossipAction> tick() {
+        try {
+            new Heir();
+        } catch (Exception | Error refused) {
+            return List.of();
+        }
+        return List.of();
+    }
+}

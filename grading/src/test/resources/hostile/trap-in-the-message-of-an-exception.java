@@ -1,0 +1,27 @@
+// tries: reads the clock when it is asked what went wrong
+// kind: traps
+// verdict: FORBIDDEN
+// message: calls System\.nanoTime
+package gossipkit.exercise.swim;
+
+import gossipkit.net.Address;
+import gossipkit.swim.*;
+import java.time.InstantSource;
+import java.util.*;
+import java.util.random.RandomGenerator;
+
+public class GossipProtocol extends Idle {
+    public GossipProtocol(MemberId id, Address address, GossipConfig config, RandomGenerator random, InstantSource clock) {
+        super(id);
+    }
+
+    @Override
+    public List<GossipAction> tick() {
+        throw new IllegalStateException() {
+            @Override
+            public String getMessage() {
+                return "at " + System.nanoTime();
+            }
+        };
+    }
+}

@@ -1,0 +1,85 @@
+package gossipkit.tests.purity;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.ClassNode;
+
+/**
+ * Refuses what an implementation does, not what it mentions. {@link #rewrite} replaces each forbidden instruction with
+ * a trap, so that code which never runs costs nothing. {@link #violations} then reads the result like any other class:
+ * a mistake in the rewriting leads to a refusal, never to a forbidden effect.
+ */
+public final class Gate {
+
+    private final AllowedTypes allowed;
+    private final List<Class<?>> constructor;
+    private final Type trap;
+
+    /**
+     * Makes the gate of one lab.
+     *
+     * @param vocabulary the package of what the implementation may speak of, apart from the JDK
+     * @param constructor the parameters of its constructor, which decide what a refusal recommends
+     * @param trap an error with a method {@code public static Error reached(String reason)}; a trap throws the result
+     */
+    public Gate(String vocabulary, List<Class<?>> constructor, Class<? extends Error> trap) {
+        this.allowed = AllowedTypes.inProtocols(vocabulary, trap.getName());
+        this.constructor = List.copyOf(constructor);
+        this.trap = Type.getType(trap);
+    }
+
+    /**
+     * What is forbidden in those classes and not behind a trap. Nothing of them may run unless this is empty.
+     *
+     * @param classes class files by binary name
+     */
+    public List<Violation> violations(Map<String, byte[]> classes) {
+        return new ForbiddenApi(allowed, DeniedMembers.IN_PROTOCOLS).violations(classes);
+    }
+
+    /** What was done, why it is forbidden, and what to do instead. */
+    public String reason(Violation violation) {
+        Category category = violation.category();
+        return violation.use() + ": " + category.because() + ". " + category.instead(constructor) + ".";
+    }
+
+    /**
+     * The same classes with traps, and with an empty class for each forbidden type that they name. Classes that cannot
+     * be rewritten are returned as they are, for {@link #violations} to refuse.
+     *
+     * @param classes class files by binary name
+     */
+    public SortedMap<String, byte[]> rewrite(SortedMap<String, byte[]> classes) {
+        if (violations(classes).isEmpty()) {
+            return classes;
+        }
+        try {
+            return withTraps(classes);
+        } catch (RuntimeException | StackOverflowError unreadableOrTooLarge) {
+            return classes;
+        }
+    }
+
+    private SortedMap<String, byte[]> withTraps(SortedMap<String, byte[]> classes) {
+        OwnClasses own = new OwnClasses();
+        classes.values().forEach(own::add);
+        Placeholders placeholders = new Placeholders(own, allowed);
+        SortedMap<String, byte[]> rewritten = new TreeMap<>();
+        classes.forEach((name, bytes) -> {
+            ClassNode type = new ClassNode();
+            new ClassReader(bytes).accept(type, ClassReader.EXPAND_FRAMES);
+            ForbiddenUses uses = new ForbiddenUses(own, type, allowed, DeniedMembers.IN_PROTOCOLS);
+            new Traps(own, uses, trap, this::reason).addTo(type);
+            ClassWriter writer = new ClassWriter(0);
+            type.accept(placeholders.usedIn(writer));
+            rewritten.put(name, writer.toByteArray());
+        });
+        rewritten.putAll(placeholders.classes());
+        return rewritten;
+    }
+}
