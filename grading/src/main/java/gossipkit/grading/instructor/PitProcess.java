@@ -84,7 +84,7 @@ final class PitProcess {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        try (ShutdownHook hook = new ShutdownHook(() -> kill(pit))) {
+        try (ShutdownHook hook = new ShutdownHook(() -> abandon(pit))) {
             for (long seconds = 1; !pit.waitFor(1, TimeUnit.SECONDS); seconds++) {
                 progress.accept(seconds);
             }
@@ -178,10 +178,16 @@ final class PitProcess {
         return target.isReference() ? PitXml.referencePackage(target.lab()) : "gossipkit.exercise." + target.lab();
     }
 
+    private void abandon(Process pit) {
+        kill(pit);
+        new TemporaryFolder(folder).close();
+    }
+
     private static void kill(Process pit) {
         List<ProcessHandle> minions = pit.descendants().toList();
         pit.destroyForcibly();
         minions.forEach(ProcessHandle::destroyForcibly);
+        pit.onExit().join();
     }
 
     private GraderFault failure(String cause) {
