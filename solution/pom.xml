@@ -112,6 +112,7 @@
                 <value>-Dgossipkit.subject=${references}</value>
                 <value>-Djqwik.shrinking.default=OFF</value>
                 <value>-Djqwik.database=</value>
+                <value>-Dgossipkit.mutating=true</value>
                 <value>-XX:+UseSerialGC</value>
                 <value>-XX:TieredStopAtLevel=1</value>
                 <value>-Xmx512m</value>

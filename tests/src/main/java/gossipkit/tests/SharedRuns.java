@@ -12,6 +12,12 @@ import java.util.function.Supplier;
  */
 public final class SharedRuns {
 
+    /**
+     * The system property that is true under a mutation tester. Runs cannot be shared there, and it matters only whether
+     * any check fails. So a lab with costly runs lets one check judge them for all.
+     */
+    public static final String MUTATING = "gossipkit.mutating";
+
     private static final Map<Object, Set<?>> BLAMED = new HashMap<>();
     private static boolean sharing;
 

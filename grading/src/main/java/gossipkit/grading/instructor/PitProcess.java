@@ -10,6 +10,7 @@ import gossipkit.grading.check.CheckInfo;
 import gossipkit.grading.lab.Part;
 import gossipkit.sim.Simulation;
 import gossipkit.tests.Check;
+import gossipkit.tests.SharedRuns;
 import gossipkit.tests.Subject;
 import java.io.File;
 import java.io.IOException;
@@ -162,7 +163,8 @@ final class PitProcess {
         command.add("--fullMutationMatrix=" + target.isReference());
         command.add("--threads=" + Runtime.getRuntime().availableProcessors());
         command.add(
-                "--jvmArgs=-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Xmx512m,-Djqwik.shrinking.default=OFF,-Djqwik.database=");
+                "--jvmArgs=-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Xmx512m,-Djqwik.shrinking.default=OFF,-Djqwik.database=,-D"
+                        + SharedRuns.MUTATING + "=true");
         return command;
     }
 

@@ -57,7 +57,11 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
      * @throws ProtocolCrash at a TODO of that task, and if the member cannot even be made
      */
     public static void demandRulesOf(int task, List<Move> history) {
-        SharedRuns.judge(task, history, () -> play(task, history));
+        if (!Boolean.getBoolean(SharedRuns.MUTATING)) {
+            SharedRuns.judge(task, history, () -> play(task, history));
+        } else if (task == CRASHES) {
+            play(task, history).stream().sorted().forEach(blamed -> play(blamed, history));
+        }
     }
 
     /** R1: as {@link #demandRulesOf}, but it fails only if a call throws. The report then shows the line. */
