@@ -7,6 +7,7 @@ import static gossipkit.tests.broadcast.harness.Messages.iHave;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.broadcast.harness.Actions;
 import gossipkit.tests.broadcast.harness.History;
 import gossipkit.tests.broadcast.harness.Input;
@@ -77,7 +78,7 @@ public class AnnouncementsChecks {
         member.demandActions("A1", Actions.NONE.send(iHave(gossip(1)), 3), member.pass(DELAY));
     }
 
-    @Property(tries = 120)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"B3", "A1", "A2"})
     void anyHistoryOfAnnouncements(@ForAll("histories") List<Input> inputs) {
         History.demand(BroadcastSettings.defaults(), inputs, "B3", "A1", "A2");

@@ -11,6 +11,7 @@ import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.net.Bytes;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.broadcast.harness.Actions;
 import gossipkit.tests.broadcast.harness.History;
 import gossipkit.tests.broadcast.harness.Input;
@@ -66,7 +67,7 @@ public class MemoryChecks {
         member.demandActions("M1", Actions.NONE.send(said, 2), member.hear(2, graft(said)));
     }
 
-    @Property(tries = 120)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = "M1")
     void anyHistoryWithLittleMemory(@ForAll("histories") List<Input> inputs) {
         History.demand(TWO, inputs, "M1");

@@ -10,6 +10,7 @@ import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.net.Address;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.broadcast.harness.Actions;
 import gossipkit.tests.broadcast.harness.History;
 import gossipkit.tests.broadcast.harness.Input;
@@ -140,7 +141,7 @@ public class PeersChecks {
         member.demandPeers("P1", Set.of(2, 3), Set.of());
     }
 
-    @Property(tries = 150)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"P1", "P2", "P3"})
     void anyHistoryOfPeers(@ForAll("histories") List<Input> inputs) {
         History.demand(SETTINGS, inputs, "P1", "P2", "P3");

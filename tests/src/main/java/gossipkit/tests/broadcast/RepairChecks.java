@@ -13,6 +13,7 @@ import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.net.Address;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.broadcast.harness.Actions;
 import gossipkit.tests.broadcast.harness.History;
 import gossipkit.tests.broadcast.harness.Input;
@@ -143,7 +144,7 @@ public class RepairChecks {
         member.demandPeers("G4", Set.of(2, 3), Set.of());
     }
 
-    @Property(tries = 150)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"G1", "G2", "G3", "G4"})
     void anyHistoryOfRepairs(@ForAll("histories") List<Input> inputs) {
         History.demand(BroadcastSettings.defaults(), inputs, "G1", "G2", "G3", "G4");

@@ -9,6 +9,7 @@ import gossipkit.broadcast.BroadcastMessage.Prune;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.broadcast.harness.Actions;
 import gossipkit.tests.broadcast.harness.BroadcastCluster;
 import gossipkit.tests.broadcast.harness.Graph;
@@ -117,7 +118,7 @@ public class TreeChecks {
         return Arbitraries.integers().between(1, 8).list().ofMinSize(1).ofMaxSize(6);
     }
 
-    @Property(tries = 120)
+    @Property(tries = Scripts.TRIES)
     @Check(rules = {"B2", "B4", "B5"})
     void anyHistoryOfLinks(@ForAll("histories") List<Input> inputs) {
         History.demand(BroadcastSettings.defaults(), inputs, "B2", "B4", "B5");

@@ -32,6 +32,7 @@ final class ExpectedMember {
     private final Map<MessageId, Bytes> remembered = new LinkedHashMap<>();
     private final Set<MessageId> forgotten = new HashSet<>();
     private final Map<MessageId, Set<Address>> announcers = new HashMap<>();
+    private final Set<MessageId> announcedByStrangers = new HashSet<>();
     private final Map<MessageId, ExpectedSearch> searches = new TreeMap<>();
     private final ExpectedAnnouncements announcements;
     private String peersRule = "P1";
@@ -69,10 +70,11 @@ final class ExpectedMember {
         if (remembered.containsKey(message.id())) {
             makeLazy(from, "B4");
             announcements.isKnownTo(from, message.id());
-            return new Expected(forgotten.isEmpty() ? "B4" : "M1", Actions.NONE.send(new Prune(), List.of(from)));
+            return new Expected(
+                    forgotten.isEmpty() ? ruleFor(from, "B4") : "M1", Actions.NONE.send(new Prune(), List.of(from)));
         }
         makeEager(from, "B2");
-        return new Expected(forgotten.contains(message.id()) ? "M1" : "B3", spread(message, from, now));
+        return new Expected(forgotten.contains(message.id()) ? "M1" : ruleFor(from, "B3"), spread(message, from, now));
     }
 
     private Actions spread(Gossip message, Address from, long now) {
@@ -107,6 +109,9 @@ final class ExpectedMember {
         for (MessageId id : ids) {
             announcers.computeIfAbsent(id, same -> new HashSet<>()).add(from);
             announcements.isKnownTo(from, id);
+            if (!isPeer(from)) {
+                announcedByStrangers.add(id);
+            }
             if (!remembered.containsKey(id)) {
                 searches.computeIfAbsent(
                                 id,
@@ -126,7 +131,7 @@ final class ExpectedMember {
             return new Expected(forgotten.contains(id) ? "M1" : "G4", Actions.NONE);
         }
         announcements.isKnownTo(from, id);
-        return new Expected("G4", Actions.NONE.send(new Gossip(id, payload), List.of(from)));
+        return new Expected(ruleFor(from, "G4"), Actions.NONE.send(new Gossip(id, payload), List.of(from)));
     }
 
     /** It has asked that peer for a message (G2). */
@@ -139,14 +144,27 @@ final class ExpectedMember {
         if (lazy.remove(peer)) {
             eager.add(peer);
         }
-        peersRule = isPeer(peer) ? rule : "P2";
+        peersRule = ruleFor(peer, rule);
     }
 
     private void makeLazy(Address peer, String rule) {
         if (eager.remove(peer)) {
             lazy.add(peer);
         }
-        peersRule = isPeer(peer) ? rule : "P2";
+        peersRule = ruleFor(peer, rule);
+    }
+
+    /** For an address that is no peer, it is P2 that demands the same as that rule. */
+    private String ruleFor(Address from, String rule) {
+        return isPeer(from) ? rule : "P2";
+    }
+
+    /** The rule by which a holder of that message has to be asked. */
+    String searchRule(MessageId id, ExpectedSearch search) {
+        if (announcedByStrangers.contains(id)) {
+            return "P2";
+        }
+        return search.isRepeated() ? "G3" : "G2";
     }
 
     private boolean isPeer(Address address) {

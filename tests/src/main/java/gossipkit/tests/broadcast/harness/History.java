@@ -16,47 +16,73 @@ import gossipkit.tests.broadcast.harness.ExpectedMember.Expected;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** A run of one member with a model beside it. After each step, what it did and what it holds is compared. */
 public final class History {
 
-    private static final int[] PEERS = {2, 3, 4};
+    /** In milliseconds: announceDelay, graftTimeout, and retryTimeout. The model needs the last to be no longer. */
+    static final List<List<Integer>> DELAYS =
+            List.of(List.of(50, 500, 200), List.of(1_100, 330, 70), List.of(7, 1_250, 1_250), List.of(200, 200, 1));
+
+    private static final int LAST_PEER = 4;
     private static final Bytes WORDS = Bytes.of((byte) 0);
 
     private final Set<String> rules;
+    private final int[] peers;
     private final Member member;
     private final BroadcastWords words;
     private final ExpectedMember expected;
     private Gossip ownLast = Messages.gossip(1);
 
-    private History(BroadcastSettings settings, Set<String> rules) {
+    private History(BroadcastSettings settings, int lastPeer, Set<String> rules) {
         this.rules = rules;
-        this.member = new Member(settings, PEERS);
+        this.peers = IntStream.rangeClosed(2, lastPeer).toArray();
+        this.member = new Member(settings, peers);
         this.words = member.words();
         this.expected = new ExpectedMember(settings);
-        for (int peer : PEERS) {
+        for (int peer : peers) {
             expected.up(Member.address(peer));
         }
     }
 
-    /** Plays the steps, beginning with three peers, and looks at what those rules demand. */
+    /** Plays the steps, beginning with three peers or as many as the steps name, and looks at what those rules demand. */
     public static void demand(BroadcastSettings settings, List<Input> inputs, String... rules) {
-        History history = new History(settings, Set.of(rules));
+        BroadcastSettings changed = settings;
+        for (Input input : inputs) {
+            if (input.kind() == Input.Kind.DELAYS) {
+                List<Duration> delays = DELAYS.get(input.message()).stream()
+                        .map(Duration::ofMillis)
+                        .toList();
+                changed = new BroadcastSettings(delays.get(0), delays.get(1), delays.get(2), changed.maxRemembered());
+            } else if (input.kind() == Input.Kind.MEMORY && List.of(rules).contains("M1")) {
+                // Forgetting is a task of its own.
+                changed = changed.withMaxRemembered(input.message());
+            }
+        }
+        int lastPeer = inputs.stream().mapToInt(Input::peer).reduce(LAST_PEER, Math::max);
+        History history = new History(changed, lastPeer, Set.of(rules));
         inputs.forEach(history::play);
     }
 
     private void play(Input input) {
         Address peer = Member.address(input.peer());
-        Gossip message = input.message() == 0 ? ownLast : Messages.gossip(input.message());
+        Gossip message = input.message() == 0 ? ownLast : Messages.ofHistory(input.message());
         long now = member.now();
         switch (input.kind()) {
             case BROADCAST -> broadcast();
             case GOSSIP -> compare(expected.gossip(peer, message, now), member.hear(input.peer(), message));
             case PRUNE -> compare(expected.prune(peer), member.hear(input.peer(), Messages.PRUNE));
             case PASS -> pass(Duration.ofMillis(input.millis()));
-            case I_HAVE -> {
-                IHave announcement = Messages.iHave(message);
-                compare(expected.iHave(peer, announcement.ids(), now), member.hear(input.peer(), announcement));
+            case I_HAVE -> announce(input.peer(), message);
+            case I_HAVE_ALL ->
+                announce(
+                        input.peer(),
+                        IntStream.rangeClosed(1, input.message())
+                                .mapToObj(Messages::ofHistory)
+                                .toArray(Gossip[]::new));
+            case DELAYS, MEMORY -> {
+                // They hold from the start.
             }
             case GRAFT ->
                 compare(expected.graft(peer, message.id()), member.hear(input.peer(), Messages.graft(message)));
@@ -66,6 +92,13 @@ public final class History {
         }
         comparePeers("eager peers: ", expected.eager(), member.protocol().eagerPeers());
         comparePeers("lazy peers: ", expected.lazy(), member.protocol().lazyPeers());
+    }
+
+    private void announce(int peer, Gossip... messages) {
+        IHave announcement = Messages.iHave(messages);
+        compare(
+                expected.iHave(Member.address(peer), announcement.ids(), member.now()),
+                member.hear(peer, announcement));
     }
 
     private void broadcast() {
@@ -138,7 +171,7 @@ public final class History {
     }
 
     private void demandNothingOverdue(long now) {
-        for (int number : PEERS) {
+        for (int number : peers) {
             Address peer = Member.address(number);
             expected.announcements()
                     .overdue(peer, now)
@@ -147,7 +180,7 @@ public final class History {
         }
         expected.searches().forEach((id, search) -> {
             if (search.isOverdue(now)) {
-                broken(search.isRepeated() ? "G3" : "G2", "Graft " + words.of(id), "no Graft");
+                broken(expected.searchRule(id, search), "Graft " + words.of(id), "no Graft");
             }
         });
     }

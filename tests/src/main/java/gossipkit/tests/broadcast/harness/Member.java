@@ -46,7 +46,8 @@ public final class Member {
 
     /** With those settings, and those peers. */
     public Member(BroadcastSettings settings, int... peers) {
-        SimulationSettings calm = SimulationSettings.of(NODES, Subject.seedFor("one member"))
+        int nodes = Arrays.stream(peers).reduce(NODES, Math::max);
+        SimulationSettings calm = SimulationSettings.of(nodes, Subject.seedFor("one member"))
                 .withLatency(Duration.ZERO, Duration.ZERO)
                 .withEventBudget(EVENTS_MAX);
         BroadcastAdapter adapter = new BroadcastAdapter(

@@ -8,6 +8,7 @@ import gossipkit.broadcast.MessageId;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** What the peers of a {@link Member} say. */
@@ -19,7 +20,38 @@ public final class Messages {
     /** Somebody far away, whom the member under test never meets. */
     private static final Address FAR_AWAY = new Address("far.away", 7946);
 
+    /**
+     * Neighbours have equal numbers, ids that read alike, equal hash codes, or an origin that the member knows. Their
+     * payloads are all empty.
+     */
+    private static final List<MessageId> AWKWARD = List.of(
+            new MessageId(new Address("far.away", 7947), 3),
+            new MessageId(new Address("far.off", 7946), 3),
+            new MessageId(new Address("a", 1), 11),
+            new MessageId(new Address("a", 11), 1),
+            new MessageId(new Address("Aa", 1), 1),
+            new MessageId(new Address("BB", 1), 1),
+            new MessageId(new Address("fd00::1", 7946), -1),
+            new MessageId(new Address("fd00::1", 7946), 0),
+            new MessageId(new Address("fd00::1", 7946), 1L << 32),
+            new MessageId(new Address("fd00::1", 7946), Long.MAX_VALUE),
+            new MessageId(new Address("fd00::1", 7946), Long.MAX_VALUE - 1),
+            new MessageId(Member.address(2), Long.MIN_VALUE),
+            new MessageId(Member.address(Member.SELF), -7));
+
+    private static final int TAME = 3;
+
+    /** The number of the last awkward message of a history. */
+    static final int AWKWARD_MAX = TAME + AWKWARD.size();
+
     private Messages() {}
+
+    /** The message with that number in a history: three tame ones, then the awkward ones, then any number of tame ones. */
+    static Gossip ofHistory(int number) {
+        return number > TAME && number <= AWKWARD_MAX
+                ? new Gossip(AWKWARD.get(number - TAME - 1), Bytes.of())
+                : gossip(number);
+    }
 
     /** A message from far away. */
     public static Gossip gossip(int number) {
