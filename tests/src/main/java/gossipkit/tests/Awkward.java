@@ -8,12 +8,12 @@ import java.util.List;
 public final class Awkward {
 
     /**
-     * Names that break keys and timer names which are built from text. Neighbours belong together: one is a prefix of the
-     * next, or they differ in case or by a space only, or their hash codes are equal. Others hold common separators.
+     * Names that break keys and timer names which are built from text. Neighbours belong together: one is a prefix of
+     * the other, they differ in case or by a space only, or their hash codes are equal. Many hold a common separator.
      */
     public static final List<String> NAMES = List.of(
-            "a", "a1", "a:1", "a-1", "Aa", "BB", "aa", "aa ", "b@c/d", "e|f#g", "h_i.j", "k,l;m=n", "x y", "nœud", "10",
-            "9");
+            "a", "a1", "A", "A:1", "Aa", "BB", "bb", "bb ", "b@c/d", "b", "b|c#d", "h-1", "h", "h_i.j", "x,y;z=0", "x",
+            "x y", "nœud", "n", "10", "1", "9");
 
     /** Around the limits of cached boxes, of short, of int, and of the whole numbers that a double holds. */
     public static final List<Long> NUMBERS = List.of(

@@ -7,6 +7,7 @@ import gossipkit.repair.Entry;
 import gossipkit.repair.RepairConfig;
 import gossipkit.repair.RepairMessage.Buckets;
 import gossipkit.repair.RepairMessage.Entries;
+import gossipkit.tests.Awkward;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
@@ -121,9 +122,12 @@ public class ExchangeChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = {"S3", "S5", "S6", "C1"})
     void anySync(@ForAll("puts") List<Step> steps, @ForAll @IntRange(min = 1, max = 2) int depth) {
-        Replicas replicas = Replicas.begin(CONFIG.withDepth(depth), "S3", "S5", "S6");
-        steps.forEach(step -> replicas.put(step.replica(), step.key(), step.entry()));
-        demandRepairedByOneSync(replicas);
+        // The depth decides which side sends Buckets and which Entries: a large run needs both.
+        for (int levels : steps.size() > Awkward.MANY ? List.of(1, 2) : List.of(depth)) {
+            Replicas replicas = Replicas.begin(CONFIG.withDepth(levels), "S3", "S5", "S6");
+            steps.forEach(step -> replicas.put(step.replica(), step.key(), step.entry()));
+            demandRepairedByOneSync(replicas);
+        }
     }
 
     @Provide

@@ -5,6 +5,7 @@ import static gossipkit.tests.Demands.demandEqual;
 import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
 import gossipkit.repair.RepairConfig;
+import gossipkit.tests.Awkward;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
@@ -16,6 +17,7 @@ import gossipkit.tests.repair.harness.Step;
 import gossipkit.tests.repair.harness.Step.Action;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -94,7 +96,10 @@ public class RootsChecks {
     @Check(rules = {"T2", "T4"})
     void anyPutsAtTwoReplicas(@ForAll("puts") List<Step> steps) {
         Replicas replicas = Replicas.begin(CONFIG);
-        for (Step step : steps) {
+        // A class may compute the whole tree in each call: so of a large run, only the end is watched.
+        int unwatched = Math.max(0, steps.size() - Awkward.SIZES.get(0));
+        steps.subList(0, unwatched).forEach(step -> replicas.put(step.replica(), step.key(), step.entry()));
+        for (Step step : steps.subList(unwatched, steps.size())) {
             Bytes before = replicas.root(step.replica());
             Map<String, Entry> held = replicas.entries(step.replica());
             replicas.put(step.replica(), step.key(), step.entry());
@@ -109,6 +114,10 @@ public class RootsChecks {
             demandEqualRoots("T2", replicas);
         } else {
             demandOtherRoots("T2", replicas);
+        }
+        new TreeMap<>(replicas.entries("a")).descendingMap().forEach((key, entry) -> replicas.put("c", key, entry));
+        if (replicas.entries("a").equals(replicas.entries("c"))) {
+            demandEqual("T2", "root of c, as that of a", replicas.root("a"), replicas.root("c"));
         }
     }
 

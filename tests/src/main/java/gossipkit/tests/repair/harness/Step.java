@@ -54,8 +54,10 @@ public record Step(Action action, String replica, String peer, String key, int n
         TWO,
         EMPTY,
         DELETED,
-        /** Its first byte is negative in Java. */
-        HIGH
+        /** Its first byte is negative in Java, and no character in UTF-8. */
+        HIGH,
+        /** The same with another such byte. */
+        HIGHER
     }
 
     /** The entry that is put. */
@@ -67,6 +69,7 @@ public record Step(Action action, String replica, String peer, String key, int n
             case EMPTY -> Entry.of(version, Bytes.of());
             case DELETED -> Entry.deleted(version);
             case HIGH -> Entry.of(version, Bytes.parse("8000"));
+            case HIGHER -> Entry.of(version, Bytes.parse("ff00"));
         };
     }
 
@@ -113,7 +116,7 @@ public record Step(Action action, String replica, String peer, String key, int n
         if (draw.number() == 0) {
             return any(draw, Awkward.SIZES.get(1), replicas, KEYS, actions);
         }
-        List<String> keys = Pairs.NEIGHBOURS.subList(0, Awkward.SIZES.get(draw.number() == 1 ? 2 : 1));
+        List<String> keys = draw.number() == 1 ? Pairs.NEIGHBOURS : Pairs.NEIGHBOURS.subList(0, Awkward.SIZES.get(0));
         Content content = draw.number() == 1 ? Content.ONE : Content.DELETED;
         List<Step> steps = new ArrayList<>();
         keys.forEach(key -> steps.add(new Step(Action.PUT, replicas.get(0), replicas.get(0), key, 1, content)));

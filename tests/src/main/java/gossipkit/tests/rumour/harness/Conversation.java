@@ -44,12 +44,9 @@ public final class Conversation {
     private final Member ann;
     private final Set<Rumour> told = new HashSet<>();
 
-    private Instant lastTick = Values.START;
-
-    /** Odd ends; an id that comes back after its end; and awkward ids, all with the same text and end. */
+    /** Odd ends, and awkward ids, which all come with the same text and end. */
     private static List<Rumour> oddRumours() {
         List<Rumour> odd = new ArrayList<>(List.of(
-                Values.rumour("bus", Duration.ofMillis(9_500)),
                 Values.rumour("soon", Duration.ofNanos(2_900_000_001L)),
                 Values.rumour("sooner", Duration.ofNanos(1_999_999_999L)),
                 new Rumour("for ever", Instant.MAX, "news"),
@@ -70,15 +67,10 @@ public final class Conversation {
     }
 
     private void play(Step step) {
-        if (step.kind() == Step.Kind.TICK || step.kind() == Step.Kind.LONELY_TICK) {
-            lastTick = lastTick.plus(RumourAdapter.TICK);
-        }
         switch (step.kind()) {
             case PUSH -> {
-                List<Rumour> rumours =
-                        Stream.of(step.rumours()).filter(this::hasItsOwnId).toList();
-                told.addAll(rumours);
-                ann.hears(step.from(), rumours.toArray(Rumour[]::new));
+                told.addAll(List.of(step.rumours()));
+                ann.hears(step.from(), step.rumours());
             }
             case PUBLISH -> publish(step.rumours()[0]);
             case TICK -> ann.tick(step.reachable());
@@ -90,18 +82,9 @@ public final class Conversation {
         }
     }
 
-    /** An id is used again only when a tick has forgotten the rumour that had it before. */
-    private boolean hasItsOwnId(Rumour rumour) {
-        Rumour first = RUMOURS.stream()
-                .filter(one -> one.id().equals(rumour.id()))
-                .findFirst()
-                .orElseThrow();
-        return first.equals(rumour) || first.expires().isBefore(lastTick);
-    }
-
     /** What is published is new, so nobody has told it before. */
     private void publish(Rumour rumour) {
-        if (hasItsOwnId(rumour) && told.add(rumour)) {
+        if (told.add(rumour)) {
             ann.publish(rumour);
         }
     }

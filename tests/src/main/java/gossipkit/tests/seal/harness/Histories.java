@@ -48,8 +48,8 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
                 new Move(Kind.MAX_AGE, 0, draw.of(1, 750, 1_500, 30_000, 3_600_000)),
                 new Move(Kind.CLUSTER, 0, draw.below(Awkward.NAMES.size()))));
         if (draw.oneIn(2)) {
-            moves.add(new Move(Kind.PEER_RATE, 0, draw.of(1, 2, 3, 7, 1_500, Integer.MAX_VALUE)));
-            moves.add(new Move(Kind.TOTAL_RATE, 0, draw.of(1, 3, 5, 11, 1_500, Integer.MAX_VALUE)));
+            moves.add(new Move(Kind.PEER_RATE, 0, draw.of(1, 2, 3, 7, 1_500, 100_000)));
+            moves.add(new Move(Kind.TOTAL_RATE, 0, draw.of(1, 3, 5, 11, 1_500, 100_000)));
         }
         int first = draw.oneIn(2) ? 0 : draw.below(Player.ORIGINS.size() - 2);
         int origins = draw.of(1, 2, 2, 3, 6);

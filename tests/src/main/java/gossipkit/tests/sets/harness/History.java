@@ -8,6 +8,7 @@ import gossipkit.tests.Subject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -38,6 +39,7 @@ public final class History {
             SetState saved = replica(step.replica()).state();
             replicas.remove(step.replica());
             known.remove(step.replica());
+            Optional.ofNullable(boxes.get(step.box())).ifPresent(first -> merge(step, first));
             merge(step, saved);
         } else if (step.action() != Step.Action.MERGE) {
             call(step);
@@ -74,11 +76,16 @@ public final class History {
             case ADD -> {
                 Dot added = before.nextDot(name);
                 judge.stage("E3", added, name, before.with(added, step.element()), after);
+                if (before.hasTwinDots(step.element())) {
+                    judge.stages("M2", name, before.without(step.element()).with(added, step.element()), after);
+                }
                 if (judge.looksAt("D1") && after.dots().isEmpty()) {
                     throw new RuleBroken("D1", "the new dot in " + name, "nothing, so nothing can be told of it");
                 }
             }
-            case REMOVE -> judge.stages("E4", name, before.without(step.element()), after);
+            case REMOVE ->
+                judge.stages(
+                        before.hasTwinDots(step.element()) ? "M2" : "E4", name, before.without(step.element()), after);
             case INCREMENT -> judge.counts("C1", name, before.withIncrement(name), after);
             default -> judge.counts("C1", name, before.withDecrement(name), after);
         }

@@ -121,6 +121,14 @@ public record Meaning(Map<Dot, Optional<String>> dots, Map<String, Long> increme
         return "increments " + increments + " decrements " + decrements;
     }
 
+    /** Whether two dots of one replica are alive with that element: only a lost delta leads to that (M2). */
+    boolean hasTwinDots(String element) {
+        Set<String> replicas = new TreeSet<>();
+        return dots.entrySet().stream()
+                .anyMatch(dot -> dot.getValue().equals(Optional.of(element))
+                        && !replicas.add(dot.getKey().replica()));
+    }
+
     /** Those that have a dot alive: rule E1. */
     Set<String> elements() {
         return dots.values().stream().flatMap(Optional::stream).collect(Collectors.toSet());

@@ -42,7 +42,7 @@ public record Step(Action action, String replica, String element, int box, boole
         DECREMENT,
         /** Something arrives that a replica has handed out. */
         MERGE,
-        /** The process ends, and a new one with the same id merges its last state. */
+        /** The process ends, and a new one with the same id merges what is in the box, and then its last state. */
         RESTART
     }
 
@@ -70,7 +70,7 @@ public record Step(Action action, String replica, String element, int box, boole
     }
 
     private static List<String> elements(Draw draw) {
-        return Stream.concat(draw.names(draw.between(1, 3)).stream(), Stream.of(""))
+        return Stream.concat(draw.names(draw.of(1, 2, 3, 3)).stream(), Stream.of(""))
                 .toList();
     }
 

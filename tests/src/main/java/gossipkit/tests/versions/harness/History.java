@@ -53,6 +53,11 @@ public final class History {
             case MERGE -> merge(replica, tell(step.from()));
             case MERGE_OLD -> merge(replica, lastTold.getOrDefault(step.from(), RegisterState.empty()));
             case RESTART -> restart(replica, register(replica).state());
+            case RESTART_IN_STEPS -> {
+                RegisterState saved = register(replica).state();
+                restart(replica, tell(step.from()));
+                merge(replica, saved);
+            }
             case LOSE_DISK -> loseDisk(replica, tell(step.from()));
             default -> throw new IllegalArgumentException("no such action: " + step.action());
         }

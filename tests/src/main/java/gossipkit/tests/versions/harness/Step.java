@@ -44,7 +44,9 @@ public record Step(Action action, String replica, int client, String from) {
         /** A client writes no bytes at all. */
         WRITE_EMPTY,
         /** A client writes that has seen all that is here, and a great many events of an earlier life of this replica. */
-        WRITE_AFTER_MANY
+        WRITE_AFTER_MANY,
+        /** As a restart, but the state of another replica arrives before what was saved. */
+        RESTART_IN_STEPS
     }
 
     /**
@@ -56,6 +58,9 @@ public record Step(Action action, String replica, int client, String from) {
     public static Arbitrary<List<Step>> histories(List<String> replicas, Action... actions) {
         List<Action> all = new ArrayList<>(List.of(actions));
         all.addAll(List.of(Action.WRITE_EMPTY, Action.WRITE_AFTER_MANY));
+        if (all.contains(Action.RESTART)) {
+            all.add(Action.RESTART_IN_STEPS);
+        }
         return Scripts.growing(
                 "versions " + all,
                 tame(replicas, actions),
