@@ -132,7 +132,10 @@ final class HuntCommand implements Callable<Integer> {
     private void mark(Submission submission, Hunt hunt, HuntMarker marker, Gradebook marks) {
         String name = submission.name();
         List<Learner> authors = marks.authorsOf(name);
-        Optional<Bug> bug = authors.stream().findFirst().flatMap(hunt::bugOf);
+        if (authors.isEmpty()) {
+            return;
+        }
+        Optional<Bug> bug = hunt.bugOf(authors.get(0));
         if (authors.size() > 1) {
             marks.withhold(name, name + " is the work of a team, but in a hunt each learner has a bug of their own");
         } else if (bug.isEmpty()) {

@@ -79,7 +79,7 @@ public final class Adjustments {
     }
 
     /**
-     * Takes points off for late days. An empty cell means on time.
+     * Takes points off for late days. An empty cell or a dash means on time.
      *
      * @throws UsageError if a row is wrong
      */
@@ -88,7 +88,7 @@ public final class Adjustments {
         int column = table.indexOf(DAYS);
         Set<Learner> seen = new HashSet<>();
         for (Row row : rows(table, named, column)) {
-            BigDecimal days = row.cell(column).isEmpty() ? BigDecimal.ZERO : row.number(column);
+            BigDecimal days = row.cell(column).matches("-?") ? BigDecimal.ZERO : row.number(column);
             if (days.signum() < 0) {
                 throw row.wrong(column, "is negative: write how many days late the submission was");
             }
@@ -121,16 +121,16 @@ public final class Adjustments {
         int points = table.indexOf(POINTS);
         int reason = table.indexOf(REASON);
         for (Row row : rows(table, named, points)) {
+            // Also for a row that changes nothing: a whole line in one cell looks the same.
+            List<Learner> learners = named.learnersIn(row);
             if (row.cell(points).isEmpty() && row.cell(reason).isEmpty()) {
-                // Still checked: a whole line in one cell looks the same.
-                named.learnersIn(row);
                 continue;
             }
             BigDecimal change = row.number(points);
             if (row.cell(reason).isEmpty()) {
                 throw row.wrong(reason, "needs a reason: the learner will read it");
             }
-            for (Learner learner : named.learnersIn(row)) {
+            for (Learner learner : learners) {
                 add(learner, change, Harmless.line(row.cell(reason), Harmless.CHARS_MAX));
                 givenPoints.add(learner);
             }

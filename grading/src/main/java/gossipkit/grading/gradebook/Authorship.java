@@ -65,7 +65,7 @@ final class Authorship {
         return submission
                 .learnerId()
                 .map(id -> ofDownload(DownloadName.learnerOf(submission), id))
-                .orElseGet(() -> advised(new TypedNames(roster).find(name), RENAME));
+                .orElseGet(() -> advised(new TypedNames(roster).find(name), renaming()));
     }
 
     private Match ofDownload(String name, String id) {
@@ -75,7 +75,7 @@ final class Authorship {
             boolean mayBeTeam = roster.teams().isEmpty()
                     && roster.withDownloadName(name).isEmpty()
                     && !RosterFormat.isHiddenName(name);
-            return advised(person, mayBeTeam ? ADD_TEAMS + "; or else " + RENAME : RENAME);
+            return advised(person, mayBeTeam ? ADD_TEAMS + "; or else " + RENAME : renaming());
         }
         // The number of a team says nothing of a learner who has the same one.
         Match team = (person.isSure() ? person : Match.of(List.of())).orTeam(teams);
@@ -129,6 +129,10 @@ final class Authorship {
         return roster.withId(id).stream()
                 .filter(learner -> learner.id().isEmpty() || learner.id().equals(id))
                 .toList();
+    }
+
+    private String renaming() {
+        return roster.teams().isEmpty() ? RENAME : RENAME + ", or to the name of its team on the roster";
     }
 
     private static Match advised(Match match, String advice) {

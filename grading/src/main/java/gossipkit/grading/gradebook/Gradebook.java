@@ -128,9 +128,11 @@ public final class Gradebook {
     }
 
     private List<Problem> strangers() {
-        return matches.entrySet().stream()
-                .flatMap(entry -> entry.getValue().doubt().map(doubt -> new Problem(entry.getKey(), doubt)).stream())
-                .toList();
+        List<Problem> strangers = new ArrayList<>();
+        matches.forEach((name, match) -> match.doubt()
+                .map(doubt -> withheld.containsKey(name) ? doubt + "; also " + withheld.get(name) : doubt)
+                .ifPresent(reason -> strangers.add(new Problem(name, reason))));
+        return strangers;
     }
 
     private List<LearnerResult> results() {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,6 +27,8 @@ public final class ImportFile {
             "Feedback par commentaires",
             "Commentaires de feedback",
             "Comentarios de retroalimentación");
+
+    private static final Column CANVAS_IDS = Column.text("Integration ID", "Root Account");
 
     /** These begin like a formula and are none. Moodle writes a dash where there is no date. */
     private static final Pattern NO_FORMULA = Pattern.compile("-|[-+]\\d+([.,]\\d+)?");
@@ -131,11 +134,10 @@ public final class ImportFile {
         if (format == RosterFormat.MOODLE) {
             return named.toList();
         }
-        int section = roster.indexOf(RosterFormat.SECTION);
-        List<Integer> groups = roster.indexesOf(PersonColumns.GROUP);
-        Stream<Integer> ofLearner = named.takeWhile(index ->
-                        !RosterFormat.ASSIGNMENT.matcher(header.get(index)).matches())
-                .filter(index -> (section < 0 || index <= section) && !groups.contains(index));
+        Set<Integer> known = Stream.concat(PersonColumns.ALL.stream(), Stream.of(RosterFormat.SECTION, CANVAS_IDS))
+                .flatMap(one -> roster.indexesOf(one).stream())
+                .collect(Collectors.toSet());
+        Stream<Integer> ofLearner = named.filter(known::contains);
         return Stream.concat(ofLearner, Stream.of(column.index())).toList();
     }
 

@@ -7,6 +7,7 @@ import gossipkit.grading.table.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Whose columns a roster has. */
 enum RosterFormat {
@@ -23,6 +24,7 @@ enum RosterFormat {
     /** Canvas calls the column of an assignment {@code SWIM (1234)}. */
     static final Pattern ASSIGNMENT = Pattern.compile("(.*) \\(\\d+\\)");
 
+    private static final Pattern POINTS_POSSIBLE = Pattern.compile("(?i)Points\\hPossible");
     private static final Column IDENTIFIER = Column.text("Identifier");
     private static final Column STUDENT = Column.text("Student", "LastName");
 
@@ -37,9 +39,14 @@ enum RosterFormat {
         if (has(table, GRADE) && (hasParticipants || has(table, IDENTIFIER))) {
             return MOODLE;
         }
-        boolean hasAssignments = table.header().stream().anyMatch(ASSIGNMENT.asMatchPredicate())
-                && (has(table, SECTION) || table.rows().stream().anyMatch(RosterFormat::isPointsPossible));
-        return id >= 0 && has(table, STUDENT) && hasAssignments ? CANVAS : PLAIN;
+        // A plain table may have any one of these.
+        long signsOfCanvas = Stream.of(
+                        has(table, SECTION),
+                        table.header().stream().anyMatch(ASSIGNMENT.asMatchPredicate()),
+                        table.rows().stream().anyMatch(RosterFormat::isPointsPossible))
+                .filter(Boolean::booleanValue)
+                .count();
+        return id >= 0 && has(table, STUDENT) && signsOfCanvas > 1 ? CANVAS : PLAIN;
     }
 
     private static boolean has(Table table, Column column) {
@@ -53,10 +60,7 @@ enum RosterFormat {
 
     /** Whether that is the row in which Canvas says what each assignment is worth. */
     static boolean isPointsPossible(Row row) {
-        return row.cells().stream()
-                .filter(cell -> !cell.isEmpty())
-                .limit(1)
-                .anyMatch("Points Possible"::equalsIgnoreCase);
+        return row.cells().stream().anyMatch(POINTS_POSSIBLE.asMatchPredicate());
     }
 
     /** Who stands in that row; nobody in those where Canvas describes its assignments. */

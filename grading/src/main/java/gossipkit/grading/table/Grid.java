@@ -4,14 +4,9 @@ import gossipkit.grading.UsageError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** One way to split a file into cells: a text file with one separator, or one sheet of a workbook. */
 final class Grid {
-
-    /** Spaces and invisible characters that come along when people paste text. */
-    private static final Pattern PADDING =
-            Pattern.compile("^[\\s\\p{Z}\\p{Cf}]++|(?<![\\s\\p{Z}\\p{Cf}])[\\s\\p{Z}\\p{Cf}]++\\z");
 
     private static final int LINES_MAX = Table.ROWS_MAX + Header.TITLE_LINES_MAX;
 
@@ -49,10 +44,8 @@ final class Grid {
     boolean add(long number, List<String> cells) {
         if (cells.size() > Table.COLUMNS_MAX) {
             stop(new UsageError(place(number) + " has more than " + Table.COLUMNS_MAX + " columns: delete the others"));
-        } else if (!cells.stream().allMatch(String::isEmpty)) {
-            List<String> trimmed = cells.stream()
-                    .map(cell -> PADDING.matcher(cell).replaceAll(""))
-                    .toList();
+        } else {
+            List<String> trimmed = cells.stream().map(Grid::trimmed).toList();
             if (!trimmed.stream().allMatch(String::isEmpty)) {
                 lines.add(new Line(number, trimmed));
             }
@@ -61,6 +54,25 @@ final class Grid {
             stop(tooLong());
         }
         return isComplete();
+    }
+
+    private static String trimmed(String cell) {
+        int start = 0;
+        int end = cell.length();
+        while (start < end && isPadding(cell.charAt(start))) {
+            start++;
+        }
+        while (start < end && isPadding(cell.charAt(end - 1))) {
+            end--;
+        }
+        return cell.substring(start, end);
+    }
+
+    /** Spaces and invisible characters come along when people paste text. */
+    private static boolean isPadding(char character) {
+        return Character.isWhitespace(character)
+                || Character.isSpaceChar(character)
+                || Character.getType(character) == Character.FORMAT;
     }
 
     boolean isComplete() {

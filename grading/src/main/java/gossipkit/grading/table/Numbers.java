@@ -1,6 +1,7 @@
 package gossipkit.grading.table;
 
 import java.math.BigDecimal;
+import java.text.Normalizer;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,12 +19,19 @@ public final class Numbers {
     private static final Pattern THOUSANDS =
             Pattern.compile("(?<=\\d)(,(?=\\d{3}\\.)|\\.(?=\\d{3},)|\\h(?=\\d{3}[.,]))");
 
+    /** Signs and digits as Chinese and Japanese keyboards type them. */
+    private static final Pattern WIDE = Pattern.compile("[\uff0b-\uff19]+");
+
     private Numbers() {}
 
     /** Empty unless the cell is a number between -100,000 and 100,000. */
     public static Optional<BigDecimal> parse(String cell) {
-        String plain =
-                THOUSANDS.matcher(cell).replaceFirst("").replace('\u2212', '-').replace('\u2013', '-');
+        String narrow = WIDE.matcher(cell).replaceAll(wide -> Normalizer.normalize(wide.group(), Normalizer.Form.NFKC));
+        String plain = THOUSANDS
+                .matcher(narrow)
+                .replaceFirst("")
+                .replace('\u2212', '-')
+                .replace('\u2013', '-');
         Matcher parts = NUMBER.matcher(plain);
         if (!parts.matches()) {
             return Optional.empty();

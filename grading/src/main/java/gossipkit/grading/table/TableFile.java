@@ -47,7 +47,9 @@ final class TableFile {
         String text = Encoding.decode(name, bytes, warnings);
         // Excel takes such a first line as the name of the separator. The line itself stays, to keep the line numbers.
         String table = text.replaceFirst("(?i)\\A\"?sep=.\"?(?=\\R)", "");
+        // The first one also stands for a table of one column.
         return SEPARATORS.stream()
+                .filter(separator -> separator.equals(SEPARATORS.get(0)) || table.indexOf(separator) >= 0)
                 .map(separator -> split(name, table, separator))
                 .toList();
     }

@@ -69,10 +69,16 @@ class GradebookTest {
 
     @Test
     void aSubmissionWithoutAScoreIsListedWithTheReason() throws IOException {
-        Gradebook book = course(PLAIN).handIn("3071.7z").adjust("3071,5,helped").book();
+        Gradebook book = course(PLAIN)
+                .handIn("3071.7z", "work.rar")
+                .adjust("3071,5,helped")
+                .book();
         book.withhold("3071.7z", "it cannot be opened");
+        book.withhold("work.rar", "it is damaged");
 
-        assertThat(book.summary(folder)).contains("no mark for Emmy Noether: it cannot be opened", "0 marks written");
+        assertThat(book.summary(folder))
+                .contains("no mark for Emmy Noether: it cannot be opened", "0 marks written")
+                .containsPattern("work.rar: fits nobody.*; also it is damaged");
     }
 
     @Test
@@ -103,7 +109,7 @@ class GradebookTest {
                 "byronada_21,1.4999999",
                 "Student,SIS User ID,Days late\nAda Byron,555,1.5",
                 "Last name,ID,Late days\nByron,21,1.5",
-                "Week,3\nada,1.5\nname,days\ngrace,0"
+                "Week,3\nada,1.5\nname,days\ngrace,-"
             })
     void lateDaysAreReadAsSpreadsheetsSaveThem(String late) throws IOException {
         Gradebook book = course(CANVAS).handIn("byronada_21").late(late).book();

@@ -67,6 +67,13 @@ class ImportFileTest {
     }
 
     @Test
+    void canvasGetsItsOwnColumnsWhereverTheyStand() throws IOException {
+        String export = "Swim (8),Notes,Section,Student,ID\n8,,,Points\u00a0Possible,\n,shy,A,Ada,21\n";
+
+        assertThat(course(export).handIn("ada").imported()).endsWith("A,Ada,21,7.00");
+    }
+
+    @Test
     void anyOtherTableGetsAColumnMore() throws IOException {
         assertThat(course("Class of 2026;;\nFirst name;Last name;\nAda;Byron;\n")
                         .handIn("byronada_21")

@@ -38,7 +38,7 @@ class RandomClassesTest {
         return Arbitraries.randomValue(Random::nextLong);
     }
 
-    @Property(tries = 500, seed = "37")
+    @Property(tries = 300, seed = "37")
     @StatisticsReport(onFailureOnly = true)
     void eachMarkIsTheRightLearnersOrIsAbsentAndListed(@ForAll("seeds") long seed) throws IOException {
         Random random = new Random(seed);

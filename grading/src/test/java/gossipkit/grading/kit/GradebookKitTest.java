@@ -35,7 +35,7 @@ class GradebookKitTest {
         handIn("mutant:" + mutant, "class/Alan Turing_23_assignsubmission_file_%s.java");
         handIn("solution:rumour", "class/Kurt_24_assignsubmission_file/%s.java");
         handIn("solution:versions", "2025/emmy/%s.java");
-        Path roster = write("roster.csv", "Name\nAda Byron\nGrace Hopper\nAlan Turing\nKurt\nJohn\n");
+        Path roster = write("roster.csv", "Name,Feedback comments\nAda Byron\nGrace Hopper\nAlan Turing\nKurt\nJohn\n");
 
         assertThat(batch("old", "--roster", roster, "--earlier", folder.resolve("2025")))
                 .contains("4 submissions: 1 passed, 2 not passed, 1 NOT_FOUND", "no mark for John: handed in nothing")
@@ -51,7 +51,7 @@ class GradebookKitTest {
         batch(
                 "new",
                 "--roster",
-                roster,
+                folder.resolve("old/gradebook.csv"),
                 "--late",
                 write("late.csv", "Ada Byron,4"),
                 "--adjust",
@@ -61,7 +61,9 @@ class GradebookKitTest {
 
         assertThat(folder.resolve("new/gradebook.csv"))
                 .content()
-                .contains("Ada Byron,62.5\r\n", "Grace Hopper,100.0\r\n", "Kurt,0.0\r\n", "John,\r\n");
+                .containsPattern("Ada Byron,\"final mark: 62.5 of 100, not passed; [^\"]*\",62.5\r\n")
+                .containsPattern("Kurt,\"?not graded: .*,0.0\r\n")
+                .contains("Grace Hopper,passed: 100.0 of 100,100.0\r\n", "John,,\r\n");
         for (String file : List.of("report.txt", "report.md", "report.html")) {
             assertThat(folder.resolve("new/reports/byronada_21/" + file))
                     .content()
