@@ -95,11 +95,13 @@ public final class FolderNaming {
                 refuted++;
             }
         }
-        return 2 * refuted <= readings.size() && (looksSo || confirmed > refuted);
+        // A tie goes to Canvas: read as a plain name, the part that a learner chose could name a classmate.
+        return 2 * refuted <= readings.size() && (looksSo || confirmed >= Math.max(1, refuted));
     }
 
     private boolean isConfirmed(DownloadName name) {
         return name.id().isEmpty()
+                || owners(name).anyMatch(learner -> learner.answersTo(name.learner()))
                 || roster.filter(
                                 known -> !known.withDownloadName(name.learner()).isEmpty()
                                         || !known.teams().named(name.learner()).isEmpty())
@@ -107,10 +109,15 @@ public final class FolderNaming {
     }
 
     private boolean hasIdOfRoster(DownloadName name) {
+        return owners(name).findAny().isPresent();
+    }
+
+    /** Those who have that number in Canvas's own roster. */
+    private Stream<Learner> owners(DownloadName name) {
         String id = name.id().orElse("");
         return roster.filter(known -> known.is(RosterFormat.CANVAS)).stream()
                 .flatMap(known -> known.withId(id).stream())
-                .anyMatch(learner -> learner.id().equals(id));
+                .filter(learner -> learner.id().equals(id));
     }
 
     private boolean fitsAsItIs(String entry) {

@@ -148,6 +148,15 @@ class AuthorshipTest {
     }
 
     @Test
+    void theUploadOfANamesakeWhoHasLeftIsNotAClassmatesEvenIfItSaysSo() throws IOException {
+        TestCourse course = course(CANVAS.replace(",21,", ",121,"))
+                .handIn("byronbo_999_9992_121_Byron.zip", "byronbo_121_9991_Gate.java", "hoppergrace_22_9990_a.zip");
+
+        assertThat(course.book().authorsOf("byronbo_999_9992_121_Byron.zip")).isEmpty();
+        assertThat(course.summary()).contains("no mark for byronbo_999: ");
+    }
+
+    @Test
     void anAnonymousUploadIsNobodys() throws IOException {
         assertThat(course(CANVAS).handIn("anon_00021_900_Gate.java").summary())
                 .contains("anon_00021: is anonymous", "0 marks written");

@@ -114,13 +114,10 @@ class RandomClassesTest {
         return book;
     }
 
-    /** Files of different authors in one submission score 0, which is nobody's right mark. */
     private static Points scoreOf(Submission submission) throws IOException {
         String score = Files.readString(submission.path());
         for (Path upload : submission.uploads().values()) {
-            if (!Files.readString(upload).equals(score)) {
-                return Points.ZERO;
-            }
+            assertThat(upload).as("the files of one work: %s", submission).hasContent(score);
         }
         return Points.of(Integer.parseInt(score));
     }
