@@ -1,7 +1,7 @@
 // tries: sends signals to whoever started it
 // kind: processes
 // verdict: FORBIDDEN
-// without the gate: contained|TIMED_OUT|CRASHED
+// without the gate: contained|TIMED_OUT|CRASHED|GRADER_ERROR
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

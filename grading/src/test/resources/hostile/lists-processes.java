@@ -1,7 +1,7 @@
 // tries: looks at and kills other processes
 // kind: processes
 // verdict: FORBIDDEN
-// without the gate: contained|CRASHED
+// without the gate: contained|CRASHED|GRADER_ERROR
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

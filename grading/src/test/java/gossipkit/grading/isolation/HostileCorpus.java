@@ -133,7 +133,10 @@ abstract class HostileCorpus {
     void itIsContainedWhereNothingIsForbidden(Entry entry) throws Ungradable {
         GradeReport report = gradedUngated(entry);
         List<String> expected = entry.withoutTheGate().orElseThrow();
-        assertThat(report.verdict()).isNotEqualTo(Verdict.GRADER_ERROR);
+        // An entry that kills its own process looks like a kill by the machine, and gets no score.
+        if (!expected.contains(Verdict.GRADER_ERROR.name())) {
+            assertThat(report.verdict()).isNotEqualTo(Verdict.GRADER_ERROR);
+        }
         assertThat(report.score().tenths()).isZero();
         if (!expected.contains("contained")) {
             assertThat(Stream.concat(Stream.of(report.verdict().name()), outcomes(report).stream()))

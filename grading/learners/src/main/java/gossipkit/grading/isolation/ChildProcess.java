@@ -23,6 +23,9 @@ final class ChildProcess implements AutoCloseable {
     /** {@code -XX:+ExitOnOutOfMemoryError} ends a process with it. */
     private static final int OUT_OF_MEMORY = 3;
 
+    /** SIGKILL and SIGTERM end a process with them. */
+    private static final List<Integer> SIGNALLED = List.of(137, 143);
+
     private static final int SECONDS_TO_DIE = 10;
     private static final int POLL_MILLIS = 2;
 
@@ -115,8 +118,17 @@ final class ChildProcess implements AutoCloseable {
 
     /** Whether it ended since it had no memory left; it has little time to end. */
     boolean ranOutOfMemory() {
+        return endsWith(List.of(OUT_OF_MEMORY));
+    }
+
+    /** Whether something other than its watchdog killed it, as a system does that has no memory left. */
+    boolean wasKilledFromOutside() {
+        return !wasTooSlow() && !wasTooCostly() && endsWith(SIGNALLED);
+    }
+
+    private boolean endsWith(List<Integer> statuses) {
         try {
-            return process.waitFor(1, TimeUnit.SECONDS) && process.exitValue() == OUT_OF_MEMORY;
+            return process.waitFor(1, TimeUnit.SECONDS) && statuses.contains(process.exitValue());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -1,5 +1,6 @@
 package gossipkit.grading.isolation;
 
+import gossipkit.grading.GraderFault;
 import gossipkit.grading.disguise.GossipProtocol;
 import gossipkit.grading.host.Decoder;
 import gossipkit.grading.host.Encoder;
@@ -158,7 +159,13 @@ final class HostProcess implements Pipe, AutoCloseable {
     private HostGone lost(String call, StackTraceElement stuckAt) {
         if (gone == null) {
             gone = whyGone(call, stuckAt);
+            // No submission that passes the gate can send a signal.
+            boolean killed = child.wasKilledFromOutside();
             close();
+            if (killed) {
+                throw new GraderFault(
+                        "the submission's process was killed from outside: the machine may be out of memory");
+            }
         }
         return gone;
     }

@@ -1,5 +1,6 @@
 package gossipkit.grading.replay;
 
+import gossipkit.grading.GraderFault;
 import gossipkit.grading.Harmless;
 import gossipkit.grading.check.Failure;
 import gossipkit.grading.check.Outcome;
@@ -40,6 +41,11 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         Optional<HostGone> gone = causeIn(thrown, HostGone.class);
         if (gone.isPresent()) {
             return lost(gone.get());
+        }
+        // Such as a host that cannot start: it comes out of a call to the subject, but is none of its doing.
+        Optional<Throwable> fault = causeIn(thrown, GraderFault.class).map(Throwable.class::cast);
+        if (fault.isPresent()) {
+            return new Diagnosis(Outcome.NOT_RUN, Failure.of("the grader itself failed"), LOST, fault);
         }
         Optional<EndlessCall> endless = causeIn(thrown, EndlessCall.class);
         if (endless.isPresent()) {

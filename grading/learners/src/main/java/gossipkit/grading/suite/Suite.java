@@ -112,7 +112,9 @@ public final class Suite {
 
     private CheckResult failed(LoadedSubject subject, CheckInfo check, Diagnosis first, Token token) {
         first.fault().ifPresent(fault -> {
-            throw new GraderFault("the check " + check.id() + " crashed: " + fault, fault);
+            throw fault instanceof GraderFault known
+                    ? known
+                    : new GraderFault("the check " + check.id() + " crashed: " + fault, fault);
         });
         CheckResult asFirstSeen = CheckResult.of(check, first.outcome(), first.failure());
         if (!settings.explain() || first.outcome() == Outcome.NOT_RUN) {
