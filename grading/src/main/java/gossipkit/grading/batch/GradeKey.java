@@ -31,6 +31,11 @@ public record GradeKey(String sources, String suite, Seed seed, String isolation
         return sources + "-" + suite.substring(0, 16) + "-" + seed + "-" + isolation + ".json";
     }
 
+    /** Whether the file with that name holds a grade by the same suite. */
+    boolean hasSuiteOf(String fileName) {
+        return fileName.contains("-" + suite.substring(0, 16) + "-");
+    }
+
     /** What such a name has in common with the names that other versions of the kit give the same grade. */
     static String withoutSuite(String fileName) {
         return fileName.replaceFirst("-[0-9a-f]{16}-", "-");

@@ -63,14 +63,17 @@ final class GradeStore implements AutoCloseable {
     void tellIfOutdated(List<Job> open) {
         Set<String> names = Set.copyOf(kept.names());
         Set<String> ofAnySuite = names.stream().map(GradeKey::withoutSuite).collect(Collectors.toSet());
-        long count = open.stream()
-                .filter(job -> !names.contains(job.key().fileName()))
-                .filter(job ->
-                        ofAnySuite.contains(GradeKey.withoutSuite(job.key().fileName())))
-                .mapToLong(job -> job.submissions().size())
-                .sum();
-        if (count > 0) {
-            kept.tellOutdated(count == 1 ? "1 submission" : count + " submissions");
+        boolean gradedBefore = open.stream()
+                .map(job -> job.key().fileName())
+                .anyMatch(name -> !names.contains(name) && ofAnySuite.contains(GradeKey.withoutSuite(name)));
+        // Another version may also hash the same submission differently.
+        List<String> grades =
+                names.stream().filter(name -> name.matches("[0-9a-f]{64}-.*")).toList();
+        boolean allOutdated = !open.isEmpty()
+                && !grades.isEmpty()
+                && grades.stream().noneMatch(open.get(0).key()::hasSuiteOf);
+        if (gradedBefore || allOutdated) {
+            kept.tellOutdated("the submissions");
         }
     }
 

@@ -68,13 +68,17 @@ class KeptGradesTest {
         assertThat(notices).hasSize(1);
     }
 
-    @Test
-    void gradesOfAnotherVersionAreGradedAgainWithOneNotice() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void gradesOfAnotherVersionAreGradedAgainWithOneNotice(boolean otherHashOfSources) throws IOException {
         handIn("ada", "hers");
         handIn("ben", "his");
         run();
         for (Path file : kept()) {
             String older = file.getFileName().toString().replaceFirst("-[0-9a-f]{16}-", "-0123456789abcdef-");
+            if (otherHashOfSources) {
+                older = "f".repeat(16) + older.substring(16);
+            }
             Files.writeString(Files.move(file, file.resolveSibling(older)), "{\"report\":{\"kit\":\"1.0.0\"}}");
         }
 
@@ -85,7 +89,7 @@ class KeptGradesTest {
         assertThat(notices)
                 .singleElement()
                 .asString()
-                .endsWith("another version of the kit or of its checks: grading 2 submissions again");
+                .endsWith("another version of the kit or of its checks: grading the submissions again");
     }
 
     @ParameterizedTest
