@@ -1,5 +1,6 @@
 package gossipkit.grading.replay;
 
+import gossipkit.grading.GraderFault;
 import gossipkit.grading.Harmless;
 import gossipkit.grading.check.Failure;
 import gossipkit.grading.subject.Budget;
@@ -68,6 +69,8 @@ final class Twins {
     private Answer answer(GuardedObject.Call<?> call) {
         try {
             return new Answer(GuardedObject.guarded(call, recorded::name, budget), false, false);
+        } catch (GraderFault fault) {
+            throw fault;
         } catch (Throwable thrown) {
             String type = Thrown.typeOf(thrown);
             return new Answer(type, true, thrown instanceof Error || type.endsWith("Error"));
