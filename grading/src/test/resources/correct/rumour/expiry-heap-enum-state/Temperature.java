@@ -1,0 +1,4 @@
+package gossipkit.exercise.rumour;
+
+
+enum Temperature { HOT, COLD }
