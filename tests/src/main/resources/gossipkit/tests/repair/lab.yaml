@@ -250,7 +250,7 @@ exercise:
           - Make a new list in each call, or return List.of(...).
         equal-calls-have-equal-results:
           - Where does your class make a choice that is another one in the next run?
-          - D1 forbids luck. Look for random numbers, identityHashCode, and static fields.
+          - D1 forbids luck. Look for identity hash codes, and for the order of Set.of and Map.of.
           - If more nodes differ than an answer may go into, take the first ones in the order of their paths.
         any-network:
           - "Look at the last message that arrived: what was held before, and what is held now?"

@@ -68,7 +68,7 @@ exercise:
           - Count the number only when the message is complete, or call Objects.requireNonNull first.
         gates-made-alike-seal-alike:
           - What does this gate know that its twin does not?
-          - Look for something that gates share, such as a static field. R2 allows nothing of the kind.
+          - Look for something that differs from gate to gate, such as an identity hash code. R2 allows nothing of the kind.
           - Keep the next number in a field of the object. It depends on the clock and on the calls of this gate alone.
         any-messages:
           - Which field of the message is not what you would expect?

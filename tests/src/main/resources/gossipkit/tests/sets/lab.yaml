@@ -97,8 +97,8 @@ exercise:
           - Return a copy, such as new TreeSet<>(...). An unmodifiable view still changes when the replica does.
         the-same-calls-give-equal-results:
           - Where does your class use something that differs from object to object?
-          - R2 wants equal results for equal calls. Look for identity hash codes, and for static state.
-          - Everything must follow from the id and the calls. Keep no static fields that change.
+          - R2 wants equal results for equal calls. Look for identity hash codes, and for the order of Set.of.
+          - Everything must follow from the id and the calls. Where order matters, use a TreeSet or a TreeMap.
         any-edits-of-one-replica:
           - "Look at the last call: which elements should be there after it, and which are?"
           - Compare with a plain set that gets the same adds and removes. E2 and E4 ask for the same at one replica.
