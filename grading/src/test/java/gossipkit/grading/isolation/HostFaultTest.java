@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the machine does to the process of a right submission costs no points. */
-@Tag("slow")
+@Tag("exhaustive")
 @EnabledOnOs(OS.LINUX)
 class HostFaultTest {
 

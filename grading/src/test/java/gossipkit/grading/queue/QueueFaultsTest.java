@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The queue on a real PostgreSQL that has roles, restarts, goes silent, and holds the tables of older kits. */
-@Tag("slow")
+@Tag("exhaustive")
 class QueueFaultsTest {
 
     private static final int SECONDS_MAX = 120;

@@ -1,8 +1,12 @@
 package gossipkit.grading.replay;
 
+import gossipkit.grading.GraderFault;
 import gossipkit.grading.host.CallName;
+import gossipkit.grading.GraderFault;
 import gossipkit.grading.lab.Part;
+import gossipkit.grading.GraderFault;
 import gossipkit.grading.subject.Instances;
+import gossipkit.grading.GraderFault;
 import gossipkit.grading.subject.LoadedSubject;
 import gossipkit.tests.Subject;
 import java.lang.reflect.InvocationHandler;
@@ -14,6 +18,7 @@ public final class Binding implements Subject.Maker {
     private final LoadedSubject subject;
     private final CallStory story;
     private final CallSample sample;
+    private volatile GraderFault fault;
 
     private Binding(LoadedSubject subject, CallStory story, CallSample sample) {
         this.sample = sample;
@@ -31,8 +36,10 @@ public final class Binding implements Subject.Maker {
     }
 
     /** As {@link #bind(LoadedSubject, long)}; that sample keeps some of the calls. */
-    public static void bind(LoadedSubject subject, long seed, CallSample sample) {
-        bind(new Binding(subject, null, sample), seed);
+    public static Binding bind(LoadedSubject subject, long seed, CallSample sample) {
+        Binding binding = new Binding(subject, null, sample);
+        bind(binding, seed);
+        return binding;
     }
 
     /** @param story is told of each call */
@@ -58,7 +65,7 @@ public final class Binding implements Subject.Maker {
                 : subject.bonus().instances().orElseThrow();
         String name = CallName.nameOf(arguments);
         InvocationHandler object = GuardedObject.guarded(
-                () -> sample.make(part, instances, arguments),
+                () -> makeNotingFaults(part, instances, arguments),
                 () -> part.constructorCall() + " of " + name,
                 subject.budget());
         if (story != null) {
@@ -66,5 +73,33 @@ public final class Binding implements Subject.Maker {
         }
         return Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, new GuardedObject(object, name, subject.budget(), story));
+    }
+
+    /**
+     * A check that expects an exception may have caught a fault of the machine, and taken it for the subject's.
+     *
+     * @throws GraderFault if one came out of any call
+     */
+    public void requireNoFault() {
+        if (fault != null) {
+            throw fault;
+        }
+    }
+
+    private InvocationHandler makeNotingFaults(Part part, Instances instances, Object[] arguments) {
+        try {
+            InvocationHandler object = sample.make(part, instances, arguments);
+            return (proxy, method, values) -> {
+                try {
+                    return object.invoke(proxy, method, values);
+                } catch (GraderFault e) {
+                    fault = e;
+                    throw e;
+                }
+            };
+        } catch (GraderFault e) {
+            fault = e;
+            throw e;
+        }
     }
 }

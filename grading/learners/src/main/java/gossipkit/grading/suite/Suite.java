@@ -60,9 +60,10 @@ public final class Suite {
         OtherOrderRun otherOrder = new OtherOrderRun(subject, checks, killSwitch);
         SuiteRun run = new SuiteRun(checks, settings, progress, subject::endRun, otherOrder.sample());
         try (PrintedOutput printed = new PrintedOutput()) {
-            Binding.bind(subject, seed, otherOrder.sample());
+            Binding binding = Binding.bind(subject, seed, otherOrder.sample());
             SuccessListener successes = new SuccessListener();
             run.during(() -> launch(subject, checks, run, successes));
+            binding.requireNoFault();
             List<CheckResult> results = checks.stream()
                     .map(check -> result(subject, seed, check, run.runOf(check), successes.has(check)))
                     .toList();
