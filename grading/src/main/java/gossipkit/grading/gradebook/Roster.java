@@ -80,7 +80,10 @@ public final class Roster {
     }
 
     private void index(Learner learner) {
-        learner.nameOrders().forEach(name -> byName.add(name, learner));
+        // Excel saves a letter that its code page lacks as "?". The rest of such a name could be anybody's.
+        if (!learner.name().contains("?")) {
+            learner.nameOrders().forEach(name -> byName.add(name, learner));
+        }
         nameWords.addAll(learner.nameWords());
         Stream.concat(Stream.of(learner.id()), learner.idsAndLogins()).forEach(id -> {
             byId.add(id, learner);

@@ -88,6 +88,14 @@ class AuthorshipTest {
     }
 
     @Test
+    void aNameThatHasLostLettersFitsOnlyTogetherWithTheId() throws IOException {
+        String roster = "Name,ID\n??? Born,3071\n";
+
+        assertThat(course(roster).handIn("Born.zip").authors()).isEmpty();
+        assertThat(course(roster).handIn("3071_Born.zip").authors()).containsExactly(0);
+    }
+
+    @Test
     void leadingZerosCountWhereTheyTellTwoLearnersApart() throws IOException {
         assertThat(course("ID\n0451\n451\n").handIn("451.zip").authors()).containsExactly(1);
         assertThat(course("ID\n0451\n451\n").handIn("00451.zip").authors()).isEmpty();
