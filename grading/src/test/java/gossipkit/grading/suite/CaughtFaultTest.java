@@ -30,7 +30,9 @@ class CaughtFaultTest {
             };
             LoadedSubject subject = new LoadedSubject("right", reference.lab(), failingAtNull);
             CheckCatalogue catalogue = CheckCatalogue.of(reference.lab());
-            List<CheckInfo> checks = catalogue.of(reference.lab().item("ping_ack").orElseThrow()).stream()
+            List<CheckInfo> checks = catalogue
+                    .of(reference.lab().item("ping_ack").orElseThrow())
+                    .stream()
                     .filter(check -> check.id().contains("null"))
                     .toList();
             Suite suite = new Suite(catalogue, SuiteSettings.outcomesOnly());

@@ -2,11 +2,8 @@ package gossipkit.grading.replay;
 
 import gossipkit.grading.GraderFault;
 import gossipkit.grading.host.CallName;
-import gossipkit.grading.GraderFault;
 import gossipkit.grading.lab.Part;
-import gossipkit.grading.GraderFault;
 import gossipkit.grading.subject.Instances;
-import gossipkit.grading.GraderFault;
 import gossipkit.grading.subject.LoadedSubject;
 import gossipkit.tests.Subject;
 import java.lang.reflect.InvocationHandler;
