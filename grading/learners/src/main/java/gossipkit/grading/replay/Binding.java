@@ -83,7 +83,7 @@ public final class Binding implements Subject.Maker {
         }
     }
 
-    private InvocationHandler makeNotingFaults(Part part, Instances instances, Object[] arguments) {
+    private InvocationHandler makeNotingFaults(Part part, Instances instances, Object[] arguments) throws Throwable {
         try {
             InvocationHandler object = sample.make(part, instances, arguments);
             return (proxy, method, values) -> {
