@@ -31,19 +31,24 @@ final class HostJar {
     static void write(Path file) {
         try (OutputStream bytes = Files.newOutputStream(file);
                 JarOutputStream jar = new JarOutputStream(bytes)) {
-            addVocabularies(jar);
-            add(jar, Host.class);
-            add(jar, MemberJvm.class);
-            add(jar, ClassReader.class);
-            add(jar, ClassRemapper.class);
-            add(jar, SignatureReader.class);
+            addHost(jar);
         } catch (IOException e) {
             throw new GraderFault("the host of submissions cannot be prepared: " + e.getMessage(), e);
         }
     }
 
+    /** Adds all that a host needs. */
+    static void addHost(JarOutputStream jar) throws IOException {
+        addVocabularies(jar);
+        add(jar, Host.class);
+        add(jar, MemberJvm.class);
+        add(jar, ClassReader.class);
+        add(jar, ClassRemapper.class);
+        add(jar, SignatureReader.class);
+    }
+
     /** Adds the vocabularies of all labs and what they share, but neither the simulator nor what learners write, which lie beside them. */
-    static void addVocabularies(JarOutputStream jar) throws IOException {
+    private static void addVocabularies(JarOutputStream jar) throws IOException {
         for (Lab lab : Labs.all()) {
             add(jar, lab.exercise().type());
         }

@@ -1,7 +1,6 @@
 package gossipkit.grading.isolation;
 
 import gossipkit.grading.GraderFault;
-import gossipkit.grading.host.Host;
 import gossipkit.grading.remote.RemoteObject;
 import gossipkit.grading.subject.OwnTestsCompiler;
 import gossipkit.grading.subject.TestLibraries;
@@ -16,7 +15,6 @@ import java.nio.file.Path;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
 import net.jqwik.api.lifecycle.LifecycleHook;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -76,10 +74,8 @@ final class TestHostJars {
     private static void writeKit(Path file) throws IOException {
         try (OutputStream bytes = Files.newOutputStream(file);
                 JarOutputStream jar = new JarOutputStream(bytes)) {
-            HostJar.addVocabularies(jar);
+            HostJar.addHost(jar);
             HostJar.add(jar, Simulation.class);
-            HostJar.add(jar, Host.class);
-            HostJar.add(jar, ClassReader.class);
             HostJar.add(jar, RemoteObject.class);
             HostJar.add(jar, SeedHook.class);
             HostJar.add(jar, OwnTestsCompiler.UNDER_TEST, classUnderTest());
