@@ -203,7 +203,8 @@ class QueueKitTest {
         try (Stream<Path> files = Files.walk(out)) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 String name = out.relativize(file).toString();
-                String text = Files.readString(file).replaceAll("\"millis\":\\d+", "");
+                // The checksum of a kept grade covers its time.
+                String text = Files.readString(file).replaceAll("\"millis\":\\d+|^\\{\"sha256\":\"\\w+\"", "");
                 all.add(List.of("times.csv", "class.html").contains(name) ? name : name + "\n" + text);
             }
         }

@@ -50,8 +50,8 @@ class KillsRefreshTest {
 
         KillsRefresh.Result result = refresh(table);
 
-        assertThat(result.changes()).containsExactly("- zero-gone", "+ " + NEW + " 1");
+        assertThat(result.changes()).containsExactly("- zero-gone", "+ " + NEW + " 2");
         assertThat(result.refused()).isEmpty();
-        assertThat(Files.readString(table)).isEqualTo(before);
+        assertThat(Files.readString(table)).isEqualTo(before.replace(NEW + " 1\n", NEW + " 2\n"));
     }
 }

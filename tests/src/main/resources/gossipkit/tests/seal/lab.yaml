@@ -170,8 +170,8 @@ exercise:
           - Keep numbers apart by origin. Forget one only if it is window or more below the highest of its origin.
         gates-share-nothing:
           - How can a gate know a message that only another gate has accepted?
-          - Look for static fields. R2 says that there are many gates in one process.
-          - Keep what you remember in fields of the object, not of the class.
+          - R2 says that each gate has a memory of its own. Look at what a new gate begins with.
+          - Begin with no remembered numbers, and add one only when this gate accepts its message.
         any-repetitions:
           - Has this number of this origin been accepted before?
           - List the accepted numbers of each origin, and apply A3 to the last message.

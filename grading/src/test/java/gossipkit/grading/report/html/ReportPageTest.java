@@ -72,7 +72,7 @@ class ReportPageTest {
         browser.all(".folded > details:not([open]) > summary").forEach(WebElement::click);
         List<WebElement> checks = browser.all(".folded > details");
 
-        assertThat(checks).hasSize(9);
+        assertThat(checks).hasSize(10);
         for (WebElement check : checks) {
             assertThat(check.getText())
                     .containsPattern(
