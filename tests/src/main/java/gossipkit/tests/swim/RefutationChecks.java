@@ -185,7 +185,7 @@ public class RefutationChecks {
         demand("S4", same.sends().isEmpty(), "no message, since the claim equals its own", same);
         boolean newer = life == EarlierLife.NEWER || life == EarlierLife.NEWER_WITH_OTHER_METADATA;
         boolean changed = life == EarlierLife.OTHER_METADATA || life == EarlierLife.NEWER_WITH_OTHER_METADATA;
-        long claimed = own.incarnation() + (newer ? above : 0);
+        long claimed = member.incarnation() + (newer ? above : 0);
         MemberUpdate rumour = new MemberUpdate(
                 own.id(),
                 MemberState.ALIVE,

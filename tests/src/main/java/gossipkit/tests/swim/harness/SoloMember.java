@@ -257,7 +257,10 @@ public final class SoloMember {
 
     /** Its incarnation; 0 if its view lacks it. */
     public long incarnation() {
-        return ownClaim().map(MemberUpdate::incarnation).orElse(0L);
+        long own = ownClaim().map(MemberUpdate::incarnation).orElse(0L);
+        // Checks add to this number, and none leads a correct member that high.
+        Demands.demand("S1", own < Long.MAX_VALUE / 4 * 3, "an incarnation that only valid claims have raised", own);
+        return own;
     }
 
     /** A suspicion that it has to refute. */
