@@ -23,7 +23,7 @@ import java.util.Set;
  * Gives the implementation under test equal but distinct arguments, as a network does. So a class that compares values
  * with {@code ==} fails in the grader's process just as it does in a process of its own.
  */
-final class Copies {
+public final class Copies {
 
     private static final ClassValue<RecordShape> SHAPES = new ClassValue<>() {
         @Override
@@ -47,7 +47,7 @@ final class Copies {
     }
 
     /** A copy of each value. Null, and what is no value, such as a clock, stays as it is. */
-    static Object[] ofAll(Object... values) {
+    public static Object[] ofAll(Object... values) {
         Object[] copies = new Object[values.length];
         Arrays.setAll(copies, index -> of(values[index]));
         return copies;

@@ -35,6 +35,11 @@ public final class Subject {
          * @param arguments what the constructor of the lab takes
          */
         Object make(Class<?> type, Object... arguments);
+
+        /** Whether it sees to the {@link Copies} of arguments itself. */
+        default boolean copiesArguments() {
+            return false;
+        }
     }
 
     /**
@@ -61,7 +66,9 @@ public final class Subject {
         if (bound == null) {
             bound = NamedSubject.find(System.getProperty(PROPERTY));
         }
-        return Copies.passedTo(type.cast(bound.make(type, Copies.ofAll(arguments))), type);
+        return bound.copiesArguments()
+                ? type.cast(bound.make(type, arguments))
+                : Copies.passedTo(type.cast(bound.make(type, Copies.ofAll(arguments))), type);
     }
 
     /** The seed of the grade. Nothing is drawn from it directly: see {@link #seedFor}. */

@@ -1,10 +1,12 @@
 package gossipkit.grading.replay;
 
 import gossipkit.grading.GraderFault;
+import gossipkit.grading.Isolation;
 import gossipkit.grading.host.CallName;
 import gossipkit.grading.lab.Part;
 import gossipkit.grading.subject.Instances;
 import gossipkit.grading.subject.LoadedSubject;
+import gossipkit.tests.Copies;
 import gossipkit.tests.Subject;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -83,12 +85,23 @@ public final class Binding implements Subject.Maker {
         }
     }
 
+    /** The story needs the originals: by their identity it tells which object has returned them. */
+    @Override
+    public boolean copiesArguments() {
+        return true;
+    }
+
+    /** A pipe makes copies anyway. */
+    private Object[] copies(Object[] arguments) {
+        return arguments != null && subject.isolation().equals(Isolation.NONE) ? Copies.ofAll(arguments) : arguments;
+    }
+
     private InvocationHandler makeNotingFaults(Part part, Instances instances, Object[] arguments) throws Throwable {
         try {
-            InvocationHandler object = sample.make(part, instances, arguments);
+            InvocationHandler object = sample.make(part, instances, copies(arguments));
             return (proxy, method, values) -> {
                 try {
-                    return object.invoke(proxy, method, values);
+                    return object.invoke(proxy, method, copies(values));
                 } catch (GraderFault e) {
                     fault = e;
                     throw e;
