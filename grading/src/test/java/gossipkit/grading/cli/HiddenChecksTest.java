@@ -173,7 +173,9 @@ class HiddenChecksTest {
     void noResultOfABatchTellsAHiddenSeed() throws IOException {
         Path submissions = Files.createDirectory(folder.resolve("homework"));
         Files.copy(Path.of(submission), submissions.resolve("alice.java"));
-        Files.copy(Path.of(submission), submissions.resolve("bob_7_100_GossipProtocol.java"));
+        Files.writeString(
+                submissions.resolve("bob_7_100_GossipProtocol.java"),
+                Files.readString(Path.of(submission)) + "class UsesMore { More more; }");
         Files.writeString(submissions.resolve("bob_7_101_More.java"), "package gossipkit.exercise.swim; class More {}");
         StringWriter out = new StringWriter();
         int status = kit(CheckCatalogue.of(Swim.LAB))

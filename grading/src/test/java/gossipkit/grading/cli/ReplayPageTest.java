@@ -31,7 +31,7 @@ class ReplayPageTest {
         Kit.commandLine(Equipment.ofKit())
                 .setOut(new PrintWriter(json))
                 .execute("grade", MUTANT, "--item", "fanout_limit", "--json");
-        token = json.toString().replaceAll("(?s).*?\"replay\": \"([^\"]*)\".*", "$1");
+        token = json.toString().replaceAll("(?s).*?\"replay\": \"([^\"]*messages-do-not-grow[^\"]*)\".*", "$1");
     }
 
     @Test

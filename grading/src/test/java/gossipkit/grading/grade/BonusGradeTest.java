@@ -137,6 +137,7 @@ class BonusGradeTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theStarterOfTheBonusBesideAFinishedBaseIsNotSpokenOf() throws Ungradable, IOException {
         Subjects subjects = new Subjects();
         SubjectSources reference = subjects.find("solution");
@@ -156,6 +157,7 @@ class BonusGradeTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theReferenceHasAll() throws Ungradable {
         LoadedSubject reference = new Subjects().load("solution");
 

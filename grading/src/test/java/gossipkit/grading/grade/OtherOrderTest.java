@@ -55,6 +55,7 @@ class OtherOrderTest {
     @Tag("exhaustive")
     @ParameterizedTest
     @ValueSource(strings = {"updates-in-no-order", "the-object-is-the-number", "a-choice-by-luck", "numbers-by-chance"})
+    @Tag("exhaustive")
     void identityHashCodesCostTheirRule(String mutant) throws Ungradable {
         onlyFailure(BOTH.grade(BOTH.find("mutant:" + mutant), Optional.empty()));
     }

@@ -122,7 +122,7 @@ class BuiltHandoutTest {
                 .contains("bootstrap.", "not written yet: TODO 1: bootstrap")
                 .contains("replay    grading/kit replay bootstrap.")
                 .contains("at gossipkit.exercise.swim.GossipProtocol.here(GossipProtocol.java:")
-                .contains("Tests run: 7, Failures: 7, Errors: 0")
+                .contains("Tests run: 8, Failures: 8, Errors: 0")
                 .doesNotContain("at gossipkit.grading.", "probe_cycle.");
     }
 

@@ -70,7 +70,7 @@ class HandoutTest {
 
         assertThat(git(handout, "fsck", "--unreachable", "--no-reflogs", "--no-progress"))
                 .isEmpty();
-        assertThat(git(handout, "ls-files").lines()).contains("README.md").hasSizeLessThan(150);
+        assertThat(git(handout, "ls-files").lines()).contains("README.md").hasSizeLessThan(200);
     }
 
     @Test

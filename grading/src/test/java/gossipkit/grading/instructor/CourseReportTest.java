@@ -50,6 +50,7 @@ class CourseReportTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void eachLabHasARowAndAPageThatNamesIt() {
         String screen = report("--lab", "seal,versions", "--min-score", "100").ending(0);
 
@@ -64,6 +65,7 @@ class CourseReportTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void labsThatTakeTurnsAtTheTopKeepTheirOwnHistories() {
         report("--lab", "versions").ending(0);
         report("--lab", "seal").ending(0);

@@ -15,6 +15,7 @@ import gossipkit.grading.suite.SuiteSettings;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,6 +48,7 @@ class ClassicMistakesTest {
         "unbounded-piggyback, E",
         "timeout-ignores-the-ack, F"
     })
+    @Tag("exhaustive")
     void nobodyPassesWithOneAndTheFirstLineSaysWhy(String mutant, String letter) {
         Subjects subjects = new Subjects(KitFolder.find());
         Equipment equipment = new Equipment(

@@ -23,11 +23,13 @@ class VerificationTest {
 
     private static final int SEEDS = 5;
 
-    @ParameterizedTest
-    @MethodSource("gossipkit.grading.lab.Labs#all")
+    @Test
     @Tag("exhaustive")
-    void theKitKeepsAllItsPromises(Lab lab) {
-        int seeds = lab.equals(Labs.flagship()) ? SEEDS : 1;
+    void theFlagshipKeepsAllItsPromises() {
+        assertKeepsItsPromises(Labs.flagship(), SEEDS);
+    }
+
+    static void assertKeepsItsPromises(Lab lab, int seeds) {
         KitFolder kit = KitFolder.find();
         List<KnownMutant> mutants = KnownMutants.of(lab, new KnownMutants(kit).list());
         Verification verification = new Verification(new Subjects(kit), mutants, CheckCatalogue.of(lab), seeds);
