@@ -126,11 +126,11 @@ class QueueFaultsTest {
         try (GradeQueue queue = open(owner);
                 WorkerPool pool = pool();
                 Connection locking = lockReports()) {
+            // The lock holds back the batch's question and then the worker, so the restart hits both. The batch comes
+            // first, because the worker alone may wait with two connections.
+            awaitWaitingForLocks(1);
             QueueWorker worker = worker(queue, pool);
-            // The lock holds back the batch's question and the worker's grade, so the restart hits both.
-            while (count("pg_locks where not granted") < 2) {
-                Thread.onSpinWait();
-            }
+            awaitWaitingForLocks(2);
             server.close();
             server = server(port);
 
@@ -140,6 +140,12 @@ class QueueFaultsTest {
         }
         assertThat(notices).anyMatch(notice -> notice.contains("does not answer"));
         assertThat(notices).anyMatch(notice -> notice.endsWith("answers again"));
+    }
+
+    private void awaitWaitingForLocks(int connections) throws SQLException {
+        while (count("pg_locks where not granted") < connections) {
+            Thread.onSpinWait();
+        }
     }
 
     @Test
