@@ -60,6 +60,17 @@ public record Address(String host, int port) {
         return Integer.parseInt(port);
     }
 
+    /** Written out, because the method that Java generates is slow until the JVM has warmed up. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Address address && port == address.port && host.equals(address.host);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * host.hashCode() + port;
+    }
+
     /** The form that {@link #parse} accepts. */
     @Override
     public String toString() {

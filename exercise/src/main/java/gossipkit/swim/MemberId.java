@@ -26,6 +26,17 @@ public record MemberId(String value) implements Comparable<MemberId> {
         return value.compareTo(other.value);
     }
 
+    /** Written out, because the method that Java generates is slow until the JVM has warmed up. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof MemberId id && value.equals(id.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return value.hashCode();
+    }
+
     /** Only the name. */
     @Override
     public String toString() {

@@ -56,6 +56,8 @@ public final class Copies {
     private static Object of(Object value) {
         if (value instanceof String text) {
             return String.valueOf(text.toCharArray());
+        } else if (value instanceof Enum || value instanceof Integer) {
+            return value;
         } else if (value instanceof Record) {
             return SHAPES.get(value.getClass()).copy(value);
         } else if (value instanceof List<?> list) {
@@ -91,6 +93,12 @@ public final class Copies {
     }
 
     private record RecordShape(Constructor<?> constructor, List<Method> accessors) {
+
+        /** All of them are public. This only saves the access check of each call. */
+        RecordShape {
+            constructor.setAccessible(true);
+            accessors.forEach(accessor -> accessor.setAccessible(true));
+        }
 
         static RecordShape of(Class<?> type) {
             RecordComponent[] components = type.getRecordComponents();

@@ -57,11 +57,9 @@ public record Actions(List<GossipAction> all) {
 
     /** The messages of that kind. */
     public <M extends GossipMessage> List<M> messages(Class<M> kind) {
-        return only(Send.class)
-                .map(Send::message)
-                .filter(kind::isInstance)
-                .map(kind::cast)
-                .toList();
+        List<M> messages = new ArrayList<>();
+        sends(kind).forEach(send -> messages.add(kind.cast(send.message())));
+        return messages;
     }
 
     /** Who is sent that kind of message, one entry for each, by address. */
@@ -82,7 +80,13 @@ public record Actions(List<GossipAction> all) {
 
     /** The reported changes of belief. */
     public List<MembershipChange> changes() {
-        return only(MembershipChange.class).toList();
+        List<MembershipChange> changes = new ArrayList<>();
+        for (GossipAction action : all) {
+            if (action instanceof MembershipChange change) {
+                changes.add(change);
+            }
+        }
+        return changes;
     }
 
     /** The delays of the timers that were scheduled. */

@@ -50,7 +50,7 @@ final class Beliefs {
     }
 
     private boolean mustBeRefuted(MemberUpdate claim) {
-        MemberUpdate own = view.self().toUpdate();
+        MemberUpdate own = view.ownClaim();
         if (!view.isSelf(claim.id()) || claim.incarnation() > INCARNATION_MAX) {
             return false;
         }
@@ -58,7 +58,7 @@ final class Beliefs {
     }
 
     private void merge(MemberUpdate claim, Instant now) {
-        if (view.get(claim.id()).map(held -> claim.supersedes(held.toUpdate())).orElse(true)) {
+        if (view.claim(claim.id()).map(claim::supersedes).orElse(true)) {
             adopt(claim, now);
         } else {
             queue.heardInVain(claim.id());

@@ -4,6 +4,7 @@ import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.swim.harness.Wording;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,13 +24,37 @@ record Difference(MemberId id, Optional<Member> expected, Optional<Member> found
     /** All differences, by id. */
     static List<Difference> between(View view, List<Member> foundView) {
         List<Member> all = view.all();
-        if (all.equals(foundView)) {
-            return List.of();
+        if (all.size() != foundView.size()) {
+            return byId(view, foundView);
         }
+        List<Difference> differences = new ArrayList<>();
+        for (int place = 0; place < all.size(); place++) {
+            Member held = all.get(place);
+            Member found = foundView.get(place);
+            if (!held.id().equals(found.id())) {
+                return byId(view, foundView);
+            } else if (!isSame(found, held)) {
+                differences.add(new Difference(held.id(), Optional.of(held), Optional.of(found)));
+            }
+        }
+        return differences;
+    }
+
+    /** Like {@code equals} for two beliefs about one member, but much faster: it runs for the whole view after each call. */
+    static boolean isSame(Member found, Member held) {
+        return held != null
+                && found.state() == held.state()
+                && found.incarnation() == held.incarnation()
+                && found.address().equals(held.address())
+                && found.lastUpdate().equals(held.lastUpdate())
+                && (found.metadata() == held.metadata() || found.metadata().equals(held.metadata()));
+    }
+
+    private static List<Difference> byId(View view, List<Member> foundView) {
         Map<MemberId, Member> found = new TreeMap<>();
         foundView.forEach(member -> found.put(member.id(), member));
         Set<MemberId> ids = new TreeSet<>(found.keySet());
-        all.forEach(member -> ids.add(member.id()));
+        view.all().forEach(member -> ids.add(member.id()));
         return ids.stream()
                 .map(id -> new Difference(id, view.get(id), Optional.ofNullable(found.get(id))))
                 .filter(difference -> !difference.expected.equals(difference.found))

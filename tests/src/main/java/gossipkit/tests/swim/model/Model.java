@@ -225,9 +225,18 @@ public final class Model {
         List<Difference> differences = Difference.between(view, call.view());
         if (!differences.isEmpty()) {
             differences.get(0).blame(blame.apply(differences.get(0)), findings);
-        } else if (!view.all().equals(call.view())) {
+        } else if (!isSortedById(call.view())) {
             findings.add(Clause.V1, "each member once in allMembers(), sorted by id", call.view());
         }
+    }
+
+    private static boolean isSortedById(List<Member> members) {
+        for (int place = 1; place < members.size(); place++) {
+            if (members.get(place - 1).id().compareTo(members.get(place).id()) >= 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private Sends sends(Call call, boolean renewed) {

@@ -1,7 +1,6 @@
 package gossipkit.tests.swim.model;
 
 import gossipkit.swim.GossipAction.Send;
-import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.swim.Active;
@@ -84,7 +83,7 @@ final class NewsQueue {
 
     private void judgeCopy(Send send, MemberUpdate claim, int limit) {
         Entry entry = entries.get(claim.id());
-        boolean held = view.get(claim.id()).map(Member::toUpdate).equals(Optional.of(claim));
+        boolean held = view.claim(claim.id()).equals(Optional.of(claim));
         if (held && entry == null) {
             findings.add(whyNotQueued(claim), "no " + Wording.of(claim) + ", which is not queued", Wording.of(send));
         } else if (held && entry.sends >= limit) {

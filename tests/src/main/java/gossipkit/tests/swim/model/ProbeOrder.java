@@ -2,6 +2,7 @@ package gossipkit.tests.swim.model;
 
 import gossipkit.swim.MemberId;
 import gossipkit.tests.swim.harness.Wording;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -47,18 +48,17 @@ final class ProbeOrder {
     void pinged(MemberId id, Findings findings) {
         Turns target = members.getOrDefault(id, new Turns(turn));
         int earliest = starts.first();
-        List<MemberId> waiting = members.entrySet().stream()
-                .filter(member -> member.getValue().isWaitingSince(earliest))
-                .map(Map.Entry::getKey)
-                .toList();
+        boolean waiting = members.values().stream().anyMatch(member -> member.isWaitingSince(earliest));
         starts.headSet(target.last, true).clear();
-        if (starts.isEmpty() && !waiting.isEmpty()) {
+        if (starts.isEmpty() && waiting) {
+            List<MemberId> rest = new ArrayList<>(members.keySet());
+            rest.removeIf(member -> !members.get(member).isWaitingSince(earliest));
             findings.add(
                     Clause.P1,
-                    "a Ping to the rest of this pass first: " + Wording.ofAny(waiting),
+                    "a Ping to the rest of this pass first: " + Wording.ofAny(rest),
                     "another Ping to " + id);
         }
-        if (starts.isEmpty() || waiting.isEmpty()) {
+        if (starts.isEmpty() || !waiting) {
             starts.add(turn);
         }
         target.last = turn++;

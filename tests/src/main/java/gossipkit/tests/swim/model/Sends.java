@@ -73,7 +73,7 @@ final class Sends {
 
     /** S2, G4, L2: the message must carry the member's own claim. */
     void demandOwnClaim(Send send, Clause clause) {
-        MemberUpdate own = view.self().toUpdate();
+        MemberUpdate own = view.ownClaim();
         if (!send.message().updates().contains(own)) {
             findings.add(
                     clause, Wording.of(own) + " in the message to " + Wording.receiver(send.to()), Wording.of(send));
@@ -87,7 +87,7 @@ final class Sends {
             boolean noRoom = ownClaimFirst
                     && config.maxPiggyback() == 1
                     && !isWholeView(send)
-                    && carried.contains(view.self().toUpdate());
+                    && carried.contains(view.ownClaim());
             if (!noRoom && !carried.contains(claim)) {
                 findings.add(clause, Wording.of(claim) + " in the message to " + receiver, Wording.of(send));
             }
@@ -144,7 +144,7 @@ final class Sends {
     }
 
     private void judgeClaim(Send send, MemberUpdate claim) {
-        Optional<MemberUpdate> held = view.get(claim.id()).map(Member::toUpdate);
+        Optional<MemberUpdate> held = view.claim(claim.id());
         if (held.isEmpty()) {
             findings.add(Clause.M6, "no claim about " + claim.id() + ", which is not in the view", Wording.of(send));
         } else if (!held.get().equals(claim)) {

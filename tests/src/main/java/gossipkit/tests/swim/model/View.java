@@ -7,18 +7,22 @@ import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.swim.Active;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** What the member must hold of itself and of the others. */
 final class View {
 
     private final MemberId selfId;
-    private final Map<MemberId, Member> members = new TreeMap<>();
+    private final Map<MemberId, Member> members = new HashMap<>();
+    private final Map<MemberId, MemberUpdate> claims = new HashMap<>();
+    private final List<Member> sorted = new ArrayList<>();
 
     /** Those that were DEAD or LEFT when first heard of, and of whom nothing newer is known (M4). */
     private final Set<MemberId> deadStrangers = new HashSet<>();
@@ -27,7 +31,7 @@ final class View {
 
     View(Member self) {
         selfId = self.id();
-        members.put(selfId, self);
+        put(self.toUpdate(), self.lastUpdate());
     }
 
     Member self() {
@@ -46,14 +50,23 @@ final class View {
         return Optional.ofNullable(members.get(id));
     }
 
-    /** All members, sorted by id. */
+    /** What is held of that member, as a claim. */
+    Optional<MemberUpdate> claim(MemberId id) {
+        return Optional.ofNullable(claims.get(id));
+    }
+
+    MemberUpdate ownClaim() {
+        return claims.get(selfId);
+    }
+
+    /** All members, sorted by id. The list changes with the view. */
     List<Member> all() {
-        return new ArrayList<>(members.values());
+        return sorted;
     }
 
     /** The others that are ALIVE or SUSPECT. */
     List<Member> activeOthers() {
-        List<Member> active = all();
+        List<Member> active = new ArrayList<>(sorted);
         active.removeIf(member -> !isActive(member) || isSelf(member.id()));
         return active;
     }
@@ -68,11 +81,10 @@ final class View {
     }
 
     void put(MemberUpdate claim, Instant now) {
-        put(new Member(claim.id(), claim.state(), claim.incarnation(), claim.address(), claim.metadata(), now));
-    }
-
-    private void put(Member member) {
-        Member before = members.put(member.id(), member);
+        Member member =
+                new Member(claim.id(), claim.state(), claim.incarnation(), claim.address(), claim.metadata(), now);
+        claims.put(claim.id(), claim);
+        Member before = replace(member);
         if (before == null && !isActive(member)) {
             deadStrangers.add(member.id());
         } else {
@@ -83,15 +95,35 @@ final class View {
         }
     }
 
+    /** Stores a member without touching its claim, and returns what was held before, or null. */
+    Member replace(Member member) {
+        int place = placeOf(member);
+        if (place < 0) {
+            sorted.add(-place - 1, member);
+        } else {
+            sorted.set(place, member);
+        }
+        return members.put(member.id(), member);
+    }
+
+    private int placeOf(Member member) {
+        return Collections.binarySearch(sorted, member, Comparator.comparing(Member::id));
+    }
+
     /** Forgets a member that is DEAD or LEFT. */
     void forget(MemberId id) {
-        members.remove(id);
+        sorted.remove(placeOf(members.remove(id)));
+        claims.remove(id);
         deadStrangers.remove(id);
     }
 
     /** Takes over what the member holds of the others: after {@code leave}, it may merge or not (L2). */
     void follow(List<Member> found) {
-        found.stream().filter(member -> !isSelf(member.id())).forEach(this::put);
+        for (Member member : found) {
+            if (!isSelf(member.id()) && !Difference.isSame(member, members.get(member.id()))) {
+                put(member.toUpdate(), member.lastUpdate());
+            }
+        }
     }
 
     static boolean isActive(Member member) {
