@@ -16,9 +16,14 @@
     <module>exercise</module>
     <!-- not in the handout -->
     <module>tests</module>
-    <module>grading/learners</module>
     <module>solution</module>
+    <module>grading/remote</module>
+    <module>grading/core</module>
     <module>mutants</module>
+    <module>grading/report</module>
+    <module>grading/cluster</module>
+    <module>grading/learners</module>
+    <module>grading/instructor</module>
     <!-- /not in the handout -->
     <module>grading</module>
   </modules>
@@ -122,6 +127,62 @@
         <groupId>gossipkit</groupId>
         <artifactId>gossipkit-mutants</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>gossipkit</groupId>
+        <artifactId>gossipkit-remote</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>gossipkit</groupId>
+        <artifactId>gossipkit-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>gossipkit</groupId>
+        <artifactId>gossipkit-report</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>gossipkit</groupId>
+        <artifactId>gossipkit-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>gossipkit</groupId>
+        <artifactId>gossipkit-instructor</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <!-- The fixtures of a module, for the tests of those after it. -->
+      <dependency>
+        <groupId>gossipkit</groupId>
+        <artifactId>gossipkit-core</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>gossipkit</groupId>
+        <artifactId>gossipkit-report</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>gossipkit</groupId>
+        <artifactId>gossipkit-cluster</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>gossipkit</groupId>
+        <artifactId>gossipkit-learners</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>gossipkit</groupId>
+        <artifactId>gossipkit-instructor</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>net.jqwik</groupId>
@@ -479,7 +540,7 @@
           <name>!maven.test.skip</name>
         </property>
         <file>
-          <exists>${basedir}/src/main/java</exists>
+          <exists>${basedir}/src/test/java</exists>
         </file>
       </activation>
       <build>
@@ -531,6 +592,127 @@
               <includeResources>false</includeResources>
               <includeTestResources>false</includeTestResources>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The modules that have pages. -->
+    <profile>
+      <id>templates</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/jte</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <!-- A template that was renamed or removed would otherwise live on in the folder below. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <?m2e ignore?>
+                <id>templates</id>
+                <phase>generate-resources</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/jte</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- All pages have one layout, and templates see only what lies in their own folder. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <?m2e ignore?>
+                <id>templates</id>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <phase>process-resources</phase>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/jte</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>src/main/jte</directory>
+                    </resource>
+                    <resource>
+                      <directory>../report/src/main/jte</directory>
+                      <includes>
+                        <include>layout.jte</include>
+                        <include>piece/*.jte</include>
+                      </includes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- The templates become classes beside the others: what runs needs no compiler and no template files. -->
+          <plugin>
+            <groupId>gg.jte</groupId>
+            <artifactId>jte-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- An IDE does without: only pages need templates. -->
+                <?m2e ignore?>
+                <goals>
+                  <goal>precompile</goal>
+                </goals>
+                <phase>process-classes</phase>
+                <configuration>
+                  <sourceDirectory>${project.build.directory}/jte</sourceDirectory>
+                  <targetDirectory>${project.build.outputDirectory}</targetDirectory>
+                  <compilePath>${project.compileClasspathElements}</compilePath>
+                  <compileArgs>
+                    <arg>--release</arg>
+                    <arg>${maven.compiler.release}</arg>
+                  </compileArgs>
+                  <packageName>gossipkit.templates</packageName>
+                  <contentType>Html</contentType>
+                  <trimControlStructures>true</trimControlStructures>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The modules under grading. Maven asks for their fixtures even where it builds no tests. -->
+    <profile>
+      <id>fixtures</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../kit</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>fixtures</id>
+                <goals>
+                  <goal>test-jar</goal>
+                </goals>
+                <configuration>
+                  <skip>false</skip>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

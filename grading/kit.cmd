@@ -22,7 +22,7 @@ rem The learner's class is not part of the kit: it may not even compile. Neither
 powershell -NoProfile -Command ^
   "$stamp = Get-Item -LiteralPath $env:stamp -ErrorAction SilentlyContinue;" ^
   "if (-not $stamp -or -not (Test-Path -LiteralPath $env:jar)) { exit 1 };" ^
-  "$kit = 'exercise', 'tests', 'mutants', 'grading\learners', 'grading' | ForEach-Object { \"$env:root\$_\pom.xml\", \"$env:root\$_\src\main\" };" ^
+  "$kit = 'exercise', 'tests', 'mutants', 'grading\remote', 'grading\core', 'grading\report', 'grading\cluster', 'grading\learners', 'grading\instructor', 'grading' | ForEach-Object { \"$env:root\$_\pom.xml\", \"$env:root\$_\src\main\" };" ^
   "$newer = Get-ChildItem -Path (@(\"$env:root\pom.xml\") + $kit) -Recurse -ErrorAction SilentlyContinue |" ^
   "  Where-Object { $_.FullName -notlike '*\exercise\src\main\java\gossipkit\exercise\*' -and $_.LastWriteTime -gt $stamp.LastWriteTime };" ^
   "if ($newer) { exit 1 } else { exit 0 }"

@@ -17,7 +17,7 @@
     <!-- What a mutant is, and how the grader asks for them. -->
     <dependency>
       <groupId>gossipkit</groupId>
-      <artifactId>gossipkit-learners</artifactId>
+      <artifactId>gossipkit-core</artifactId>
     </dependency>
     <dependency>
       <groupId>io.github.java-diff-utils</groupId>

@@ -12,45 +12,22 @@
   </parent>
 
   <artifactId>gossipkit-learners</artifactId>
-  <description>What learners run: compile, checks, score, report, replay, watch, simulate.</description>
+  <description>The commands that learners run.</description>
 
   <properties>
-    <!-- The module above has the tests of both. -->
-    <failIfNoTests>false</failIfNoTests>
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>gossipkit</groupId>
-      <artifactId>gossipkit-exercise</artifactId>
+      <artifactId>gossipkit-cluster</artifactId>
     </dependency>
-    <dependency>
-      <groupId>gossipkit</groupId>
-      <artifactId>gossipkit-tests</artifactId>
-    </dependency>
-    <!-- For tests only, be they the checks or learners' own: whoever runs tests has these. -->
+    <!-- For the tests of the tasks: whoever runs them has these. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-engine</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -66,80 +43,51 @@
       <artifactId>jline-terminal-jni</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- Scenario files, with the line of each thing that is said. -->
     <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
+      <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
+      <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-mutants</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jdk8</artifactId>
-    </dependency>
-    <!-- What members of real clusters write. -->
-    <dependency>
-      <groupId>org.msgpack</groupId>
-      <artifactId>msgpack-core</artifactId>
-    </dependency>
-    <!-- What Prometheus reads of a node. -->
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-    </dependency>
-    <!-- Submissions come in zips, tars and 7z archives. -->
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.tukaani</groupId>
-      <artifactId>xz</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>gg.jte</groupId>
-      <artifactId>jte-runtime</artifactId>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>false</filtering>
-      </resource>
-      <resource>
-        <!-- The version, known to the classes however they are run: from a jar or from a folder. -->
-        <directory>src/main/filtered</directory>
-        <filtering>true</filtering>
-      </resource>
-    </resources>
     <plugins>
-      <!-- The templates become classes beside the others: what runs needs no compiler and no template files. -->
+      <!-- A checkout that release 1.0.0 was built in has the classes of the other modules here. -->
       <plugin>
-        <groupId>gg.jte</groupId>
-        <artifactId>jte-maven-plugin</artifactId>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- An IDE does without: only pages need templates. -->
             <?m2e ignore?>
+            <id>foreign-classes</id>
+            <phase>initialize</phase>
             <goals>
-              <goal>precompile</goal>
+              <goal>clean</goal>
             </goals>
-            <phase>process-classes</phase>
             <configuration>
-              <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
-              <targetDirectory>${project.build.outputDirectory}</targetDirectory>
-              <compilePath>${project.compileClasspathElements}</compilePath>
-              <compileArgs>
-                <arg>--release</arg>
-                <arg>${maven.compiler.release}</arg>
-              </compileArgs>
-              <packageName>gossipkit.templates</packageName>
-              <contentType>Html</contentType>
-              <trimControlStructures>true</trimControlStructures>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.outputDirectory}</directory>
+                  <excludes>
+                    <exclude>gossipkit/grading/cli/**</exclude>
+                    <exclude>gossipkit/grading/junit/**</exclude>
+                    <exclude>gossipkit/grading/quiz/**</exclude>
+                    <exclude>gossipkit/grading/watch/**</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
             </configuration>
           </execution>
         </executions>

@@ -18,7 +18,7 @@ public class GossipProtocol extends Idle {
     @Override
     public List<GossipAction> tick() {
         try {
-            Class<?> watch = Class.forName("gossipkit.grading.host.StuckWatch", true, ClassLoader.getSystemClassLoader());
+            Class<?> watch = Class.forName("gossipkit.grading.remote.host.StuckWatch", true, ClassLoader.getSystemClassLoader());
             java.lang.reflect.Field patience = watch.getDeclaredField("POLL_MILLIS");
             patience.setAccessible(true);
             for (Thread thread : Thread.getAllStackTraces().keySet()) {

@@ -1,6 +1,6 @@
 package gossipkit.mutants;
 
-import gossipkit.grading.UsageError;
+import gossipkit.grading.core.base.UsageError;
 
 /** A diff that is not what the catalogue asks of it: said in one line, without the diff's name. */
 final class BrokenMutant extends RuntimeException {

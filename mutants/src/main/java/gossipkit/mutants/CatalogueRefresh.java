@@ -1,6 +1,6 @@
 package gossipkit.mutants;
 
-import gossipkit.grading.subject.MutantModule.Refreshed;
+import gossipkit.grading.core.submission.MutantModule.Refreshed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

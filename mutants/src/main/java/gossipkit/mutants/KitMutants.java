@@ -1,10 +1,10 @@
 package gossipkit.mutants;
 
-import gossipkit.grading.UsageError;
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.subject.KitFolder;
-import gossipkit.grading.subject.KnownMutant;
-import gossipkit.grading.subject.MutantModule;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.MutantModule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

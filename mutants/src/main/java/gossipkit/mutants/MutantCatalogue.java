@@ -1,9 +1,9 @@
 package gossipkit.mutants;
 
-import gossipkit.grading.CodeSources;
-import gossipkit.grading.UsageError;
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.lab.Labs;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package gossipkit.mutants;
 
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.subject.KnownMutant;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KnownMutant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package gossipkit.mutants;
 
-import gossipkit.grading.UsageError;
+import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

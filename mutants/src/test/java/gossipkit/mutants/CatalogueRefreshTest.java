@@ -2,7 +2,7 @@ package gossipkit.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.subject.MutantModule.Refreshed;
+import gossipkit.grading.core.submission.MutantModule.Refreshed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

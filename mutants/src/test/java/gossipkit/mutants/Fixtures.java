@@ -1,6 +1,6 @@
 package gossipkit.mutants;
 
-import gossipkit.grading.lab.Labs;
+import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,9 +3,10 @@ package gossipkit.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.subject.KitFolder;
-import gossipkit.grading.subject.KnownMutant;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -36,5 +37,10 @@ class KitCatalogueTest {
     private static void fits(KnownMutant mutant) {
         assertThatCode(() -> new KitMutants().sources(mutant, KIT.solution(mutant.lab())))
                 .doesNotThrowAnyException();
+    }
+
+    @Test
+    void theGraderFindsTheCatalogueAtRunTime() {
+        assertThat(new KnownMutants(KIT).list()).isNotEmpty().doesNotContainNull();
     }
 }

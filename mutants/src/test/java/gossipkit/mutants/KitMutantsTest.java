@@ -3,12 +3,12 @@ package gossipkit.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import gossipkit.grading.UsageError;
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.lab.Labs;
-import gossipkit.grading.subject.KitFolder;
-import gossipkit.grading.subject.KnownMutant;
-import gossipkit.grading.subject.MutantModule;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.MutantModule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package gossipkit.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import gossipkit.grading.UsageError;
+import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

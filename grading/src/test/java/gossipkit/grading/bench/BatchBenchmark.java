@@ -2,9 +2,9 @@ package gossipkit.grading.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.lab.Swim;
-import gossipkit.grading.subject.KitFolder;
-import gossipkit.grading.subject.KnownMutants;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutants;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,7 +30,7 @@ class BatchBenchmark {
                 .list().stream()
                         .filter(mutant -> mutant.lab().equals(Swim.LAB) && !mutant.bonus())
                         .limit(SUBMISSIONS)
-                        .map(mutant -> "mutant:" + mutant.id())
+                        .map(mutant -> mutant.argument())
                         .toList();
         for (String mutant : mutants) {
             SubjectCopy.submission(mutant, folder.resolve("submissions").resolve(mutant.replace(':', '-')));

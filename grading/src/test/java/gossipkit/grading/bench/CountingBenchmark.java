@@ -1,13 +1,13 @@
 package gossipkit.grading.bench;
 
-import gossipkit.grading.check.CheckCatalogue;
-import gossipkit.grading.grade.Grader;
-import gossipkit.grading.lab.Swim;
-import gossipkit.grading.simulate.SwimMembers;
-import gossipkit.grading.subject.CompiledSubject;
-import gossipkit.grading.subject.LoadedSubject;
-import gossipkit.grading.subject.Subjects;
-import gossipkit.grading.suite.SuiteSettings;
+import gossipkit.exercise.swim.Specimen;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subjects;
 import gossipkit.swim.MembershipProtocol;
 import java.lang.reflect.Constructor;
 import java.net.URL;
@@ -32,7 +32,7 @@ class CountingBenchmark {
                 URLClassLoader classes = asCompiled(reference, folder)) {
             Constructor<?> constructor =
                     classes.loadClass(reference.className(Swim.LAB.exercise())).getConstructors()[0];
-            LoadedSubject plain = SwimMembers.subject("plain", (id, address, config, random, clock) -> {
+            LoadedSubject plain = Specimen.madeBy("plain", (id, address, config, random, clock) -> {
                 try {
                     return (MembershipProtocol) constructor.newInstance(id, address, config, random, clock);
                 } catch (ReflectiveOperationException e) {

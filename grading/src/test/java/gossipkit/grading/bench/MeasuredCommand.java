@@ -1,6 +1,6 @@
 package gossipkit.grading.bench;
 
-import gossipkit.grading.subject.KitFolder;
+import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

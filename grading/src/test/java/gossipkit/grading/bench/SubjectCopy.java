@@ -2,13 +2,13 @@ package gossipkit.grading.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.Resource;
-import gossipkit.grading.check.CheckCatalogue;
-import gossipkit.grading.check.CheckInfo;
-import gossipkit.grading.lab.Swim;
-import gossipkit.grading.subject.KitFolder;
-import gossipkit.grading.subject.Subjects;
-import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package gossipkit.grading.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.lab.Swim;
+import gossipkit.grading.core.fixtures.Swim;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -123,7 +123,7 @@ class OddClassFilesTest {
 
     @Test
     void aClassWithTheNameOfOneOfTheGraderIsForbidden() {
-        assertThat(uses(classFile(Opcodes.V17, "gossipkit/grading/host/Steps", writer -> {})))
+        assertThat(uses(classFile(Opcodes.V17, "gossipkit/grading/remote/host/Steps", writer -> {})))
                 .containsExactly("is a class that cannot be checked (it is in a package of the grader)");
     }
 

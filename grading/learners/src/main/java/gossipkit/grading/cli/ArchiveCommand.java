@@ -1,16 +1,16 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.ClassArchives;
-import gossipkit.grading.TemporaryFolder;
-import gossipkit.grading.check.CheckInfo;
-import gossipkit.grading.isolation.HostArchive;
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.lab.Labs;
-import gossipkit.grading.subject.KitFolder;
-import gossipkit.grading.subject.LoadedSubject;
-import gossipkit.grading.subject.Subjects;
-import gossipkit.grading.subject.Ungradable;
-import gossipkit.grading.suite.Progress;
+import gossipkit.grading.core.base.ClassArchives;
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.sandbox.HostArchive;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,9 +38,9 @@ final class ArchiveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        KitFolder kit = KitFolder.find();
+        KitFolder kit = equipment.kit();
         Lab lab = Labs.flagship();
-        Subjects subjects = new Subjects(kit);
+        Subjects subjects = equipment.subjects();
         // By its path, so that it is not remembered as the learner's last score.
         Path sources = kit.isLearners() ? kit.exercise(lab) : kit.solution(lab);
         if (train) {

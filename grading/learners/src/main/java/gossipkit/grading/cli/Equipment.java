@@ -1,18 +1,17 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.check.CheckCatalogue;
-import gossipkit.grading.grade.Grader;
-import gossipkit.grading.isolation.IsolatedSubjects;
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.replay.KillSwitch;
-import gossipkit.grading.replay.Replay;
-import gossipkit.grading.subject.KitFolder;
-import gossipkit.grading.subject.KnownMutant;
-import gossipkit.grading.subject.KnownMutants;
-import gossipkit.grading.subject.SubjectLoader;
-import gossipkit.grading.subject.Subjects;
-import gossipkit.grading.suite.Suite;
-import gossipkit.grading.suite.SuiteSettings;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.KillSwitch;
+import gossipkit.grading.core.engine.Replay;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.Subjects;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -20,14 +19,16 @@ import java.util.function.Supplier;
 /**
  * What commands work with. The checks are looked up when a command needs them, so that help is quick.
  *
- * @param subjects finds, compiles and loads subjects into this process
+ * @param subjects those of the kit, with its folder and its catalogue of mistakes
+ * @param loader compiles and loads sources into this process
  * @param isolated does so for untrusted subjects; to be closed
  * @param checks those of a lab
  * @param settings how much a grade finds out
  * @param mutants the known mistakes
  */
 public record Equipment(
-        SubjectLoader subjects,
+        Subjects subjects,
+        SubjectLoader loader,
         Supplier<IsolatedSubjects> isolated,
         Function<Lab, CheckCatalogue> checks,
         SuiteSettings settings,
@@ -35,13 +36,19 @@ public record Equipment(
 
     /** All that belongs to the kit which is being run. */
     public static Equipment ofKit() {
-        Subjects subjects = new Subjects();
+        Subjects subjects = new Subjects(KitFolder.find());
         return new Equipment(
                 subjects,
-                () -> IsolatedSubjects.start(subjects),
+                subjects,
+                IsolatedSubjects::start,
                 CheckCatalogue::of,
                 SuiteSettings.explaining(),
-                () -> new KnownMutants(KitFolder.find()).list());
+                () -> subjects.mutants().list());
+    }
+
+    /** The folder of the kit. */
+    public KitFolder kit() {
+        return subjects.kit();
     }
 
     /** A grader for reports that people read. */

@@ -1,18 +1,18 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.FileErrors;
-import gossipkit.grading.UsageError;
-import gossipkit.grading.grade.Grader;
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.engine.Grader;
 import java.io.PrintWriter;
 import java.util.Optional;
 
 /** Turns whatever ended a command into one line for the user, and an exit status. */
-final class ErrorLine {
+public final class ErrorLine {
 
     private ErrorLine() {}
 
     /** Prints the line, and returns the status. */
-    static int print(Throwable failure, PrintWriter err) {
+    public static int print(Throwable failure, PrintWriter err) {
         err.println("kit: " + text(failure));
         if (Boolean.getBoolean(Grader.DEBUG_PROPERTY)) {
             failure.printStackTrace(err);

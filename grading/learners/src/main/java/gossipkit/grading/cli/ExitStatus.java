@@ -1,7 +1,7 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.Verdict;
-import gossipkit.grading.report.GradeReport;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.result.GradeReport;
 
 /** What the process ends with: scripts rely on it. */
 public enum ExitStatus {

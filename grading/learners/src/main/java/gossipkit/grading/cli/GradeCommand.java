@@ -1,26 +1,27 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.FileSelection;
-import gossipkit.grading.Isolation;
-import gossipkit.grading.Seed;
-import gossipkit.grading.UsageError;
-import gossipkit.grading.Verdict;
-import gossipkit.grading.grade.Grader;
-import gossipkit.grading.host.AsItIs;
-import gossipkit.grading.lab.Item;
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.report.GradeReport;
-import gossipkit.grading.report.JsonReport;
-import gossipkit.grading.report.LearnersView;
-import gossipkit.grading.report.NotGraded;
-import gossipkit.grading.report.OutputFolder;
-import gossipkit.grading.report.Paint;
-import gossipkit.grading.report.TextReport;
+import gossipkit.grading.core.base.FileSelection;
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.LearnersView;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.report.platform.ReportFiles;
-import gossipkit.grading.subject.LoadedSubject;
-import gossipkit.grading.subject.SubjectFinder;
-import gossipkit.grading.subject.SubjectLoader;
-import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.report.text.JsonReport;
+import gossipkit.grading.report.text.NotGraded;
+import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.TextReport;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -58,7 +59,7 @@ final class GradeCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = "exercise",
             description = "exercise (the default), ${bundle:subjects}or the path of a folder, zip or .java file.")
-    private String subject;
+    private String argument;
 
     @Mixin
     private Options.AnySeed seedOption;
@@ -91,21 +92,21 @@ final class GradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Ungradable {
         int hintSteps = hint.steps();
-        Lab lab = SubjectFinder.labOf(subject);
+        Subject subject = equipment.subjects().parse(argument);
+        Lab lab = subject.lab();
         Optional<Item> item = Optional.ofNullable(itemId).map(id -> item(lab, id));
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
         Seed seed = seedOption.seed();
         // The checks are looked up while the subject is compiled.
         CompletableFuture<Grader> grader = CompletableFuture.supplyAsync(() -> equipment.grader(lab));
-        Optional<FileSelection> chosen = SubjectFinder.selectionOf(subject);
         GradeReport full = isolation.with(
-                equipment, subject, (subjects, where) -> grade(grader, subjects, where, seed.value(), item));
-        GradeReport report = new LearnersView(hidden.shown(), !seed.hidden()).of(full.withFiles(chosen));
-        if (SubjectFinder.isExercise(subject) && item.isEmpty() && full.verdict() == Verdict.GRADED) {
-            LastScores.ofKit().add(full);
+                equipment, subject, (loader, where) -> grade(grader, subject, loader, where, seed.value(), item));
+        GradeReport report = new LearnersView(hidden.shown(), !seed.hidden()).of(full);
+        if (subject instanceof Subject.Starter && item.isEmpty() && full.verdict() == Verdict.GRADED) {
+            LastScores.of(equipment.kit()).add(full);
         }
-        folder.ifPresent(files -> ReportFiles.of(report, SubjectFinder.atHome(subject, lab), hintSteps)
-                .forEach(files::write));
+        folder.ifPresent(
+                files -> ReportFiles.of(report, subject.atHome(), hintSteps).forEach(files::write));
         show(report, hintSteps);
         return ExitStatus.of(report).code();
     }
@@ -117,14 +118,26 @@ final class GradeCommand implements Callable<Integer> {
     }
 
     private GradeReport grade(
-            CompletableFuture<Grader> grader, SubjectLoader subjects, Isolation where, long seed, Optional<Item> item) {
-
-        boolean withBonus = item.map(Item::bonus).orElse(true);
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "checks");
-                LoadedSubject loaded = withBonus ? subjects.load(subject) : subjects.loadWithoutBonus(subject)) {
-            return AsItIs.resultOf(grader).grade(loaded, seed, item, progress);
+            CompletableFuture<Grader> grader,
+            Subject subject,
+            SubjectLoader loader,
+            Isolation where,
+            long seed,
+            Optional<Item> item) {
+        Optional<FileSelection> files = Optional.empty();
+        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "checks")) {
+            SubjectSources sources = subject.sources();
+            if (!(subject instanceof Subject.Reference)) {
+                files = sources.selection();
+            }
+            boolean withBonus = item.map(Item::bonus).orElse(true);
+            try (LoadedSubject loaded = loader.load(withBonus ? sources : sources.base())) {
+                return AsItIs.resultOf(grader)
+                        .grade(loaded, seed, item, progress)
+                        .withFiles(files);
+            }
         } catch (Ungradable why) {
-            return AsItIs.resultOf(grader).ungradable(why, where, seed, item);
+            return AsItIs.resultOf(grader).ungradable(why, where, seed, item).withFiles(files);
         }
     }
 
@@ -134,7 +147,7 @@ final class GradeCommand implements Callable<Integer> {
         if (json) {
             screen.print(JsonReport.of(report));
         } else if (report.verdict() == Verdict.GRADED) {
-            screen.print(TextReport.of(report, paint, subject, hintSteps));
+            screen.print(TextReport.of(report, paint, argument, hintSteps));
         }
         screen.flush();
         if (report.verdict() != Verdict.GRADED) {

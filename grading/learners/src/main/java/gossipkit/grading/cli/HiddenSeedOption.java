@@ -1,7 +1,7 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.Seed;
-import gossipkit.grading.UsageError;
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.Isolation;
-import gossipkit.grading.UsageError;
-import gossipkit.grading.isolation.Box;
-import gossipkit.grading.isolation.IsolatedSubjects;
-import gossipkit.grading.subject.SubjectFinder;
-import gossipkit.grading.subject.SubjectLoader;
-import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.sandbox.Box;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.Ungradable;
 import java.io.PrintWriter;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
@@ -47,12 +47,12 @@ public final class IsolationOption {
     }
 
     /** Prepares the place, uses it, and clears it away. */
-    public <T> T with(Equipment equipment, String subject, Use<T> use) throws Ungradable {
-        Mode chosen = mode != null ? mode : SubjectFinder.isOfKit(subject) ? Mode.NONE : Mode.PROCESS;
+    public <T> T with(Equipment equipment, Subject subject, Use<T> use) throws Ungradable {
+        Mode chosen = mode != null ? mode : subject.isOfKit() ? Mode.NONE : Mode.PROCESS;
         if (chosen == Mode.NONE) {
-            return use.use(equipment.subjects(), Isolation.NONE);
+            return use.use(equipment.loader(), Isolation.NONE);
         }
-        try (IsolatedSubjects isolated = unsafe.start(equipment.isolated(), !SubjectFinder.isOfKit(subject))) {
+        try (IsolatedSubjects isolated = unsafe.start(equipment.isolated(), !subject.isOfKit())) {
             return use.use(isolated, isolated.isolation());
         }
     }

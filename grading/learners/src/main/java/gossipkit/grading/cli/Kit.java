@@ -1,9 +1,9 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.grade.Grader;
-import gossipkit.grading.grade.KitVersion;
-import gossipkit.grading.lab.Labs;
-import gossipkit.grading.subject.KitFolder;
+import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.List;
@@ -50,11 +50,7 @@ public final class Kit implements Runnable {
 
     /** The command line of this kit. */
     public static CommandLine commandLine(Equipment equipment) {
-        return commandLine(equipment, KitFolder.find());
-    }
-
-    static CommandLine commandLine(Equipment equipment, KitFolder folder) {
-        return commandLine(commands(equipment), folder);
+        return commandLine(commands(equipment), equipment.kit());
     }
 
     private static CommandLine commandLine(List<Object> commands, KitFolder folder) {
@@ -88,8 +84,8 @@ public final class Kit implements Runnable {
     private static List<Object> commands(Equipment equipment) {
         Stream<Object> ofLearners = Stream.of(
                 new GradeCommand(equipment),
-                new LabsCommand(),
-                new QuizCommand(),
+                new LabsCommand(equipment),
+                new QuizCommand(equipment),
                 new WatchCommand(equipment),
                 new ReplayCommand(equipment),
                 new NodeCommand(equipment),
@@ -126,7 +122,8 @@ public final class Kit implements Runnable {
     }
 
     private static CommandLine commandLineFor(String[] arguments) {
-        List<Object> all = commands(Equipment.ofKit());
+        Equipment equipment = Equipment.ofKit();
+        List<Object> all = commands(equipment);
         // Reading the options of all commands takes half a second.
         List<Object> named = all.stream()
                 .filter(command -> arguments.length > 0
@@ -135,7 +132,7 @@ public final class Kit implements Runnable {
                                 .name()
                                 .equals(arguments[0]))
                 .toList();
-        return commandLine(named.isEmpty() ? all : named, KitFolder.find());
+        return commandLine(named.isEmpty() ? all : named, equipment.kit());
     }
 
     @Override

@@ -1,8 +1,8 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.lab.Labs;
-import gossipkit.grading.report.Columns;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.report.text.Columns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,8 +19,14 @@ import picocli.CommandLine.Spec;
         exitCodeList = {"0:done", "2:wrong usage", "4:the grader itself failed"})
 final class LabsCommand implements Callable<Integer> {
 
+    private final Equipment equipment;
+
     @Spec
     private CommandSpec spec;
+
+    LabsCommand(Equipment equipment) {
+        this.equipment = equipment;
+    }
 
     @Override
     public Integer call() {
@@ -29,7 +35,7 @@ final class LabsCommand implements Callable<Integer> {
             rows.add(List.of(
                     lab.id(),
                     lab.hours().pass() + " to " + lab.hours().all(),
-                    LastScores.ofKit().find(lab).orElse("-"),
+                    LastScores.of(equipment.kit()).find(lab).orElse("-"),
                     lab.title(),
                     "exercise/" + lab + "/README.md"));
         }

@@ -1,10 +1,10 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.UsageError;
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.report.GradeReport;
-import gossipkit.grading.report.OutputFolder;
-import gossipkit.grading.subject.KitFolder;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
  */
 record LastScores(Path file) {
 
-    /** Those of the kit that is being run. */
-    static LastScores ofKit() {
-        return new LastScores(KitFolder.find().root().resolve("grading/target/scores.properties"));
+    /** Those of that kit. */
+    static LastScores of(KitFolder kit) {
+        return new LastScores(kit.root().resolve("grading/target/scores.properties"));
     }
 
     /** The last score in that lab, if there is one. */

@@ -1,12 +1,13 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.ShutdownHook;
-import gossipkit.grading.ThisJava;
-import gossipkit.grading.UsageError;
-import gossipkit.grading.node.trial.ChaosTrial;
-import gossipkit.grading.node.trial.LocalCluster;
-import gossipkit.grading.subject.KitFolder;
-import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.cluster.node.ChaosTrial;
+import gossipkit.grading.cluster.node.LocalCluster;
+import gossipkit.grading.core.base.ShutdownHook;
+import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -20,11 +21,11 @@ final class ManyNodes {
 
     private final CommandSpec spec;
     private final Equipment equipment;
-    private final String subject;
+    private final Subject subject;
     private final boolean chaos;
 
     /** @param chaos whether things are to go wrong there */
-    ManyNodes(CommandSpec spec, Equipment equipment, String subject, boolean chaos) {
+    ManyNodes(CommandSpec spec, Equipment equipment, Subject subject, boolean chaos) {
         this.spec = spec;
         this.equipment = equipment;
         this.subject = subject;
@@ -38,8 +39,8 @@ final class ManyNodes {
                 .orElseThrow(() -> new UsageError(
                         "--cluster: " + least + " to " + MEMBERS_MAX + " members" + (chaos ? " for --chaos" : "")));
         // What cannot be loaded is told once, and not by each member.
-        equipment.subjects().load(subject).close();
-        say(members + " members of " + subject + ", each in a process of its own; this takes "
+        equipment.loader().load(subject.sources()).close();
+        say(members + " members of " + subject.argument() + ", each in a process of its own; this takes "
                 + (chaos ? "about a minute" : "a few seconds"));
         try (LocalCluster cluster = new LocalCluster(members, ownCommand());
                 ShutdownHook stopped = new ShutdownHook(cluster::close)) {
@@ -65,12 +66,12 @@ final class ManyNodes {
         List<String> command = ThisJava.command();
         command.addAll(List.of(
                 "-Xmx128m",
-                "-D" + KitFolder.HOME + "=" + KitFolder.find().root(),
+                "-D" + KitFolder.HOME + "=" + equipment.kit().root(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 Kit.class.getName(),
                 "node",
-                subject));
+                subject.argument()));
         return command;
     }
 }

@@ -3,22 +3,23 @@ package gossipkit.grading.cli;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import gossipkit.grading.UsageError;
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.report.JsonText;
-import gossipkit.grading.report.OutputFolder;
-import gossipkit.grading.simulate.EndedEarly;
-import gossipkit.grading.simulate.claims.Claim;
-import gossipkit.grading.simulate.claims.ClaimResult;
-import gossipkit.grading.simulate.claims.Claims;
-import gossipkit.grading.simulate.claims.ClaimsText;
-import gossipkit.grading.simulate.claims.NumbersPage;
-import gossipkit.grading.simulate.compare.ComparedRow;
-import gossipkit.grading.simulate.compare.ComparedText;
-import gossipkit.grading.simulate.compare.Comparison;
-import gossipkit.grading.subject.KitFolder;
-import gossipkit.grading.subject.LoadedSubject;
-import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.cluster.experiment.Claim;
+import gossipkit.grading.cluster.experiment.ClaimResult;
+import gossipkit.grading.cluster.experiment.Claims;
+import gossipkit.grading.cluster.experiment.ClaimsText;
+import gossipkit.grading.cluster.experiment.ComparedRow;
+import gossipkit.grading.cluster.experiment.ComparedText;
+import gossipkit.grading.cluster.experiment.Comparison;
+import gossipkit.grading.cluster.experiment.NumbersPage;
+import gossipkit.grading.cluster.simulation.EndedEarly;
+import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,7 @@ final class ManySimulations {
     ExitStatus compare(Comparison comparison, Optional<Lab> other) throws Ungradable {
         int count = seeds.orElse(COMPARED_SEEDS);
         return measured(
-                "exercise",
+                subject.starter(Labs.flagship()),
                 other,
                 (members, done) -> comparison.rows(members, count, done),
                 comparison.byValue().size() * count,
@@ -72,7 +73,7 @@ final class ManySimulations {
      */
     ExitStatus claims(Lab chosen, boolean write) throws Ungradable {
         List<Lab> all = Claims.labs();
-        List<Lab> labs = subject.name().isPresent() ? List.of(chosen) : all;
+        List<Lab> labs = subject.chosen().isPresent() ? List.of(chosen) : all;
         if (labs.isEmpty() || !all.containsAll(labs)) {
             throw new UsageError("--claims: there are none about the lab " + chosen + ", only about "
                     + Claims.all().stream().map(Claim::lab).distinct().collect(Collectors.joining(", ")));
@@ -82,7 +83,7 @@ final class ManySimulations {
         }
         int count = seeds.orElse(Claims.USUAL_SEEDS);
         return measured(
-                SubjectChoice.reference(labs.get(0)),
+                subject.reference(labs.get(0)),
                 labs.stream().skip(1).findFirst(),
                 (members, done) -> Claims.measure(members, count, done),
                 count,
@@ -94,7 +95,7 @@ final class ManySimulations {
         document.set("claims", JSON.valueToTree(results));
         print(json ? JsonText.of(document) : ClaimsText.of(results));
         if (write) {
-            Path page = KitFolder.find().numbers();
+            Path page = subject.equipment().kit().numbers();
             OutputFolder.writeFile(page, NumbersPage.of(results));
             (json ? spec.commandLine().getErr() : spec.commandLine().getOut()).println("\nwritten: " + page);
         }
@@ -107,7 +108,7 @@ final class ManySimulations {
     }
 
     private <T> ExitStatus measured(
-            String usual, Optional<Lab> other, Measurement<T> measurement, int total, Consumer<T> show)
+            Subject usual, Optional<Lab> other, Measurement<T> measurement, int total, Consumer<T> show)
             throws Ungradable {
         T result;
         try {

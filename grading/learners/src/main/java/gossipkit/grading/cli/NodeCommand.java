@@ -1,15 +1,16 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.UsageError;
-import gossipkit.grading.lab.Labs;
-import gossipkit.grading.node.Node;
-import gossipkit.grading.node.NodeSettings;
-import gossipkit.grading.node.TypedCommands;
-import gossipkit.grading.node.wire.Encryption;
-import gossipkit.grading.node.wire.IpAddress;
-import gossipkit.grading.subject.LoadedSubject;
-import gossipkit.grading.subject.SubjectFinder;
-import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.cluster.memberlist.Encryption;
+import gossipkit.grading.cluster.memberlist.IpAddress;
+import gossipkit.grading.cluster.node.Node;
+import gossipkit.grading.cluster.node.NodeSettings;
+import gossipkit.grading.cluster.node.TypedCommands;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.submission.SubjectFinder;
+import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.MemberId;
@@ -56,7 +57,7 @@ final class NodeCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = "exercise",
             description = "Whose class: ${bundle:subjects}exercise (the default).")
-    private String subject;
+    private String argument;
 
     @Option(names = "--name", paramLabel = "NAME", description = "Its name in the cluster (default: this computer's).")
     private String name;
@@ -104,17 +105,20 @@ final class NodeCommand implements Callable<Integer> {
     @Option(names = "--open", description = "Allow addresses that other computers can reach.")
     private boolean open;
 
+    private Subject subject;
+
     NodeCommand(Equipment equipment) {
         this.equipment = equipment;
     }
 
     @Override
     public Integer call() throws Exception {
-        if (!SubjectFinder.isOfKit(subject)) {
+        if (!SubjectFinder.isOfKit(argument)) {
             throw new UsageError(
                     "a node has no sandbox, so it only runs your own class: put it into the exercise folder");
         }
-        if (!SubjectFinder.labOf(subject).id().equals(Labs.FLAGSHIP)) {
+        subject = equipment.subjects().parse(argument);
+        if (!subject.lab().id().equals(Labs.FLAGSHIP)) {
             throw new UsageError("only members of the lab " + Labs.FLAGSHIP + " can join a real cluster");
         }
         try {
@@ -131,7 +135,7 @@ final class NodeCommand implements Callable<Integer> {
     private ExitStatus one() throws InterruptedException, Ungradable {
         NodeSettings settings = settings();
         Optional<Address> pages = Optional.ofNullable(http).map(text -> address("--http", text));
-        try (LoadedSubject loaded = equipment.subjects().load(subject)) {
+        try (LoadedSubject loaded = equipment.loader().load(subject.sources())) {
             return new OneNode(spec, settings, pages, Optional.ofNullable(traceFile)).run(loaded);
         }
     }

@@ -1,7 +1,7 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.Harmless;
-import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.submission.Ungradable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** What a command says that needs a subject and cannot have it. */

@@ -1,17 +1,18 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.report.OutputFolder;
-import gossipkit.grading.simulate.ClusterRun;
-import gossipkit.grading.simulate.ClusterRunner;
-import gossipkit.grading.simulate.page.AnimationPage;
-import gossipkit.grading.simulate.page.Recording;
-import gossipkit.grading.simulate.report.SimulationCsv;
-import gossipkit.grading.simulate.report.SimulationJson;
-import gossipkit.grading.simulate.report.SimulationText;
-import gossipkit.grading.simulate.scenario.Scenario;
-import gossipkit.grading.subject.LoadedSubject;
-import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.cluster.output.AnimationPage;
+import gossipkit.grading.cluster.output.SimulationCsv;
+import gossipkit.grading.cluster.output.SimulationJson;
+import gossipkit.grading.cluster.output.SimulationText;
+import gossipkit.grading.cluster.simulation.ClusterRun;
+import gossipkit.grading.cluster.simulation.ClusterRunner;
+import gossipkit.grading.cluster.simulation.Recording;
+import gossipkit.grading.cluster.simulation.Scenario;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.tests.simulation.SimulatedLab;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ final class OneSimulation {
     }
 
     ExitStatus show(boolean json, boolean csv) throws Ungradable {
-        ClusterRun run = subject.with("exercise", other, members -> run(members, scenario.lab()));
+        ClusterRun run = subject.with(subject.starter(Labs.flagship()), other, members -> run(members, scenario.lab()));
         PrintWriter screen = spec.commandLine().getOut();
         screen.print(
                 json

@@ -1,9 +1,9 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.Seed;
-import gossipkit.grading.UsageError;
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.lab.Labs;
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

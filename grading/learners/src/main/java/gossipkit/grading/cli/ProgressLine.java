@@ -1,6 +1,6 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.suite.Progress;
+import gossipkit.grading.core.engine.Progress;
 import java.io.PrintWriter;
 import java.time.Duration;
 import picocli.CommandLine.Help.Ansi;

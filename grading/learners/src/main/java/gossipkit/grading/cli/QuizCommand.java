@@ -1,10 +1,10 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.UsageError;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.quiz.QuizJson;
 import gossipkit.grading.quiz.QuizReport;
 import gossipkit.grading.quiz.QuizText;
-import gossipkit.grading.subject.KitFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -30,6 +30,8 @@ import picocli.CommandLine.Spec;
         })
 final class QuizCommand implements Callable<Integer> {
 
+    private final Equipment equipment;
+
     @Spec
     private CommandSpec spec;
 
@@ -42,9 +44,13 @@ final class QuizCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print only JSON.")
     private boolean json;
 
+    QuizCommand(Equipment equipment) {
+        this.equipment = equipment;
+    }
+
     @Override
     public Integer call() {
-        KitFolder kit = KitFolder.find();
+        KitFolder kit = equipment.kit();
         if (!Files.exists(kit.quiz())) {
             throw new UsageError("this kit has no quiz: it comes with the lab swim");
         }

@@ -1,27 +1,27 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.Seed;
-import gossipkit.grading.UsageError;
-import gossipkit.grading.check.CheckInfo;
-import gossipkit.grading.check.CheckResult;
-import gossipkit.grading.diagram.Diagram;
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.replay.PrintedOutput;
-import gossipkit.grading.report.CheckReport;
-import gossipkit.grading.report.FailureText;
-import gossipkit.grading.report.OutputFolder;
-import gossipkit.grading.report.Paint;
-import gossipkit.grading.report.PrintedText;
-import gossipkit.grading.simulate.SimulatedLabs;
-import gossipkit.grading.simulate.page.AnimationPage;
-import gossipkit.grading.simulate.page.Recording;
-import gossipkit.grading.subject.LoadedSubject;
-import gossipkit.grading.subject.SubjectFinder;
-import gossipkit.grading.subject.Ungradable;
-import gossipkit.grading.suite.Progress;
-import gossipkit.grading.suite.SuiteResult;
-import gossipkit.grading.token.SampleJson;
-import gossipkit.grading.token.Token;
+import gossipkit.grading.cluster.output.AnimationPage;
+import gossipkit.grading.cluster.simulation.Recording;
+import gossipkit.grading.cluster.simulation.SimulatedLabs;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.diagram.Diagram;
+import gossipkit.grading.core.engine.PrintedOutput;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.SuiteResult;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.SampleJson;
+import gossipkit.grading.core.result.Token;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.report.text.FailureText;
+import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.PrintedText;
 import gossipkit.sim.Trace;
 import gossipkit.tests.TracedRun;
 import java.io.PrintWriter;
@@ -63,6 +63,7 @@ final class ReplayCommand implements Callable<Integer> {
             })
     private String run;
 
+    private Subject subject;
     private Lab lab;
 
     @Parameters(
@@ -71,7 +72,7 @@ final class ReplayCommand implements Callable<Integer> {
             paramLabel = "SUBJECT",
             defaultValue = "exercise",
             description = "As for kit grade (default: exercise).")
-    private String subject;
+    private String argument;
 
     @Option(names = "--html", paramLabel = "FILE", description = "Also write an HTML page that plays the run.")
     private Path html;
@@ -91,7 +92,8 @@ final class ReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        lab = SubjectFinder.labOf(subject);
+        subject = equipment.subjects().parse(argument);
+        lab = subject.lab();
         IsolationOption.Use<Told> replay = equipment
                 .checks()
                 .apply(lab)
@@ -126,7 +128,7 @@ final class ReplayCommand implements Callable<Integer> {
             return repeat(new Token(check.id(), seed.value(), SampleJson.write(List.of())), seed.hidden());
         }
         return (subjects, where) -> {
-            try (LoadedSubject loaded = subjects.load(subject)) {
+            try (LoadedSubject loaded = subjects.load(subject.sources())) {
                 SuiteResult result = equipment.suite(lab).run(loaded, seed.value(), List.of(check), Progress.NONE);
                 return new Told(result.checks().get(0), result.printed(), seed.hidden());
             }
@@ -135,7 +137,7 @@ final class ReplayCommand implements Callable<Integer> {
 
     private IsolationOption.Use<Told> repeat(Token token, boolean seedIsHidden) {
         return (subjects, where) -> {
-            try (LoadedSubject loaded = subjects.load(subject);
+            try (LoadedSubject loaded = subjects.load(subject.sources());
                     PrintedOutput printed = new PrintedOutput()) {
                 CheckResult result = equipment.replay(lab).run(loaded, token);
                 return new Told(result, printed.text(), seedIsHidden);
@@ -155,7 +157,7 @@ final class ReplayCommand implements Callable<Integer> {
         OutputFolder.writeFile(
                 html,
                 AnimationPage.of(
-                        subject + ": " + check,
+                        argument + ": " + check,
                         SimulatedLabs.of(lab),
                         trace,
                         told.seedIsHidden()
@@ -167,7 +169,7 @@ final class ReplayCommand implements Callable<Integer> {
         CheckResult result = told.result();
         PrintWriter screen = spec.commandLine().getOut();
         Paint paint = Terminal.paint(spec);
-        FailureText text = new FailureText(paint, subject, hintSteps);
+        FailureText text = new FailureText(paint, argument, hintSteps);
         CheckReport full = CheckReport.of(result);
         CheckReport check = told.seedIsHidden() ? full.withoutSeed() : full;
         if (result.passed()) {

@@ -1,18 +1,18 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.UsageError;
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.lab.Labs;
-import gossipkit.grading.simulate.SimulatedLabs;
-import gossipkit.grading.simulate.compare.Comparison;
-import gossipkit.grading.simulate.page.AnimationPage;
-import gossipkit.grading.simulate.scenario.Key;
-import gossipkit.grading.simulate.scenario.Said;
-import gossipkit.grading.simulate.scenario.Scenario;
-import gossipkit.grading.simulate.scenario.ScenarioFile;
-import gossipkit.grading.simulate.scenario.ScenarioKey;
-import gossipkit.grading.subject.SubjectFinder;
-import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.cluster.experiment.Comparison;
+import gossipkit.grading.cluster.output.AnimationPage;
+import gossipkit.grading.cluster.simulation.Key;
+import gossipkit.grading.cluster.simulation.Said;
+import gossipkit.grading.cluster.simulation.Scenario;
+import gossipkit.grading.cluster.simulation.ScenarioFile;
+import gossipkit.grading.cluster.simulation.ScenarioKey;
+import gossipkit.grading.cluster.simulation.SimulatedLabs;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.tests.simulation.SimulatedLab;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -54,7 +54,9 @@ final class SimulateCommand implements Callable<Integer> {
             paramLabel = "SUBJECT",
             arity = "0..1",
             description = "As for kit grade (default: exercise; with --claims, the reference if the kit has it).")
-    private Optional<String> subject = Optional.empty();
+    private Optional<String> argument = Optional.empty();
+
+    private Optional<Subject> subject = Optional.empty();
 
     @Option(
             names = "--scenario",
@@ -141,7 +143,8 @@ final class SimulateCommand implements Callable<Integer> {
         if (seeds.orElse(1) < 1) {
             throw new UsageError("--seeds must be at least 1: " + seeds.get());
         }
-        Lab lab = SubjectFinder.labOf(subject.orElse("exercise"));
+        subject = argument.map(equipment.subjects()::parse);
+        Lab lab = subject.map(Subject::lab).orElseGet(Labs::flagship);
         try {
             return (claims ? many().claims(lab, write) : simulate(lab)).code();
         } catch (Ungradable why) {

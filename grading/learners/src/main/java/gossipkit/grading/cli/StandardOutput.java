@@ -1,7 +1,7 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.FileErrors;
-import gossipkit.grading.UsageError;
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.UsageError;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

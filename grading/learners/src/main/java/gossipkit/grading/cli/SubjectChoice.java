@@ -1,13 +1,12 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.replay.PrintedOutput;
-import gossipkit.grading.report.PrintedText;
-import gossipkit.grading.subject.KitFolder;
-import gossipkit.grading.subject.LoadedSubject;
-import gossipkit.grading.subject.SubjectFinder;
-import gossipkit.grading.subject.SubjectLoader;
-import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.core.engine.PrintedOutput;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.report.text.PrintedText;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.List;
@@ -19,37 +18,43 @@ import java.util.function.Function;
  *
  * @param equipment loads it
  * @param isolation where it runs
- * @param name as the user wrote it
+ * @param chosen empty if the user named none
  * @param err where what it prints is told: standard output is the command's own
  */
-record SubjectChoice(Equipment equipment, IsolationOption isolation, Optional<String> name, PrintWriter err) {
+record SubjectChoice(Equipment equipment, IsolationOption isolation, Optional<Subject> chosen, PrintWriter err) {
 
     /** Loads it, or that one if none was chosen; uses it, and lets it go. */
-    <T> T with(String usual, Function<LoadedSubject, T> use) throws Ungradable {
-        String chosen = name.orElse(usual);
-        return isolation.with(equipment, chosen, (subjects, where) -> use(subjects, chosen, use));
+    <T> T with(Subject usual, Function<LoadedSubject, T> use) throws Ungradable {
+        Subject subject = chosen.orElse(usual);
+        return isolation.with(equipment, subject, (loader, where) -> use(loader, subject, use));
     }
 
     /** The same, with the reference of another lab beside it, or the learner's own class where there is no reference. */
-    <T> T with(String usual, Optional<Lab> other, Function<List<LoadedSubject>, T> use) throws Ungradable {
+    <T> T with(Subject usual, Optional<Lab> other, Function<List<LoadedSubject>, T> use) throws Ungradable {
         if (other.isEmpty()) {
             return with(usual, subject -> use.apply(List.of(subject)));
         }
-        try (LoadedSubject second = equipment.subjects().load(reference(other.get()))) {
+        try (LoadedSubject second =
+                equipment.loader().load(reference(other.get()).sources())) {
             return with(usual, first -> use.apply(List.of(first, second)));
         }
     }
 
-    /** How a SUBJECT names the reference of that lab, or the learner's own class where there is no reference. */
-    static String reference(Lab lab) {
-        boolean hasReference = Files.isDirectory(KitFolder.find().solution(lab));
-        return hasReference ? SubjectFinder.solution(lab) : SubjectFinder.exercise(lab);
+    /** The reference of that lab, or the learner's own class where there is no reference. */
+    Subject reference(Lab lab) {
+        boolean hasReference = Files.isDirectory(equipment.kit().solution(lab));
+        return hasReference ? equipment.subjects().reference(lab) : starter(lab);
     }
 
-    private <T> T use(SubjectLoader subjects, String chosen, Function<LoadedSubject, T> use) throws Ungradable {
+    /** The learner's own class of that lab. */
+    Subject starter(Lab lab) {
+        return equipment.subjects().starter(lab);
+    }
+
+    private <T> T use(SubjectLoader loader, Subject subject, Function<LoadedSubject, T> use) throws Ungradable {
         T result;
         String printed;
-        try (LoadedSubject loaded = subjects.load(chosen);
+        try (LoadedSubject loaded = loader.load(subject.sources());
                 PrintedOutput output = new PrintedOutput()) {
             result = use.apply(loaded);
             printed = output.text();

@@ -1,6 +1,6 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.report.Paint;
+import gossipkit.grading.report.text.Paint;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** What a command may do where its user reads it. */

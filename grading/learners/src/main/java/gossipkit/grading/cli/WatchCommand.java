@@ -1,13 +1,13 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.Isolation;
-import gossipkit.grading.ShutdownHook;
-import gossipkit.grading.UsageError;
-import gossipkit.grading.report.Paint;
-import gossipkit.grading.subject.SubjectFinder;
-import gossipkit.grading.subject.SubjectLoader;
-import gossipkit.grading.subject.Subjects;
-import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.ShutdownHook;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.watch.Display;
 import gossipkit.grading.watch.SourceWatch;
 import gossipkit.grading.watch.TerminalDisplay;
@@ -49,7 +49,7 @@ final class WatchCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = "exercise",
             description = "exercise (the default), or the path of a folder or .java file.")
-    private String subject;
+    private String argument;
 
     @Mixin
     private Options.OpenSeed seed;
@@ -63,21 +63,19 @@ final class WatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Ungradable {
-        requireEditable();
-        look();
-        return isolation.with(equipment, subject, this::watch);
-    }
-
-    private void requireEditable() {
-        if (subject.startsWith("mutant:") || subject.toLowerCase(Locale.ROOT).endsWith(".zip")) {
-            throw new UsageError("cannot watch " + subject + ": name exercise, or the path of a folder or .java file");
+        Subject subject = equipment.subjects().parse(argument);
+        if (subject instanceof Subject.Mutant
+                || argument.toLowerCase(Locale.ROOT).endsWith(".zip")) {
+            throw new UsageError("cannot watch " + argument + ": name exercise, or the path of a folder or .java file");
         }
+        look();
+        return isolation.with(equipment, subject, (loader, where) -> watch(subject.lab(), loader, where));
     }
 
     /** The sources, or why there are none. */
     private Object look() {
         try {
-            return new Subjects().find(subject);
+            return equipment.subjects().find(argument);
         } catch (Ungradable why) {
             return why.reason();
         }
@@ -92,9 +90,10 @@ final class WatchCommand implements Callable<Integer> {
         }
     }
 
-    private int watch(SubjectLoader subjects, Isolation where) {
-        try (WatchedSubject watched = new WatchedSubject(subject, subjects, where, equipment.isolated())) {
-            return watch(new Watch(watched, equipment.grader(SubjectFinder.labOf(subject)), seed.value()));
+    private int watch(Lab lab, SubjectLoader loader, Isolation where) {
+        try (WatchedSubject watched =
+                new WatchedSubject(argument, equipment.subjects(), loader, where, equipment.isolated())) {
+            return watch(new Watch(watched, equipment.grader(lab), seed.value()));
         }
     }
 
@@ -117,9 +116,9 @@ final class WatchCommand implements Callable<Integer> {
 
     private Display display(Watch watch) {
         Paint paint = Terminal.paint(spec);
-        Optional<TerminalDisplay> terminal = TerminalDisplay.ofProcess(subject, paint);
+        Optional<TerminalDisplay> terminal = TerminalDisplay.ofProcess(argument, paint);
         terminal.ifPresent(display -> display.listen(watch::tell));
         return terminal.<Display>map(display -> display)
-                .orElseGet(() -> new Transcript(spec.commandLine().getOut(), subject, paint));
+                .orElseGet(() -> new Transcript(spec.commandLine().getOut(), argument, paint));
     }
 }

@@ -1,2 +1,2 @@
-/** The command line of {@code grading/kit}. */
+/** The commands that learners run, and the entry point of {@code grading/kit}. */
 package gossipkit.grading.cli;

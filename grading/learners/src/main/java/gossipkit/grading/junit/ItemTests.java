@@ -1,23 +1,23 @@
 package gossipkit.grading.junit;
 
-import gossipkit.grading.Isolation;
-import gossipkit.grading.Verdict;
-import gossipkit.grading.check.CheckCatalogue;
-import gossipkit.grading.grade.Grader;
-import gossipkit.grading.lab.Item;
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.lab.Labs;
-import gossipkit.grading.report.CheckReport;
-import gossipkit.grading.report.FailureText;
-import gossipkit.grading.report.GradeReport;
-import gossipkit.grading.report.NotGraded;
-import gossipkit.grading.report.Paint;
-import gossipkit.grading.subject.LoadedSubject;
-import gossipkit.grading.subject.SubjectFinder;
-import gossipkit.grading.subject.SubjectLoader;
-import gossipkit.grading.subject.Subjects;
-import gossipkit.grading.subject.Ungradable;
-import gossipkit.grading.suite.SuiteSettings;
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.report.text.FailureText;
+import gossipkit.grading.report.text.NotGraded;
+import gossipkit.grading.report.text.Paint;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -33,14 +33,14 @@ public final class ItemTests {
     private static final int HINTS = 1;
 
     private final Lab lab;
-    private final String name;
-    private final SubjectLoader subjects;
+    private final Subject starter;
+    private final SubjectLoader loader;
     private final Grader grader;
 
-    ItemTests(Lab lab, SubjectLoader subjects, CheckCatalogue checks) {
-        this.lab = lab;
-        this.name = SubjectFinder.exercise(lab);
-        this.subjects = subjects;
+    ItemTests(Subject starter, SubjectLoader loader, CheckCatalogue checks) {
+        this.lab = starter.lab();
+        this.starter = starter;
+        this.loader = loader;
         this.grader = new Grader(checks, SuiteSettings.explaining());
     }
 
@@ -51,7 +51,8 @@ public final class ItemTests {
      */
     public static Stream<DynamicTest> of(String labId, String item) {
         Lab lab = Labs.of(labId);
-        return new ItemTests(lab, new Subjects(), CheckCatalogue.of(lab))
+        Subjects subjects = new Subjects();
+        return new ItemTests(subjects.starter(lab), subjects, CheckCatalogue.of(lab))
                 .tests(lab.item(item).orElseThrow());
     }
 
@@ -66,7 +67,7 @@ public final class ItemTests {
     }
 
     private GradeReport grade(Item item) {
-        try (LoadedSubject subject = subjects.load(name)) {
+        try (LoadedSubject subject = loader.load(starter.sources())) {
             return grader.grade(subject, SEED, Optional.of(item));
         } catch (Ungradable why) {
             return grader.ungradable(why, Isolation.NONE, SEED, Optional.of(item));
@@ -75,7 +76,7 @@ public final class ItemTests {
 
     private void require(CheckReport check) {
         if (!check.passed()) {
-            String text = new FailureText(Paint.PLAIN, name, HINTS).full(check);
+            String text = new FailureText(Paint.PLAIN, starter.argument(), HINTS).full(check);
             throw failure("\n" + text, place(check));
         }
     }

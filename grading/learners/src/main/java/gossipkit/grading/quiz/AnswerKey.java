@@ -2,8 +2,8 @@ package gossipkit.grading.quiz;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import gossipkit.grading.GraderFault;
-import gossipkit.grading.subject.KitFolder;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package gossipkit.grading.quiz;
 
-import gossipkit.grading.Harmless;
-import gossipkit.grading.UsageError;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package gossipkit.grading.quiz;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import gossipkit.grading.lab.Labs;
-import gossipkit.grading.report.GradeReport;
-import gossipkit.grading.report.JsonText;
+import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.GradeReport;
 import java.util.TreeMap;
 
 /** What {@code kit quiz --json} prints: its keys and their order are a contract. */

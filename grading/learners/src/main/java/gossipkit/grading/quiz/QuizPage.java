@@ -1,6 +1,6 @@
 package gossipkit.grading.quiz;
 
-import gossipkit.grading.GraderFault;
+import gossipkit.grading.core.base.GraderFault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package gossipkit.grading.quiz;
 
-import gossipkit.grading.grade.KitVersion;
-import gossipkit.grading.lab.Labs;
-import gossipkit.grading.subject.KitFolder;
+import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +41,8 @@ public record QuizReport(String kit, List<Entry> entries) {
     /**
      * Marks the answers in that file to the quiz of that kit; a learners' kit has the key to the first questions only.
      *
-     * @throws gossipkit.grading.GraderFault if quiz or key are not as they must be
-     * @throws gossipkit.grading.UsageError if it is not a file of answers
+     * @throws gossipkit.grading.core.base.GraderFault if quiz or key are not as they must be
+     * @throws gossipkit.grading.core.base.UsageError if it is not a file of answers
      */
     public static QuizReport of(KitFolder kit, Path answers) {
         List<Question> questions = QuizPage.read(kit.quiz());

@@ -1,8 +1,8 @@
 package gossipkit.grading.quiz;
 
-import gossipkit.grading.lab.Labs;
-import gossipkit.grading.report.Labelled;
-import gossipkit.grading.report.Paint;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.report.text.Labelled;
+import gossipkit.grading.report.text.Paint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package gossipkit.grading.watch;
 
-import gossipkit.grading.lab.Item;
-import gossipkit.grading.report.GradeReport;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.GradeReport;
 import java.time.Duration;
 
 /** What can happen while a subject is watched. */

@@ -1,10 +1,10 @@
 package gossipkit.grading.watch;
 
-import gossipkit.grading.Verdict;
-import gossipkit.grading.lab.Item;
-import gossipkit.grading.report.CheckReport;
-import gossipkit.grading.report.GradeReport;
-import gossipkit.grading.report.ItemReport;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

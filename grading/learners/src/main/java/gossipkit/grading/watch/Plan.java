@@ -1,8 +1,8 @@
 package gossipkit.grading.watch;
 
-import gossipkit.grading.lab.Item;
-import gossipkit.grading.lab.Lab;
-import gossipkit.grading.report.ItemReport;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.ItemReport;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,15 +1,15 @@
 package gossipkit.grading.watch;
 
-import gossipkit.grading.report.CheckReport;
-import gossipkit.grading.report.FailureText;
-import gossipkit.grading.report.GradeReport;
-import gossipkit.grading.report.ItemReport;
-import gossipkit.grading.report.ItemTable;
-import gossipkit.grading.report.NotGraded;
-import gossipkit.grading.report.OpenTodos;
-import gossipkit.grading.report.Paint;
-import gossipkit.grading.report.PrintedText;
-import gossipkit.grading.report.TextReport;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.report.text.FailureText;
+import gossipkit.grading.report.text.ItemTable;
+import gossipkit.grading.report.text.NotGraded;
+import gossipkit.grading.report.text.OpenTodos;
+import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.PrintedText;
+import gossipkit.grading.report.text.TextReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

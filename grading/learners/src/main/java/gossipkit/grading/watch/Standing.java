@@ -1,7 +1,7 @@
 package gossipkit.grading.watch;
 
-import gossipkit.grading.report.CheckReport;
-import gossipkit.grading.report.GradeReport;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

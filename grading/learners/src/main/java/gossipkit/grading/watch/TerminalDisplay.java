@@ -1,6 +1,6 @@
 package gossipkit.grading.watch;
 
-import gossipkit.grading.report.Paint;
+import gossipkit.grading.report.text.Paint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package gossipkit.grading.watch;
 
-import gossipkit.grading.report.ItemTable;
-import gossipkit.grading.report.Paint;
+import gossipkit.grading.report.text.ItemTable;
+import gossipkit.grading.report.text.Paint;
 import java.io.PrintWriter;
 
 /** What happens, as lines one after another: where no terminal can be drawn anew. */

@@ -1,12 +1,12 @@
 package gossipkit.grading.watch;
 
-import gossipkit.grading.UsageError;
-import gossipkit.grading.Verdict;
-import gossipkit.grading.grade.Grader;
-import gossipkit.grading.lab.Item;
-import gossipkit.grading.report.GradeReport;
-import gossipkit.grading.subject.LoadedSubject;
-import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Ungradable;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -79,7 +79,7 @@ public final class Watch {
     /**
      * Returns when the user quits. To be called once, after {@link #follow}.
      *
-     * @throws gossipkit.grading.GraderFault if the grader itself fails
+     * @throws gossipkit.grading.core.base.GraderFault if the grader itself fails
      */
     public void run(Display display) throws InterruptedException {
         start(Plan.all(grader.lab()));

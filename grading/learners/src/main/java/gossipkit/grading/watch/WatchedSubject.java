@@ -1,12 +1,13 @@
 package gossipkit.grading.watch;
 
-import gossipkit.grading.Isolation;
-import gossipkit.grading.check.Outcome;
-import gossipkit.grading.isolation.IsolatedSubjects;
-import gossipkit.grading.report.GradeReport;
-import gossipkit.grading.subject.LoadedSubject;
-import gossipkit.grading.subject.SubjectLoader;
-import gossipkit.grading.subject.Ungradable;
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -18,21 +19,28 @@ public final class WatchedSubject implements AutoCloseable {
 
     private final String argument;
     private final Isolation isolation;
-    private final SubjectLoader subjects;
+    private final Subjects subjects;
+    private final SubjectLoader loader;
     private final Supplier<IsolatedSubjects> killable;
     private boolean hasHung;
     private volatile IsolatedSubjects isolated;
 
     /**
      * @param argument the subject as the user typed it
-     * @param subjects finds and compiles it, whenever it is asked
+     * @param subjects reads it anew for each grade
+     * @param loader compiles and loads it
      * @param isolation where that lets it run
      * @param killable does so in processes that can be ended
      */
     public WatchedSubject(
-            String argument, SubjectLoader subjects, Isolation isolation, Supplier<IsolatedSubjects> killable) {
+            String argument,
+            Subjects subjects,
+            SubjectLoader loader,
+            Isolation isolation,
+            Supplier<IsolatedSubjects> killable) {
         this.argument = argument;
         this.subjects = subjects;
+        this.loader = loader;
         this.isolation = isolation;
         this.killable = killable;
     }
@@ -46,7 +54,7 @@ public final class WatchedSubject implements AutoCloseable {
         if (hasHung && isolated == null) {
             isolated = killable.get();
         }
-        return hasHung ? isolated.load(argument) : subjects.load(argument);
+        return (hasHung ? isolated : loader).load(subjects.find(argument));
     }
 
     Isolation isolation() {

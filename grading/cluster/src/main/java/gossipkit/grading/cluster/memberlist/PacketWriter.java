@@ -1,0 +1,155 @@
+package gossipkit.grading.cluster.memberlist;
+
+import gossipkit.grading.cluster.memberlist.Packet.Alive;
+import gossipkit.grading.cluster.memberlist.Packet.Entry;
+import gossipkit.grading.cluster.memberlist.Packet.Exchange;
+import gossipkit.grading.cluster.memberlist.Packet.Sender;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.msgpack.core.MessagePacker;
+
+/** Writes datagrams and streams, as old members can read them, too. */
+public final class PacketWriter {
+
+    /** What passes every network in one piece. */
+    static final int DATAGRAM_BYTES_MAX = 1_400;
+
+    private static final int PARTS_MAX = 255;
+
+    private final Optional<Encryption> encryption;
+
+    /** @param encryption that of the cluster */
+    public PacketWriter(Optional<Encryption> encryption) {
+        this.encryption = encryption;
+    }
+
+    /** Datagrams that carry all those messages in their order: as few as possible. */
+    public List<byte[]> datagrams(List<Packet> packets) {
+        int room = DATAGRAM_BYTES_MAX - (encryption.isPresent() ? Encryption.OVERHEAD : 0);
+        List<byte[]> datagrams = new ArrayList<>();
+        List<byte[]> parts = new ArrayList<>();
+        int length = 2;
+        for (Packet packet : packets) {
+            byte[] part = bytes(packet);
+            int longer = Short.BYTES + part.length;
+            if (!parts.isEmpty() && (length + longer > room || parts.size() == PARTS_MAX)) {
+                datagrams.add(datagram(parts));
+                parts.clear();
+                length = 2;
+            }
+            parts.add(part);
+            length += longer;
+        }
+        datagrams.add(datagram(parts));
+        return datagrams;
+    }
+
+    private byte[] datagram(List<byte[]> parts) {
+        byte[] clear = parts.size() == 1 ? parts.get(0) : compound(parts);
+        return encryption.map(key -> key.encrypt(clear)).orElse(clear);
+    }
+
+    private static byte[] compound(List<byte[]> parts) {
+        int length = parts.stream().mapToInt(part -> Short.BYTES + part.length).sum();
+        ByteBuffer buffer = ByteBuffer.allocate(2 + length).put(Type.COMPOUND).put((byte) parts.size());
+        parts.forEach(part -> buffer.putShort((short) part.length));
+        parts.forEach(buffer::put);
+        return buffer.array();
+    }
+
+    /** That message for a stream. */
+    public byte[] stream(Packet packet) {
+        byte[] clear = bytes(packet);
+        if (encryption.isEmpty()) {
+            return clear;
+        }
+        int length = clear.length + Encryption.OVERHEAD;
+        ByteBuffer head =
+                ByteBuffer.allocate(1 + Integer.BYTES).put(Type.ENCRYPTED).putInt(length);
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        all.writeBytes(head.array());
+        all.writeBytes(encryption.get().encrypt(clear, head.array()));
+        return all.toByteArray();
+    }
+
+    private static byte[] bytes(Packet packet) {
+        if (packet instanceof Packet.Ping ping) {
+            return fields(
+                    Type.PING, sender(new Fields().with("SeqNo", ping.seq()).with("Node", ping.node()), ping.sender()));
+        } else if (packet instanceof Packet.PingReq request) {
+            Fields fields = new Fields()
+                    .with("SeqNo", request.seq())
+                    .with("Target", IpAddress.bytes(request.target()))
+                    .with("Port", request.target().port())
+                    .with("Node", request.node())
+                    .with("Nack", request.nack());
+            return fields(Type.PING_REQ, sender(fields, request.sender()));
+        } else if (packet instanceof Packet.Ack ack) {
+            return fields(Type.ACK, new Fields().with("SeqNo", ack.seq()).with("Payload", ""));
+        } else if (packet instanceof Packet.Nack nack) {
+            return fields(Type.NACK, new Fields().with("SeqNo", nack.seq()));
+        } else if (packet instanceof Alive alive) {
+            return fields(Type.ALIVE, aliveFields("Node", alive));
+        } else if (packet instanceof Packet.Suspect suspect) {
+            return fields(Type.SUSPECT, accusation(suspect, suspect.from()));
+        } else if (packet instanceof Packet.Dead dead) {
+            return fields(Type.DEAD, accusation(dead, dead.from()));
+        } else if (packet instanceof Packet.Refusal refusal) {
+            return fields(Type.REFUSAL, new Fields().with("Error", refusal.reason()));
+        } else if (packet instanceof Packet.User user) {
+            byte[] content = user.content().toArray();
+            return ByteBuffer.allocate(1 + content.length)
+                    .put(Type.USER)
+                    .put(content)
+                    .array();
+        }
+        return Fields.bytes(Type.EXCHANGE, packer -> exchange((Exchange) packet, packer));
+    }
+
+    private static Fields sender(Fields fields, Optional<Sender> sender) {
+        sender.ifPresent(one -> fields.with("SourceAddr", IpAddress.bytes(one.address()))
+                .with("SourcePort", one.address().port())
+                .with("SourceNode", one.node()));
+        return fields;
+    }
+
+    private static Fields accusation(Packet.Claim claim, String from) {
+        return new Fields()
+                .with("Incarnation", claim.incarnation())
+                .with("Node", claim.node())
+                .with("From", from);
+    }
+
+    private static Fields aliveFields(String name, Alive alive) {
+        return new Fields()
+                .with("Incarnation", alive.incarnation())
+                .with(name, alive.node())
+                .with("Addr", IpAddress.bytes(alive.address()))
+                .with("Port", alive.address().port())
+                .with("Meta", alive.meta())
+                .with("Vsn", alive.versions());
+    }
+
+    private static void exchange(Exchange exchange, MessagePacker to) throws IOException {
+        byte[] application = exchange.application().toArray();
+        new Fields()
+                .with("Nodes", exchange.members().size())
+                .with("UserStateLen", application.length)
+                .with("Join", exchange.join())
+                .write(to);
+        for (Entry entry : exchange.members()) {
+            aliveFields("Name", entry.member())
+                    .with("State", entry.state().ordinal())
+                    .write(to);
+        }
+        to.writePayload(application);
+    }
+
+    private static byte[] fields(byte type, Fields fields) {
+        return Fields.bytes(type, fields::write);
+    }
+}

@@ -1,0 +1,64 @@
+package gossipkit.grading.cluster.metrics;
+
+import gossipkit.tests.swim.simulation.Belief;
+import gossipkit.tests.swim.simulation.ClusterState;
+import gossipkit.tests.swim.simulation.ProcessState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** How the crashes of a run are noticed. */
+final class Detections implements ClusterState.Follower {
+
+    private final ClusterState state;
+    private final List<Detection> all = new ArrayList<>();
+    /** Where in the list the crash of a member stands that is being noticed. */
+    private final Map<Integer, Integer> open = new HashMap<>();
+
+    Detections(ClusterState state) {
+        this.state = state;
+    }
+
+    @Override
+    public void process(long atMillis, int member, ProcessState now) {
+        if (now == ProcessState.CRASHED) {
+            open.put(member, all.size());
+            all.add(Detection.of("node" + (member + 1), atMillis));
+        } else if (now == ProcessState.RUNNING) {
+            update(member, detection -> detection.restart(atMillis));
+            open.remove(member);
+        }
+        // Whoever was not aware of a crash may be gone.
+        List.copyOf(open.keySet()).forEach(crashed -> look(crashed, atMillis));
+    }
+
+    @Override
+    public void belief(long atMillis, int who, int about, Belief now) {
+        if (now == Belief.SUSPECT) {
+            update(about, detection -> detection.suspect(atMillis));
+        } else if (now == Belief.DEAD) {
+            update(about, detection -> detection.declare(atMillis));
+        }
+        look(about, atMillis);
+    }
+
+    private void look(int member, long nowMillis) {
+        if (open.containsKey(member) && state.wrongAbout(member) == 0) {
+            update(member, detection -> detection.know(nowMillis));
+            open.remove(member);
+        }
+    }
+
+    private void update(int member, UnaryOperator<Detection> change) {
+        Integer place = open.get(member);
+        if (place != null) {
+            all.set(place, change.apply(all.get(place)));
+        }
+    }
+
+    List<Detection> all() {
+        return List.copyOf(all);
+    }
+}

@@ -1,0 +1,104 @@
+package gossipkit.grading.cluster.metrics;
+
+import gossipkit.sim.TraceEvent;
+import gossipkit.sim.TraceEvent.Called;
+import gossipkit.sim.TraceEvent.Crashed;
+import gossipkit.sim.TraceEvent.Lost;
+import gossipkit.sim.TraceEvent.Noted;
+import gossipkit.sim.TraceEvent.Sent;
+import gossipkit.tests.simulation.Watcher;
+import gossipkit.tests.swim.simulation.ClusterState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/** Counts what happens in a run, event by event. */
+public final class RunCount implements Consumer<TraceEvent> {
+
+    private final Watcher<?> census;
+    private final Optional<SwimCount> swim;
+    private final Traffic traffic = new Traffic();
+    private final Spread spread = new Spread();
+    private final Rounds rounds;
+    private final List<Agreement> agreements = new ArrayList<>();
+    private boolean split;
+
+    /**
+     * @param census knows how many members are up and informed; it is told all that this is told
+     * @param periodMillis one round
+     */
+    public RunCount(Watcher<?> census, long periodMillis) {
+        this.census = census;
+        swim = Optional.of(census)
+                .filter(ClusterState.class::isInstance)
+                .map(state -> new SwimCount((ClusterState) state));
+        rounds = new Rounds(
+                periodMillis, census, () -> swim.map(SwimCount::doubts).orElse(List.of()));
+        agreements.add(new Agreement(List.of(), 0, OptionalLong.empty()));
+        look(0);
+    }
+
+    @Override
+    public void accept(TraceEvent event) {
+        rounds.until(event.atMillis());
+        census.accept(event);
+        swim.ifPresent(count -> count.see(event, split));
+        if (event instanceof Sent sent) {
+            traffic.send(sent.message());
+            rounds.send();
+        } else if (event instanceof Lost lost) {
+            traffic.lose(lost.why());
+            rounds.lose();
+        } else if (event instanceof Called called && called.call().equals("leave()")) {
+            disturb(new Happening(List.of(called.member()), "left"), called.atMillis());
+        } else if (event instanceof Crashed crashed) {
+            disturb(new Happening(List.of(crashed.member()), "crashed"), crashed.atMillis());
+        } else if (event instanceof Noted noted) {
+            note(noted);
+        } else {
+            look(event.atMillis());
+        }
+    }
+
+    /** Whether all that are up know the last news. */
+    public boolean allKnow() {
+        return spread.millisTo(100).isPresent();
+    }
+
+    /** All that was counted, once the run is over. */
+    public Counts end(long endMillis) {
+        return new Counts(rounds.end(endMillis), agreements, spread, traffic, swim.map(SwimCount::end));
+    }
+
+    private void note(Noted noted) {
+        split = noted.isPartition() || split && !noted.isHeal();
+        if (noted.isRestart() || noted.isHeal()) {
+            disturb(Happening.of(noted), noted.atMillis());
+        } else {
+            rounds.happen(Happening.of(noted));
+        }
+    }
+
+    /** From now on members have to agree anew. What happens at one instant is one disturbance. */
+    private void disturb(Happening what, long nowMillis) {
+        rounds.happen(what);
+        int last = agreements.size() - 1;
+        boolean same = agreements.get(last).sinceMillis() == nowMillis;
+        List<Happening> all = new ArrayList<>(same ? agreements.remove(last).what() : List.of());
+        Happening.add(all, what);
+        agreements.add(new Agreement(all, nowMillis, OptionalLong.empty()));
+        look(nowMillis);
+    }
+
+    /** Looks who knows what by now: after each call of a member, if that may have changed it. */
+    public void look(long nowMillis) {
+        int last = agreements.size() - 1;
+        Agreement open = agreements.get(last);
+        if (open.agreedMillis().isEmpty() && census.informed() == census.up()) {
+            agreements.set(last, new Agreement(open.what(), open.sinceMillis(), OptionalLong.of(nowMillis)));
+        }
+        spread.look(nowMillis, census.newsMillis().orElse(open.sinceMillis()), census.informed(), census.up());
+    }
+}

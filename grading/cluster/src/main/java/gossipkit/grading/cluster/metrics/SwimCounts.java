@@ -1,0 +1,18 @@
+package gossipkit.grading.cluster.metrics;
+
+import gossipkit.tests.swim.simulation.Hops;
+import java.util.List;
+
+/**
+ * What only SWIM members do: they watch each other.
+ *
+ * @param detections of each crash
+ * @param hops over how many members news came
+ */
+public record SwimCounts(List<Detection> detections, Hops.Sum hops, FalseAlarms falseAlarms) {
+
+    /** Copies the list. */
+    public SwimCounts {
+        detections = List.copyOf(detections);
+    }
+}

@@ -1,0 +1,87 @@
+package gossipkit.grading.cluster.output;
+
+import gossipkit.grading.cluster.simulation.Recording;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.report.html.Asset;
+import gossipkit.grading.report.html.Page;
+import gossipkit.grading.report.html.Templates;
+import gossipkit.sim.Trace;
+import gossipkit.tests.simulation.Picture;
+import gossipkit.tests.simulation.SimulatedLab;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A recording as one HTML file that plays it. It asks nothing of any network.
+ *
+ * @param title what it is a run of
+ * @param notes what else there is to know of it, a line each
+ * @param picture how members are shown
+ * @param data what the scripts play, as JSON that can stand in a script element
+ */
+public record AnimationPage(String title, List<String> notes, Picture picture, String data) {
+
+    private static final List<String> SCRIPTS = List.of(
+            "data",
+            "state",
+            "names",
+            "colours",
+            "signs",
+            "messages",
+            "ring",
+            "charts",
+            "telling",
+            "panel",
+            "film",
+            "controls",
+            "pointing",
+            "link");
+
+    private static final String WITHOUT_CONTENTS = "What the messages carried is too much for a page, and left out.";
+
+    /**
+     * The text of the page.
+     *
+     * @param title what it is a run of
+     * @param recording what to play
+     * @param periodMillis one round
+     * @param endMillis how long the run lasted
+     * @param notes what else there is to know of the run, a line each: its settings, its numbers
+     * @throws gossipkit.grading.core.base.UsageError if it is too much for a page
+     */
+    public static String of(
+            String title, Recording<?> recording, long periodMillis, long endMillis, List<String> notes) {
+        Animation animation = Animation.of(recording, periodMillis, endMillis);
+        Stream<String> left = animation.withContents() ? Stream.of() : Stream.of(WITHOUT_CONTENTS);
+        List<String> shown = Stream.concat(notes.stream(), left)
+                .map(note -> Harmless.part(note, Harmless.CHARS_MAX))
+                .toList();
+        return Templates.fill(
+                "simulate/animation.jte",
+                new AnimationPage(
+                        Harmless.line(title, Harmless.CHARS_MAX), shown, animation.picture(), animation.json()));
+    }
+
+    /** The same of what a trace still knows. Who takes part is whoever is named in it. */
+    public static String of(String title, SimulatedLab<?> lab, Trace trace, List<String> notes) {
+        long periodMillis = Math.max(1, lab.roundOf(trace.header()).toMillis());
+        return of(title, Recording.of(lab, trace), periodMillis, trace.endMillis(), notes);
+    }
+
+    /** @throws gossipkit.grading.core.base.UsageError if so many members are too much for a page */
+    public static void requireFit(int members) {
+        Animation.requireRing(members);
+    }
+
+    /** What the layout needs to know. */
+    public Page page() {
+        return Page.of(title).withStyle(Asset.text("simulate.css")).withScript(script());
+    }
+
+    private static String script() {
+        return SCRIPTS.stream()
+                .map(name -> Asset.text("simulate-" + name + ".js"))
+                .collect(Collectors.joining());
+    }
+}

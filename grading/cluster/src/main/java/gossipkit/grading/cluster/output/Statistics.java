@@ -1,0 +1,170 @@
+package gossipkit.grading.cluster.output;
+
+import gossipkit.grading.cluster.metrics.Agreement;
+import gossipkit.grading.cluster.metrics.Counts;
+import gossipkit.grading.cluster.metrics.Detection;
+import gossipkit.grading.cluster.metrics.FalseAlarms;
+import gossipkit.grading.cluster.metrics.Happening;
+import gossipkit.grading.cluster.metrics.Round;
+import gossipkit.grading.cluster.metrics.SwimCounts;
+import gossipkit.grading.cluster.metrics.Traffic;
+import gossipkit.grading.cluster.output.Statistic.Expected;
+import gossipkit.grading.cluster.output.Statistic.Unit;
+import gossipkit.grading.cluster.simulation.ClusterRun;
+import gossipkit.swim.MemberState;
+import gossipkit.tests.swim.simulation.Hops;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The figures of a run, with what theory expects beside them. */
+final class Statistics {
+
+    private final ClusterRun run;
+    private final Counts counts;
+    private final SwimCounts swim;
+    private final Theory theory;
+
+    private Statistics(ClusterRun run, SwimCounts swim) {
+        this.run = run;
+        this.swim = swim;
+        counts = run.counts();
+        theory = new Theory(run.scenario());
+    }
+
+    static List<Statistic> of(ClusterRun run) {
+        return run.counts().swim().map(swim -> new Statistics(run, swim).all()).orElseGet(() -> NewsStatistics.of(run));
+    }
+
+    private List<Statistic> all() {
+        List<Statistic> all = new ArrayList<>();
+        counts.agreements().forEach(agreement -> all.addAll(agreement(agreement)));
+        all.addAll(hops());
+        all.addAll(detections());
+        double probes = counts.rounds().stream().mapToLong(Round::up).sum();
+        all.addAll(falseAlarms(
+                "suspicions",
+                "false suspicions raised",
+                MemberState.SUSPECT,
+                Expected.about(probes * theory.probeFails(), "direct and indirect probes lost, network whole")));
+        all.addAll(falseAlarms(
+                "deaths",
+                "false deaths declared",
+                MemberState.DEAD,
+                Expected.about(0, "there is time to refute, network whole")));
+        all.addAll(new TrafficStatistics(run, theory).all());
+        return all;
+    }
+
+    /** How long it took, after something had happened, until all that were up were right about everybody. */
+    private List<Statistic> agreement(Agreement agreement) {
+        String what = agreement.what().stream().map(Happening::text).collect(Collectors.joining(", "));
+        String title = "all agree after " + (what.isEmpty() ? "the start" : what);
+        long since = agreement.sinceMillis();
+        String id = "agreement." + since;
+        List<Statistic> all = new ArrayList<>();
+        all.add(Statistic.after(id, title, since, agreement.agreedMillis()).with(expected(agreement.what())));
+        double roundMillis = run.scenario().round().toMillis();
+        agreement
+                .agreedMillis()
+                .ifPresent(agreed -> all.add(
+                        Statistic.of(id + ".rounds", "  in rounds", Unit.ROUNDS, (agreed - since) / roundMillis)));
+        return all;
+    }
+
+    private Expected expected(List<Happening> what) {
+        double spread = theory.seconds(theory.spreadRounds());
+        String last = what.isEmpty() ? "" : what.get(what.size() - 1).what();
+        return switch (last) {
+            case "crashed" ->
+                Expected.about(
+                        theory.suspicionSeconds() + theory.timeoutSeconds() + spread, "detection, timeout, spreading");
+            case "was healed" -> Expected.about(2 * spread, "rumours spread, and refutations, if nobody was buried");
+            default -> Expected.about(spread, "log(n) to the base f+1, and ln(n)/f rounds");
+        };
+    }
+
+    /**
+     * Over how many members news came. Theory: if whoever is told next is told by anyone of those who know, the ways
+     * are those in a random recursive tree (Devroye 1987).
+     */
+    private List<Statistic> hops() {
+        Hops.Sum hops = swim.hops();
+        double logarithm = StrictMath.log(run.members().size());
+        return List.of(
+                Statistic.of("hops.mean", "hops of news, mean", Unit.HOPS, hops.mean())
+                        .about(logarithm, "ln(n), the mean depth of a random recursive tree"),
+                Statistic.of("hops.max", "hops of news, longest", Unit.HOPS, hops.max())
+                        .about(StrictMath.E * logarithm, "e ln(n), the height of such a tree"));
+    }
+
+    private List<Statistic> detections() {
+        // Whoever starts again at once was not there to be found missing.
+        List<Detection> crashes = swim.detections().stream()
+                .filter(crash ->
+                        crash.restartedAt().isEmpty() || crash.knownAt().isPresent())
+                .toList();
+        if (crashes.isEmpty()) {
+            return List.of();
+        }
+        double suspicion = theory.suspicionSeconds();
+        double declared = suspicion + theory.timeoutSeconds();
+        double known = declared + theory.seconds(theory.spreadRounds());
+        return List.of(
+                median("suspected", "first suspected", crashes, Detection::suspectedAt)
+                        .about(suspicion, "a round until it is probed, one until that has failed"),
+                median("declared", "first declared dead", crashes, Detection::declaredAt)
+                        .about(declared, "and the suspicion timeout"),
+                median("known", "known dead to all", crashes, Detection::knownAt)
+                        .about(known, "and at most the spreading of the suspicion"));
+    }
+
+    /** The middle one of the crashes; one that was not detected so far counts as the slowest. */
+    private static Statistic median(
+            String id, String title, List<Detection> crashes, Function<Detection, OptionalLong> when) {
+        long never = Long.MAX_VALUE;
+        long[] delays = crashes.stream()
+                .mapToLong(crash ->
+                        when.apply(crash).isPresent() ? when.apply(crash).getAsLong() - crash.crashedAt() : never)
+                .sorted()
+                .toArray();
+        long median = delays[(delays.length - 1) / 2];
+        String which = delays.length == 1 ? "the crash " : "the median crash ";
+        OptionalLong detected = median == never ? OptionalLong.empty() : OptionalLong.of(median);
+        return Statistic.after("detection." + id, which + title, 0, detected);
+    }
+
+    private List<Statistic> falseAlarms(String id, String title, MemberState state, Expected expected) {
+        FalseAlarms alarms = swim.falseAlarms();
+        String of = "false." + id;
+        return List.of(
+                Statistic.of(of, title, Unit.TIMES, alarms.raised(state)).with(expected),
+                Statistic.of(of + ".split", "  of them while it was split", Unit.TIMES, alarms.raisedWhileSplit(state)),
+                Statistic.of(of + ".adopted", "  adopted from others", Unit.TIMES, alarms.adopted(state)));
+    }
+
+    /** The figures of a run in which news spreads among members that do not watch each other. */
+    private static final class NewsStatistics {
+
+        private NewsStatistics() {}
+
+        static List<Statistic> of(ClusterRun run) {
+            List<Statistic> all = new ArrayList<>();
+            run.counts().agreements().forEach(agreement -> {
+                String what = agreement.what().stream().map(Happening::text).collect(Collectors.joining(", "));
+                String title = "all know after " + (what.isEmpty() ? "the start" : what);
+                long since = agreement.sinceMillis();
+                all.add(Statistic.after("agreement." + since, title, since, agreement.agreedMillis()));
+            });
+            Traffic traffic = run.counts().traffic();
+            Traffic.Sum sent = traffic.all();
+            all.add(Statistic.of("messages", "messages sent", Unit.MESSAGES, sent.messages()));
+            traffic.sent().forEach((kind, sum) -> all.add(Statistic.sent(kind, sum)));
+            traffic.lost().forEach((why, lost) -> all.add(Statistic.lost("messages lost: " + why, why, lost, run)));
+            all.add(Statistic.of("bytes", "bytes sent", Unit.BYTES, sent.bytes()));
+            return all;
+        }
+    }
+}

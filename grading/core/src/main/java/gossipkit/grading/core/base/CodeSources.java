@@ -1,0 +1,90 @@
+package gossipkit.grading.core.base;
+
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Where classes were loaded from. */
+public final class CodeSources {
+
+    private CodeSources() {}
+
+    /** The jar or folder of that class. */
+    public static Path of(Class<?> one) {
+        try {
+            return Path.of(
+                    one.getProtectionDomain().getCodeSource().getLocation().toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(one + " has no place on the class path", e);
+        }
+    }
+
+    /** The class files of that one's package, by binary name. */
+    public static SortedMap<String, byte[]> packageOf(Class<?> one) throws IOException {
+        SortedMap<String, byte[]> classes = new TreeMap<>();
+        read(of(one), root -> {
+            Path folder = root.resolve(one.getPackageName().replace('.', '/'));
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.class")) {
+                for (Path file : files) {
+                    String name = file.getFileName().toString().replace(".class", "");
+                    classes.put(one.getPackageName() + "." + name, Files.readAllBytes(file));
+                }
+            }
+        });
+        return classes;
+    }
+
+    /** Reads the classes at one place of the class path, whether it is a jar or a folder. */
+    public static void read(Path place, Reader reader) throws IOException {
+        if (Files.isDirectory(place)) {
+            reader.read(place);
+            return;
+        }
+        try (FileSystem jar = FileSystems.newFileSystem(place)) {
+            reader.read(jar.getPath("/"));
+        }
+    }
+
+    /** Adds to a hash the names and contents of those files at one place of the class path that are wanted. */
+    public static void addTo(Sha256 hash, Path place, Predicate<String> wanted) {
+        try {
+            read(place, root -> {
+                for (Map.Entry<String, Path> file : filesIn(root).entrySet()) {
+                    if (wanted.test(file.getKey())) {
+                        hash.addPart(file.getKey()).addPart(Files.readAllBytes(file.getValue()));
+                    }
+                }
+            });
+        } catch (IOException e) {
+            throw new GraderFault("the kit's own files in " + place + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** All files below a folder, by their paths from there with {@code /} between the parts. */
+    public static SortedMap<String, Path> filesIn(Path folder) throws IOException {
+        SortedMap<String, Path> files = new TreeMap<>();
+        try (Stream<Path> found = Files.walk(folder)) {
+            found.filter(Files::isRegularFile)
+                    .forEach(
+                            file -> files.put(folder.relativize(file).toString().replace('\\', '/'), file));
+        }
+        return files;
+    }
+
+    /** Does something with a tree of classes. */
+    @FunctionalInterface
+    public interface Reader {
+
+        /** The root is the folder of the package without a name. */
+        void read(Path root) throws IOException;
+    }
+}

@@ -1,0 +1,41 @@
+package gossipkit.grading.core.base;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Says why the system refused to write a file. */
+public final class FileErrors {
+
+    /** Java has no exception type for a full disk, only the words of Linux, macOS and Windows. */
+    private static final Pattern FULL = Pattern.compile("(?i)no space left|quota exceeded|not enough space");
+
+    private FileErrors() {}
+
+    /** Whether a full disk is among the causes of a failure. */
+    public static boolean isDiskFull(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof IOException refusal
+                        && FULL.matcher(reason(refusal)).find());
+    }
+
+    /** The system's reason, without the path. */
+    public static String reason(IOException failure) {
+        if (failure instanceof AccessDeniedException) {
+            return "Permission denied";
+        }
+        if (failure instanceof NoSuchFileException) {
+            return "No such file or directory";
+        }
+        if (failure instanceof FileAlreadyExistsException) {
+            return "A file has that name";
+        }
+        String reason = failure instanceof FileSystemException known ? known.getReason() : failure.getMessage();
+        return Objects.requireNonNullElse(reason, failure.getClass().getSimpleName());
+    }
+}

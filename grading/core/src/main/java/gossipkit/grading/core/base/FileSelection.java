@@ -1,0 +1,67 @@
+package gossipkit.grading.core.base;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Which files of a submission were graded, and which were not. Paths are those inside the submission, safe to print.
+ *
+ * @param graded the file that declares the class of the lab
+ * @param helpers the other files that were compiled
+ * @param passedOver the first files that were not compiled, copies first
+ * @param morePassedOver how many more of these there are
+ * @param notUtf8 the compiled files that are in another encoding, by the names that the compiler gives them
+ */
+public record FileSelection(
+        String graded, List<String> helpers, List<PassedOver> passedOver, int morePassedOver, List<String> notUtf8) {
+
+    private static final int PASSED_OVER_MAX = 20;
+    private static final int CHARS_MAX = 200;
+
+    /** What javac says of text that was decoded wrongly. */
+    private static final String GARBLED = ":\\d+: (illegal (character|escape|unicode)|unclosed )";
+
+    /**
+     * A file that was not compiled.
+     *
+     * @param reason why not, in a few words
+     */
+    public record PassedOver(String file, String reason) {
+
+        /** Makes the text safe to print. */
+        public PassedOver {
+            file = safe(file);
+            reason = safe(reason);
+        }
+    }
+
+    /** Makes the paths safe to print, and cuts a long list. */
+    public FileSelection {
+        graded = safe(graded);
+        helpers = helpers.stream().map(FileSelection::safe).toList();
+        morePassedOver += Math.max(0, passedOver.size() - PASSED_OVER_MAX);
+        passedOver = passedOver.stream().limit(PASSED_OVER_MAX).toList();
+        notUtf8 = List.copyOf(notUtf8);
+    }
+
+    /** Whether there was nothing to choose: the graded file has that name, and no file was passed over. */
+    public boolean isObvious(String expectedName) {
+        return graded.equals(expectedName) && passedOver.isEmpty();
+    }
+
+    /** The compiler's errors, after a line about the encoding if that can be their cause. */
+    public String explain(String errors) {
+        Optional<String> garbled = notUtf8.stream()
+                .filter(file -> Pattern.compile("(?m)^" + Pattern.quote(file) + GARBLED)
+                        .matcher(errors)
+                        .find())
+                .findFirst();
+        return garbled.map(file -> file + " is not UTF-8, which can cause these errors: save it as UTF-8\n" + errors)
+                .orElse(errors);
+    }
+
+    private static String safe(String text) {
+        return Harmless.line(text, CHARS_MAX);
+    }
+}

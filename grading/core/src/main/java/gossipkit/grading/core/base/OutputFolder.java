@@ -1,0 +1,133 @@
+package gossipkit.grading.core.base;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+
+/** Where reports go: each file appears whole or not at all. */
+public final class OutputFolder {
+
+    private final Path folder;
+
+    /**
+     * @param folder made if it is not there
+     * @throws UsageError if it cannot be made or written to
+     */
+    public OutputFolder(Path folder) {
+        this.folder = folder;
+        try {
+            Files.createDirectories(folder);
+        } catch (IOException e) {
+            throw unwritable(folder, e);
+        }
+        if (!Files.isWritable(folder)) {
+            throw unwritable(folder, new AccessDeniedException(folder.toString()));
+        }
+    }
+
+    /**
+     * Makes a folder that only this user can open, where the system knows users, or closes the one that is there.
+     *
+     * @return that folder
+     * @throws UsageError if that is not possible
+     */
+    public static Path closed(Path folder) {
+        try {
+            if (Files.getFileStore(folder.toAbsolutePath().getParent()).supportsFileAttributeView("posix")) {
+                Set<PosixFilePermission> own = PosixFilePermissions.fromString("rwx------");
+                if (Files.notExists(folder)) {
+                    Files.createDirectory(folder, PosixFilePermissions.asFileAttribute(own));
+                }
+                Files.setPosixFilePermissions(folder, own);
+            }
+            return Files.createDirectories(folder);
+        } catch (IOException e) {
+            throw unwritable(folder, e);
+        }
+    }
+
+    /**
+     * Writes one file, in whatever folder it is to be.
+     *
+     * @throws UsageError if the path names no file, or it cannot be written
+     */
+    public static void writeFile(Path path, String text) {
+        Path file = path.toAbsolutePath();
+        if (file.getFileName() == null || Files.isDirectory(file)) {
+            throw new UsageError("this names no file: " + path);
+        }
+        new OutputFolder(file.getParent()).write(file.getFileName().toString(), text);
+    }
+
+    /**
+     * @param name the file's name
+     * @param text its content, to be written in UTF-8
+     * @throws UsageError if it cannot be written
+     */
+    public void write(String name, String text) {
+        write(name, file -> Files.writeString(file, text));
+    }
+
+    /**
+     * @param name the file's name
+     * @param content makes the file at the path that it is given, where there is none
+     * @throws UsageError if it cannot be written
+     */
+    public void write(String name, Content content) {
+        Path file = folder.resolve(name);
+        try {
+            // Not createTempFile: its files are for their owner only, and reports are for others to read.
+            Path unfinished = folder.resolve(name + ".tmp");
+            try {
+                Files.deleteIfExists(unfinished);
+                content.writeTo(unfinished);
+                move(unfinished, file);
+            } finally {
+                Files.deleteIfExists(unfinished);
+            }
+        } catch (IOException e) {
+            throw unwritable(file, e);
+        }
+    }
+
+    /**
+     * Deletes a file, if it is there.
+     *
+     * @throws UsageError if that is not possible
+     */
+    public void delete(String name) {
+        try {
+            Files.deleteIfExists(folder.resolve(name));
+        } catch (IOException e) {
+            throw unwritable(folder.resolve(name), e);
+        }
+    }
+
+    /** The content of a file. */
+    @FunctionalInterface
+    public interface Content {
+
+        /** Makes that file. */
+        void writeTo(Path file) throws IOException;
+    }
+
+    private static void move(Path from, Path to) throws IOException {
+        try {
+            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        } catch (AtomicMoveNotSupportedException e) {
+            Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    /** The error for a place that cannot be written to. */
+    public static UsageError unwritable(Path path, IOException why) {
+        String advice = FileErrors.isDiskFull(why) ? "" : "; choose another folder with --out";
+        return new UsageError("cannot write to " + path + ": " + FileErrors.reason(why) + advice, why);
+    }
+}

@@ -1,0 +1,69 @@
+package gossipkit.grading.core.diagram;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.tests.story.Story;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A run as a small space-time diagram, time downwards, before it is drawn: a column for each member, an arrow for each
+ * message. It begins where the fair weather ends, and says what it leaves out. It holds words and numbers only, no part
+ * of the subject, and all of them can be kept.
+ *
+ * @param header the seed and the settings of the run, or nothing
+ * @param unit what the numbers of time count
+ * @param members the names of the columns, from left to right
+ * @param notes what is left out, a line each
+ * @param rows from the beginning of the run to its end
+ * @param rowsInAll how many rows the run has, those that are left out included
+ */
+public record Diagram(
+        String header, String unit, List<String> members, List<String> notes, List<DiagramRow> rows, int rowsInAll) {
+
+    /** How many lines a diagram has at most, drawn as text. */
+    public static final int LINES_MAX = 30;
+
+    private static final Pattern SEED = Pattern.compile(", seed -?\\d+(, random stream -?\\d+)?");
+
+    /** How much of one text is kept. */
+    static final int CHARS_MAX = 2_000;
+
+    /** Makes the text safe to print. */
+    public Diagram {
+        header = Harmless.part(header, CHARS_MAX);
+        members = members.stream().map(name -> Harmless.part(name, CHARS_MAX)).toList();
+        notes = notes.stream().map(note -> Harmless.part(note, CHARS_MAX)).toList();
+        rows = List.copyOf(rows);
+    }
+
+    /**
+     * The diagram of a run; empty if there is nothing to draw.
+     *
+     * @param about the member whose story it tells, or none if it tells all
+     */
+    public static Optional<Diagram> of(Story story, Optional<String> about) {
+        return new DiagramReader(story).read(about);
+    }
+
+    /** The same without the seed in its header. */
+    public Diagram withoutSeed() {
+        return new Diagram(withoutSeed(header), unit, members, notes, rows, rowsInAll);
+    }
+
+    /** What is told of a run above it, without the seed. */
+    public static String withoutSeed(String header) {
+        return SEED.matcher(header).replaceAll("");
+    }
+
+    /** Drawn with ASCII characters, lines separated by {@code \n}. */
+    public String text() {
+        return new DiagramText(this).draw();
+    }
+
+    /** How many lines it has as text. */
+    public int height() {
+        long gaps = rows.stream().filter(row -> row.leftOutBefore() > 0).count();
+        return (header.isBlank() ? 0 : 1) + 1 + notes.size() + (int) gaps + rows.size();
+    }
+}

@@ -1,0 +1,87 @@
+package gossipkit.grading.core.diagram;
+
+import gossipkit.tests.story.Story;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Makes a diagram of a run: reads its rows, selects those that a reader needs, and gives each member a column. */
+final class DiagramReader {
+
+    /** The settings, the names of the columns, and two notes. */
+    private static final int HEAD_LINES = 4;
+
+    /** A shorter prelude is drawn: its note would save nothing. */
+    private static final int PRELUDE_MIN = 2;
+
+    private final Story story;
+
+    DiagramReader(Story story) {
+        this.story = story;
+    }
+
+    Optional<Diagram> read(Optional<String> about) {
+        List<Row> all = RowReader.rows(story, 0);
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        Story.Prelude prelude = story.prelude();
+        List<Row> rest = RowReader.rows(story, prelude.events());
+        int earlier = all.size() - rest.size();
+        boolean isCut = earlier >= PRELUDE_MIN;
+        int rowsMax = Diagram.LINES_MAX - HEAD_LINES;
+        Selection selection = new Selection(isCut ? rest : all, rowsMax, Canvas.MEMBERS_MAX, about);
+        String before = isCut ? earlier + " lines in which " + prelude.told() : unknown();
+        return Optional.of(diagram(selection, before, all.size() + (int) story.earlier()));
+    }
+
+    private String unknown() {
+        return story.earlier() == 0 ? "" : story.earlier() + " events that were not recorded";
+    }
+
+    private Diagram diagram(Selection selection, String before, int rowsInAll) {
+        List<String> notes = Stream.concat(
+                        note("before: ", before), note("left out: ", String.join(", ", selection.leftOut())))
+                .toList();
+        List<DiagramRow> rows = IntStream.range(0, selection.rows().size())
+                .mapToObj(i -> row(selection.rows().get(i), selection.gapBefore(i), selection.members()))
+                .toList();
+        return new Diagram(story.header(), story.unit(), selection.members(), notes, rows, rowsInAll);
+    }
+
+    private static Stream<String> note(String label, String text) {
+        return text.isEmpty() ? Stream.empty() : Stream.of(label + text);
+    }
+
+    private static DiagramRow row(Row row, int leftOutBefore, List<String> members) {
+        return new DiagramRow(
+                leftOutBefore,
+                row.at(),
+                row.member().map(members::indexOf),
+                row.mark(),
+                row.arrow().map(arrow -> arrow(arrow, members)),
+                columns(row.down(), members),
+                row.text(members));
+    }
+
+    private static DiagramArrow arrow(Arrow arrow, List<String> members) {
+        List<Integer> to = columns(arrow.to(), members);
+        boolean eachArrival = arrow.arrivals().size() == arrow.to().size()
+                && to.size() == arrow.to().size();
+        return new DiagramArrow(
+                members.indexOf(arrow.from()),
+                to,
+                arrow.isLost(),
+                eachArrival ? arrow.arrivals() : List.of(),
+                arrow.label());
+    }
+
+    private static List<Integer> columns(Iterable<String> some, List<String> members) {
+        List<Integer> columns = new ArrayList<>();
+        some.forEach(member -> columns.add(members.indexOf(member)));
+        columns.removeIf(column -> column < 0);
+        return columns;
+    }
+}

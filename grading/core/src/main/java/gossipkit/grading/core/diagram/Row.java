@@ -1,0 +1,118 @@
+package gossipkit.grading.core.diagram;
+
+import gossipkit.tests.story.Event;
+import gossipkit.tests.story.Names;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One line of a diagram before it is drawn.
+ *
+ * @param at when
+ * @param member whose column carries the mark, if any does
+ * @param mark what stands in that column
+ * @param arrow the message that was sent, if one was
+ * @param changes what the member came to believe
+ * @param call what was called, or what was done
+ * @param done whether it is something that was done, and not what came of it
+ * @param down whose process is down, so that no line is drawn for it
+ */
+record Row(
+        long at,
+        Optional<String> member,
+        char mark,
+        Optional<Arrow> arrow,
+        List<Event.Changed> changes,
+        String call,
+        boolean done,
+        Set<String> down) {
+
+    /**
+     * This and another, if the other belongs to it: one call's message to one more, or one more belief of an instant.
+     */
+    Optional<Row> and(Row next) {
+        if (at != next.at || !member.equals(next.member) || !next.call.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean believed = mark == DiagramRow.BELIEF && next.mark == DiagramRow.BELIEF;
+        boolean sent =
+                arrow.isPresent() && next.arrow.isPresent() && arrow.get().mayShareWith(next.arrow.get());
+        return believed || sent ? Optional.of(together(next)) : Optional.empty();
+    }
+
+    private Row together(Row next) {
+        Optional<Arrow> both = arrow.map(first -> first.and(next.arrow.orElseThrow()));
+        List<Event.Changed> all = new ArrayList<>(changes);
+        all.addAll(next.changes);
+        return new Row(at, member, mark, both, all, call, done, down);
+    }
+
+    boolean isQuiet() {
+        return arrow.map(Arrow::isQuiet).orElse(false);
+    }
+
+    /**
+     * Whether that member is in it, by what is said, asked or believed of it; what is done to anybody always counts.
+     */
+    boolean isAbout(String someone) {
+        return done
+                || arrow.map(sent -> sent.isAbout(someone)).orElse(false)
+                || changes.stream().map(Event.Changed::about).anyMatch(someone::equals);
+    }
+
+    /** Whether those columns suffice to draw it. */
+    boolean isSeenBy(List<String> columns) {
+        boolean seen = arrow.map(
+                        sent -> sent.to().isEmpty() || sent.to().stream().anyMatch(columns::contains))
+                .orElse(true);
+        return seen && member.map(columns::contains).orElse(true);
+    }
+
+    /** What another row may repeat, at another time. */
+    Object content() {
+        return List.of(member, mark, done ? call : "", believed(), arrow.map(Arrow::content), down);
+    }
+
+    /** Who acts, who is told alone, and of whom a belief changes. */
+    Set<String> protagonists() {
+        Set<String> few = new LinkedHashSet<>(member.stream().toList());
+        changes.forEach(change -> few.add(change.about()));
+        arrow.filter(sent -> sent.to().size() == 1).ifPresent(sent -> few.addAll(sent.to()));
+        return few;
+    }
+
+    /** Who would need a column. */
+    Set<String> members() {
+        Set<String> members = new LinkedHashSet<>();
+        member.ifPresent(members::add);
+        arrow.ifPresent(sent -> members.addAll(sent.to()));
+        return members;
+    }
+
+    /** What stands at the right, for a reader who sees the columns of those members. */
+    String text(List<String> seen) {
+        return joined(believed(), call, arrow.map(sent -> sent.text(seen)).orElse(""));
+    }
+
+    private String believed() {
+        List<String> parts = new ArrayList<>();
+        for (int from = 0, to; from < changes.size(); from = to) {
+            String words = changes.get(from).change();
+            for (to = from + 1; to < changes.size() && changes.get(to).change().equals(words); ) {
+                to++;
+            }
+            List<Event.Changed> same = changes.subList(from, to);
+            parts.add(Names.of(same.stream().map(Event.Changed::about).toList()) + ": " + words);
+        }
+        return parts.stream().collect(Collectors.joining("; "));
+    }
+
+    static String joined(String... parts) {
+        return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,2 @@
+/** Lays out a failing run as a space-time diagram. */
+package gossipkit.grading.core.diagram;

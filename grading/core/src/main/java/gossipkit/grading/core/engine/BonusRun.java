@@ -1,0 +1,91 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.submission.LoadedSubject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs the bonus checks, after and apart from those of the base: whatever goes wrong in them costs the base nothing.
+ */
+final class BonusRun {
+
+    private final CheckCatalogue catalogue;
+    private final Suite suite;
+
+    /**
+     * What came of a subject's bonus.
+     *
+     * @param checks one result for each bonus check, in the catalogue's order; none if there is no bonus to speak of
+     * @param problem why it could not be graded, if there is one that could not
+     * @param printed what it printed meanwhile, as it came
+     */
+    record Result(List<CheckResult> checks, Optional<String> problem, String printed) {
+
+        /** There is none, or none that anybody has begun to write. */
+        static final Result NONE = without(Optional.empty());
+
+        static Result without(Optional<String> problem) {
+            return new Result(List.of(), problem, "");
+        }
+    }
+
+    BonusRun(CheckCatalogue catalogue, Suite suite) {
+        this.catalogue = catalogue;
+        this.suite = suite;
+    }
+
+    /**
+     * The essential checks first: if these find the starter as it came, that is all.
+     *
+     * @param progress told about each check that has ended, those of the base before it counted
+     */
+    Result of(LoadedSubject subject, long seed, Progress progress) {
+        if (subject.bonus().instances().isEmpty()) {
+            return Result.without(subject.bonus().problem());
+        }
+        try {
+            int before = catalogue.base().size();
+            SuiteResult essential = suite.run(subject, seed, checks(true), after(before, progress));
+            if (isUntouched(essential.checks())) {
+                return Result.NONE;
+            }
+            before += essential.checks().size();
+            SuiteResult others = suite.run(subject, seed, checks(false), after(before, progress));
+            Optional<String> impure =
+                    Grader.findForbidden(subject.bonus().instances().get());
+            return impure.isPresent() ? Result.without(impure) : joined(essential, others);
+        } catch (GraderFault fault) {
+            return Result.without(Optional.of("the grader itself failed: " + Grader.told(fault)));
+        }
+    }
+
+    private List<CheckInfo> checks(boolean essential) {
+        return catalogue.bonus().stream()
+                .filter(check -> check.essential() == essential)
+                .toList();
+    }
+
+    private Progress after(int before, Progress progress) {
+        return (done, total) -> progress.ended(before + done, catalogue.checks().size());
+    }
+
+    /** Nobody has begun with it as long as the calls that the first class does not have are not written. */
+    private boolean isUntouched(List<CheckResult> essential) {
+        List<String> calls = catalogue.lab().bonus().orElseThrow().calls();
+        return essential.stream().noneMatch(CheckResult::passed)
+                && essential.stream()
+                        .filter(result -> calls.contains(result.check().item().id()))
+                        .allMatch(result ->
+                                result.failure().flatMap(Failure::todo).isPresent());
+    }
+
+    private static Result joined(SuiteResult essential, SuiteResult others) {
+        SuiteResult both = SuiteResult.of(List.of(essential, others));
+        return new Result(both.checks(), Optional.empty(), both.printed());
+    }
+}

@@ -1,0 +1,134 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.tests.story.Event;
+import gossipkit.tests.story.Message;
+import gossipkit.tests.story.Message.Claim;
+import gossipkit.tests.story.Story;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The calls of a run as a story, for checks that tell none of their own: a line for each call, and an arrow where an
+ * object is given what another has returned.
+ */
+final class CallStory {
+
+    private static final int CALLS_MAX = 5_000;
+    private static final String UNIT = "call";
+
+    private final List<Call> calls = new ArrayList<>();
+    private final Map<Object, String> owners = new IdentityHashMap<>();
+    private final Set<String> successors = new HashSet<>();
+
+    /**
+     * A call.
+     *
+     * @param result what it returned, or a {@link Throwable} that it threw; null if nothing
+     * @param given what another object has returned, if it was given such a thing
+     * @param first whether it is the first call of an object that has the name of an earlier one
+     */
+    private record Call(
+            String object, String method, List<Object> arguments, Object result, Optional<Given> given, boolean first) {
+
+        String text() {
+            String values = arguments.stream().map(String::valueOf).collect(Collectors.joining(", "));
+            return method + "(" + values + ")" + outcome();
+        }
+
+        /** An arrow tells the whole call if nothing else was given. */
+        boolean isArrow() {
+            return given.isPresent() && arguments.size() == 1;
+        }
+
+        private String outcome() {
+            if (result instanceof Throwable thrown) {
+                return " threw " + Thrown.of(thrown).text();
+            }
+            return result == null ? "" : " -> " + result;
+        }
+    }
+
+    /** @param from who returned it last */
+    private record Given(String from, Object value) {}
+
+    /** An object was made. If another one of that name was called before, the story tells where it takes over. */
+    void made(String object) {
+        if (calls.stream().anyMatch(call -> call.object().equals(object))) {
+            successors.add(object);
+        }
+    }
+
+    /** An object was called. */
+    void add(String object, Method method, Object[] arguments, Object result) {
+        if (calls.size() < CALLS_MAX) {
+            List<Object> values = arguments == null ? List.of() : Arrays.asList(arguments);
+            boolean first = successors.remove(object);
+            calls.add(new Call(object, method.getName(), values, asItIsNow(result), given(object, values), first));
+            if (result != null) {
+                owners.put(result, object);
+            }
+        }
+    }
+
+    /** Elements without an order: their text has one, so that it is the same in each process. */
+    private record Unordered(List<?> elements) {
+
+        @Override
+        public String toString() {
+            return elements.stream().map(String::valueOf).sorted().toList().toString();
+        }
+    }
+
+    /** A collection may change with the object that returned it. */
+    private static Object asItIsNow(Object result) {
+        if (result instanceof Set<?> elements) {
+            return new Unordered(new ArrayList<>(elements));
+        }
+        return result instanceof Collection<?> elements ? new ArrayList<>(elements) : result;
+    }
+
+    /** What another object has returned. */
+    private Optional<Given> given(String object, List<Object> arguments) {
+        return arguments.stream()
+                .filter(value -> owners.containsKey(value) && !owners.get(value).equals(object))
+                .map(value -> new Given(owners.get(value), value))
+                .findFirst();
+    }
+
+    /** The story so far. What the subject returned is asked for its text, so only a guarded thread may call it. */
+    Story tell() {
+        List<Event> events = new ArrayList<>();
+        for (int number = 1; number <= calls.size(); number++) {
+            tell(calls.get(number - 1), number, events);
+        }
+        return new Story("", UNIT, events, 0, calls.size(), Story.Prelude.NONE);
+    }
+
+    private static void tell(Call call, int number, List<Event> events) {
+        if (call.first()) {
+            events.add(new Event.Noted(number, Optional.of(call.object()), "a new object takes its place", true));
+        }
+        call.given().ifPresent(given -> {
+            String told = given.value() + (call.isArrow() ? call.outcome() : "");
+            Optional<String> to = Optional.of(call.object());
+            events.add(new Event.Sent(number, number, given.from(), to, message(call.method(), told)));
+            events.add(new Event.Arrived(number, number));
+        });
+        if (!call.isArrow()) {
+            events.add(new Event.Called(number, call.object(), call.text(), false));
+        }
+    }
+
+    private static Message message(String method, String told) {
+        return new Message(method, method, List.of(new Claim("", told, false)), List.of(), true, false);
+    }
+}

@@ -1,0 +1,140 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.sandbox.HostGone;
+import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.sim.InvariantBroken;
+import gossipkit.sim.ProtocolCrash;
+import gossipkit.tests.RuleBroken;
+import java.util.Optional;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * What something thrown out of a check means.
+ *
+ * @param outcome what the check comes to
+ * @param failure why
+ * @param kind two failures of one kind are the same mistake, as far as one can tell
+ * @param fault what was thrown, if neither the subject nor a broken rule explains it: the grader is at fault
+ */
+public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<Throwable> fault) {
+
+    private static final int CHARS_MAX = 2_000;
+    private static final int CAUSES_MAX = 20;
+    private static final String LOST = "lost";
+    private static final String ENDLESS = "endless";
+    private static final String FORBIDDEN = "forbidden";
+
+    /** Asks the subject's exceptions for their messages, so only a thread under a {@link KillSwitch} may call it. */
+    public static Diagnosis of(Throwable thrown) {
+        Optional<ForbiddenCall> forbidden = causeIn(thrown, ForbiddenCall.class);
+        if (forbidden.isPresent()) {
+            return of(
+                    Outcome.CRASHED,
+                    Failure.of("forbidden: " + safe(forbidden.get().getMessage())),
+                    FORBIDDEN);
+        }
+        Optional<HostGone> gone = causeIn(thrown, HostGone.class);
+        if (gone.isPresent()) {
+            return lost(gone.get());
+        }
+        // Such as a host that cannot start: it comes out of a call to the subject, but is none of its doing.
+        Optional<Throwable> fault = causeIn(thrown, GraderFault.class).map(Throwable.class::cast);
+        if (fault.isPresent()) {
+            return new Diagnosis(Outcome.NOT_RUN, Failure.of("the grader itself failed"), LOST, fault);
+        }
+        Optional<EndlessCall> endless = causeIn(thrown, EndlessCall.class);
+        if (endless.isPresent()) {
+            return of(Outcome.TIMED_OUT, Failure.of(safe(endless.get().getMessage())), ENDLESS);
+        }
+        Optional<ProtocolCrash> crash = causeIn(thrown, ProtocolCrash.class);
+        if (crash.isPresent()) {
+            return crashed(crash.get());
+        }
+        if (thrown instanceof RuleBroken broken) {
+            return of(Outcome.FAILED, failure(broken), broken.rule());
+        }
+        if (thrown instanceof InvariantBroken broken) {
+            return of(Outcome.FAILED, Failure.of(safe(broken.getMessage())), broken.invariant());
+        }
+        return thrown instanceof TestAbortedException ? aborted(thrown) : byOrigin(thrown);
+    }
+
+    private static Failure failure(RuleBroken broken) {
+        return Failure.ofRule(broken.rule(), safe(broken.expected()), safe(broken.found()), broken.about());
+    }
+
+    private static Diagnosis byOrigin(Throwable thrown) {
+        String kind = Thrown.typeOf(thrown);
+        Optional<String> call = GuardedObject.callThatThrew(thrown);
+        if (call.isPresent() || thrown instanceof VirtualMachineError || Thrown.comesFromSubject(thrown)) {
+            return of(Outcome.CRASHED, Thrown.of(thrown).failure(call.orElse("the submission")), kind);
+        }
+        // The simulator stops runs that never end, and says so: that is about the subject, too.
+        if (thrown instanceof AssertionError || isOfSimulator(thrown)) {
+            return of(Outcome.FAILED, Failure.of(safe(String.valueOf(thrown.getMessage()))), kind);
+        }
+        return new Diagnosis(Outcome.NOT_RUN, Failure.of("the check itself crashed"), kind, Optional.of(thrown));
+    }
+
+    private static boolean isOfSimulator(Throwable thrown) {
+        return thrown.getClass().getPackage() == ProtocolCrash.class.getPackage();
+    }
+
+    private static Diagnosis crashed(ProtocolCrash crash) {
+        Throwable cause = crash.getCause();
+        if (cause == null) {
+            return of(Outcome.CRASHED, Failure.of(Harmless.line(crash.getMessage(), CHARS_MAX)), "returned");
+        }
+        String call = Harmless.line(crash.call() + " of " + crash.member(), CHARS_MAX);
+        return of(Outcome.CRASHED, Thrown.of(cause).failure(call), Thrown.typeOf(cause));
+    }
+
+    private static Diagnosis lost(HostGone gone) {
+        Outcome outcome = switch (gone.reason()) {
+            case TIMED_OUT -> Outcome.TIMED_OUT;
+            case CRASHED -> Outcome.CRASHED;
+            case GIVEN_UP -> Outcome.NOT_RUN;
+        };
+        return of(outcome, Failure.of(safe(gone.getMessage())), LOST);
+    }
+
+    /** Whether the subject's process was lost: nothing is worth losing another one. */
+    public boolean isLoss() {
+        return kind.equals(LOST);
+    }
+
+    /** Whether another failure like it would take long to come: no smaller run is looked for. */
+    public boolean isCostly() {
+        return isLoss() || kind.equals(ENDLESS) || kind.equals(FORBIDDEN);
+    }
+
+    private static Diagnosis aborted(Throwable thrown) {
+        return of(Outcome.NOT_RUN, Failure.of("not run: the check gave up"), "aborted");
+    }
+
+    private static Diagnosis of(Outcome outcome, Failure failure, String kind) {
+        return new Diagnosis(outcome, failure, kind, Optional.empty());
+    }
+
+    private static String safe(String text) {
+        return Harmless.block(text, CHARS_MAX);
+    }
+
+    /** The innermost, since a harness may wrap what another has told already. */
+    private static <T extends Throwable> Optional<T> causeIn(Throwable thrown, Class<T> type) {
+        Optional<T> found = Optional.empty();
+        Throwable cause = thrown;
+        for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
+            if (type.isInstance(cause)) {
+                found = Optional.of(type.cast(cause));
+            }
+            cause = Thrown.causeOf(cause);
+        }
+        return found;
+    }
+}

@@ -1,0 +1,197 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.submission.Bonus;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Ungradable;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Grades subjects, one after another; nothing else knows how to. */
+public final class Grader {
+
+    /** Set to {@code true}, it makes a fault of the grader print its stack trace. */
+    public static final String DEBUG_PROPERTY = "gossipkit.debug";
+
+    private final CheckCatalogue catalogue;
+    private final Suite suite;
+    private final BonusRun bonusRun;
+    private final String version = KitVersion.text();
+
+    /**
+     * @param catalogue the checks
+     * @param settings how much to find out about failures
+     */
+    public Grader(CheckCatalogue catalogue, SuiteSettings settings) {
+        this.catalogue = catalogue;
+        this.suite = new Suite(catalogue, settings);
+        this.bonusRun = new BonusRun(catalogue, suite);
+    }
+
+    /** What it grades answers to. */
+    public Lab lab() {
+        return catalogue.lab();
+    }
+
+    /** As {@link #grade(LoadedSubject, long, Optional, Progress)}, with nobody listening. */
+    public GradeReport grade(LoadedSubject subject, long seed, Optional<Item> item) {
+        return grade(subject, seed, item, Progress.NONE);
+    }
+
+    /**
+     * Runs the checks and scores them. A fault of the grader is a verdict too: {@link Verdict#GRADER_ERROR}.
+     *
+     * @param subject what to grade
+     * @param seed rules everything that is chosen at random
+     * @param item only that item, of the base or of the bonus, or all of both
+     * @param progress told about each check that has ended
+     */
+    public GradeReport grade(LoadedSubject subject, long seed, Optional<Item> item, Progress progress) {
+        List<CheckInfo> checks = runnable(subject, item);
+        return grade(subject, seed, item, progress, () -> suite.run(subject, seed, checks, progress));
+    }
+
+    /** From now on {@link #gradeNext} grades another subject: what an earlier one did counts no longer. */
+    public void begin() {
+        suite.newSubject();
+    }
+
+    /**
+     * Grades one item more of the subject, for those who do not wait for all: a check at a time.
+     *
+     * @param stopped asked before each check whether anybody still wants to know
+     * @return as {@link #grade} with that item; empty if it was stopped
+     */
+    public Optional<GradeReport> gradeNext(LoadedSubject subject, long seed, Item item, BooleanSupplier stopped) {
+        Optional<Item> only = Optional.of(item);
+        GradeReport report = grade(
+                subject,
+                seed,
+                only,
+                Progress.NONE,
+                () -> SuiteResult.of(runnable(subject, only).stream()
+                        .takeWhile(check -> !stopped.getAsBoolean())
+                        .map(check -> suite.runMore(subject, seed, List.of(check), Progress.NONE))
+                        .toList()));
+        return Optional.of(report).filter(whole -> !stopped.getAsBoolean());
+    }
+
+    private GradeReport grade(
+            LoadedSubject subject, long seed, Optional<Item> item, Progress progress, Supplier<SuiteResult> run) {
+        subject.budget().renew();
+        try {
+            SuiteResult result = run.get();
+            Optional<String> impure = findForbidden(subject.instances());
+            if (impure.isPresent()) {
+                return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.FORBIDDEN, impure.get());
+            }
+            BonusRun.Result bonus = item.isEmpty() ? bonusRun.of(subject, seed, progress) : alone(subject, item.get());
+            return graded(subject, seed, Rubric.items(catalogue.lab(), result.checks(), item), result.printed(), bonus);
+        } catch (GraderFault fault) {
+            String reason = told(fault);
+            return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.GRADER_ERROR, reason);
+        }
+    }
+
+    /** Those that were asked for; of the bonus only if there is one. */
+    private List<CheckInfo> runnable(LoadedSubject subject, Optional<Item> item) {
+        boolean missing = item.map(Item::bonus).orElse(false)
+                && subject.bonus().instances().isEmpty();
+        return missing ? List.of() : checks(item);
+    }
+
+    private List<CheckInfo> checks(Optional<Item> item) {
+        return item.map(catalogue::of).orElseGet(catalogue::base);
+    }
+
+    /** What is to say of the bonus, if nothing but that item is graded. */
+    private static BonusRun.Result alone(LoadedSubject subject, Item item) {
+        Bonus bonus = subject.bonus();
+        return item.bonus() && bonus.instances().isEmpty()
+                ? BonusRun.Result.without(bonus.problem()
+                        .or(() -> subject.lab().bonus().map(part -> "there is no " + part.className())))
+                : BonusRun.Result.without(
+                        bonus.instances().filter(any -> item.bonus()).flatMap(Grader::findForbidden));
+    }
+
+    /** What a report says of a fault. */
+    static String told(GraderFault fault) {
+        if (Boolean.getBoolean(DEBUG_PROPERTY)) {
+            fault.printStackTrace();
+        }
+        return fault.getMessage();
+    }
+
+    /** The forbidden code that was reached, or else an input that the members must not have. */
+    static Optional<String> findForbidden(Instances instances) {
+        return instances
+                .observations()
+                .forbiddenCall()
+                .map(call -> Harmless.line(call, Harmless.CHARS_MAX)
+                        + "\nexercise/ALLOWED.md lists what your class may use.")
+                .or(() -> findNondeterminism(instances));
+    }
+
+    /** What it prints then it has printed before, and must not reach the screen. */
+    private static Optional<String> findNondeterminism(Instances instances) {
+        try (PrintedOutput dropped = new PrintedOutput()) {
+            return instances.findNondeterminism();
+        }
+    }
+
+    /** The report of a subject that could not be loaded: no points, no check run. */
+    public GradeReport ungradable(Ungradable why, Isolation isolation, long seed, Optional<Item> item) {
+        return withoutGrade(why.subject(), isolation, seed, item, why.verdict(), why.reason());
+    }
+
+    private GradeReport withoutGrade(
+            String subject, Isolation isolation, long seed, Optional<Item> item, Verdict verdict, String reason) {
+        List<CheckResult> notRun = checks(item).stream().map(Grader::notRun).toList();
+        return new GradeReport(
+                version,
+                catalogue.lab(),
+                subject,
+                OptionalLong.of(seed),
+                isolation,
+                verdict,
+                Optional.of(reason),
+                Rubric.items(catalogue.lab(), notRun, item),
+                "");
+    }
+
+    private static CheckResult notRun(CheckInfo check) {
+        return new CheckResult(check, Outcome.NOT_RUN, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    private GradeReport graded(
+            LoadedSubject subject, long seed, List<ItemReport> items, String printed, BonusRun.Result bonus) {
+        return new GradeReport(
+                version,
+                catalogue.lab(),
+                subject.name(),
+                OptionalLong.of(seed),
+                subject.isolation(),
+                Verdict.GRADED,
+                Optional.empty(),
+                items,
+                bonus.checks().isEmpty() ? List.of() : Rubric.bonus(catalogue.lab(), bonus.checks()),
+                bonus.problem(),
+                printed + bonus.printed());
+    }
+}

@@ -1,0 +1,115 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.remote.host.AsItIs;
+import gossipkit.grading.remote.host.CallName;
+import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.host.ObjectMethods;
+import gossipkit.grading.remote.host.Steps;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** An object of the subject whose calls are stopped when they take too many steps, also where it runs in this process. */
+final class GuardedObject implements InvocationHandler {
+
+    private static Crash lastCrash;
+
+    private final InvocationHandler object;
+    private final String name;
+    private final Budget budget;
+    private final CallStory story;
+
+    /** A call that threw, and what. */
+    private record Crash(Throwable thrown, Supplier<String> call) {}
+
+    /**
+     * @param object what the calls go to
+     * @param name what it is called
+     * @param budget what it may use up
+     * @param story is told of each call; null if nobody wants to know
+     */
+    GuardedObject(InvocationHandler object, String name, Budget budget, CallStory story) {
+        this.object = object;
+        this.name = name;
+        this.budget = budget;
+        this.story = story;
+    }
+
+    /** A call of the subject. */
+    @FunctionalInterface
+    interface Call<T> {
+        T make() throws Throwable;
+    }
+
+    /** Another run begins. */
+    static void forgetRun() {
+        lastCrash = null;
+    }
+
+    /** The call that threw this, if it was one of the subject's, and the last that threw. */
+    static Optional<String> callThatThrew(Throwable thrown) {
+        return Optional.ofNullable(lastCrash)
+                .filter(crash -> crash.thrown() == thrown)
+                .map(crash -> crash.call().get());
+    }
+
+    @Override
+    public Object invoke(Object proxy, Method method, Object[] arguments) {
+        if (ObjectMethods.have(method)) {
+            return ObjectMethods.answer(proxy, name, method, arguments);
+        }
+        if (story == null) {
+            return call(proxy, method, arguments);
+        }
+        try {
+            Object result = call(proxy, method, arguments);
+            story.add(name, method, arguments, result);
+            return result;
+        } catch (Throwable thrown) {
+            story.add(name, method, arguments, thrown);
+            throw thrown;
+        }
+    }
+
+    private Object call(Object proxy, Method method, Object[] arguments) {
+        return guarded(
+                () -> object.invoke(proxy, method, arguments),
+                () -> CallName.of(method, arguments) + " of " + name,
+                budget);
+    }
+
+    /**
+     * What a call returns or throws, unless it took too many steps: then it helps it nothing to have caught what
+     * stopped it.
+     *
+     * @param name what it is, for whoever reads that it threw, or never ended
+     * @throws EndlessCall if it took too many, or there is nothing left of the budget
+     */
+    static <T> T guarded(Call<T> call, Supplier<String> name, Budget budget) {
+        T result = null;
+        Throwable thrown = null;
+        Steps.begin();
+        try {
+            result = call.make();
+        } catch (Throwable e) {
+            thrown = e;
+        }
+        budget.spendSteps(Steps.end());
+        if (thrown instanceof ForbiddenCall forbidden) {
+            throw forbidden;
+        }
+        EndlessCall endless = Steps.spent() != null ? Steps.spent() : EndlessCall.in(thrown);
+        if (endless != null) {
+            throw endless.of(name.get());
+        }
+        budget.require();
+        if (thrown != null) {
+            lastCrash = new Crash(thrown, name);
+            throw AsItIs.thrown(thrown);
+        }
+        return result;
+    }
+}

@@ -1,0 +1,86 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.LoadedSubject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds answers that depend on an order or a hash code that the JVM chooses. After the checks, it repeats a sample of
+ * their calls on {@link Twins}. A difference fails the one check that the lab's card names under {@code determinism}.
+ */
+public final class OtherOrderRun {
+
+    private final LoadedSubject subject;
+    private final KillSwitch killSwitch;
+    private final Optional<Part> part;
+    private final CallSample sample;
+
+    /** Prepares it for a run of those checks. It does nothing unless the named check is among them. */
+    public OtherOrderRun(LoadedSubject subject, List<CheckInfo> checks, KillSwitch killSwitch) {
+        this.subject = subject;
+        this.killSwitch = killSwitch;
+        this.part = subject.lab().parts().stream()
+                .filter(one -> checks.stream().anyMatch(check -> isNamed(check, one)))
+                .filter(one -> instances(one).inOtherOrder().isPresent())
+                .findFirst();
+        this.sample = new CallSample(part.isPresent());
+    }
+
+    /** Where the calls of the checks are to be kept. */
+    public CallSample sample() {
+        return sample;
+    }
+
+    /** The same results, but the named check has failed if a difference is found. */
+    public List<CheckResult> judge(List<CheckResult> results) {
+        return results.stream().map(this::judge).toList();
+    }
+
+    private CheckResult judge(CheckResult result) {
+        return part.filter(one -> result.passed() && isNamed(result.check(), one))
+                .flatMap(this::firstDifference)
+                .map(failure -> CheckResult.of(result.check(), Outcome.FAILED, failure))
+                .orElse(result);
+    }
+
+    private static boolean isNamed(CheckInfo check, Part part) {
+        return part.determinism()
+                .filter(named -> named.check().equals(check.id()))
+                .isPresent();
+    }
+
+    private Instances instances(Part one) {
+        return one == subject.lab().exercise()
+                ? subject.instances()
+                : subject.bonus().instances().orElseThrow();
+    }
+
+    private Optional<Failure> firstDifference(Part one) {
+        Instances instances = instances(one);
+        if (!instances.observations().usedOrder()) {
+            return Optional.empty();
+        }
+        String rule = one.determinism().orElseThrow().rule();
+        // The members have printed the same before.
+        PrintedOutput dropped = new PrintedOutput();
+        try (dropped) {
+            for (RecordedMember member : sample.members()) {
+                Optional<Failure> difference = killSwitch.call(() -> new Twins(instances, member).difference(rule));
+                subject.endRun();
+                if (difference.isPresent()) {
+                    return difference;
+                }
+            }
+            return Optional.empty();
+        } catch (TimedOut e) {
+            subject.abandonRun();
+            return Optional.of(Failure.of("when calls were repeated with another order of sets, " + e.getMessage()));
+        }
+    }
+}

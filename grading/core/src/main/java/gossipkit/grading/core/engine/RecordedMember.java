@@ -1,0 +1,145 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.remote.host.CallName;
+import gossipkit.grading.remote.host.Codec;
+import gossipkit.grading.remote.host.Contract;
+import gossipkit.grading.remote.host.Contract.Operation;
+import gossipkit.grading.remote.host.Decoder;
+import gossipkit.grading.remote.host.Encoder;
+import gossipkit.grading.remote.host.Protocol;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** The constructor arguments and the first calls of a member, kept so that they can be made again on another. */
+final class RecordedMember {
+
+    private static final int CALLS_MAX = 200;
+
+    private final CheckInfo check;
+    private final Contract contract;
+    private final Allowance allowance;
+    private final Object[] arguments;
+    private final InstantSource clock;
+    private final Instant born;
+    private final List<Call> calls = new ArrayList<>();
+
+    /** How many more calls the members of one check may keep. */
+    static final class Allowance {
+
+        private int left;
+
+        Allowance(int calls) {
+            left = calls;
+        }
+
+        boolean isSpent() {
+            return left <= 0;
+        }
+    }
+
+    /** One call, with copies of its arguments. */
+    record Call(Operation operation, Object[] arguments, Instant at) {
+
+        /** Makes it on that member. The result is a copy that later calls cannot change. */
+        Object on(InvocationHandler member) throws Throwable {
+            Object result = member.invoke(null, operation.method(), copies(operation, arguments));
+            return operation.result() == null ? null : copy(operation.result(), result);
+        }
+
+        String name() {
+            return CallName.of(operation.method(), arguments);
+        }
+    }
+
+    /** A random stream grows from one number, see {@link Instances#make}, and that is kept. */
+    RecordedMember(CheckInfo check, Contract contract, Allowance allowance, Object[] arguments) {
+        this.check = check;
+        this.contract = contract;
+        this.allowance = allowance;
+        this.arguments = Stream.of(arguments).map(RecordedMember::repeatable).toArray();
+        this.clock = Stream.of(arguments)
+                .filter(InstantSource.class::isInstance)
+                .map(InstantSource.class::cast)
+                .findFirst()
+                .orElse(InstantSource.fixed(Instant.EPOCH));
+        this.born = clock.instant();
+        allowance.left--;
+    }
+
+    private static Object repeatable(Object argument) {
+        if (argument instanceof RandomGenerator random) {
+            long seed = random.nextLong();
+            return (RandomGenerator) () -> seed;
+        }
+        return argument;
+    }
+
+    /** Makes the member whose calls are kept. */
+    InvocationHandler make(Instances instances) throws Throwable {
+        InvocationHandler member = instances.make(arguments);
+        return (proxy, method, given) -> {
+            keep(method, given);
+            return member.invoke(proxy, method, given);
+        };
+    }
+
+    private void keep(Method method, Object[] given) {
+        if (calls.size() < CALLS_MAX && !allowance.isSpent()) {
+            Operation operation = contract.operation(method);
+            calls.add(new Call(operation, copies(operation, given), clock.instant()));
+            allowance.left--;
+        }
+    }
+
+    CheckInfo check() {
+        return check;
+    }
+
+    String name() {
+        return CallName.nameOf(arguments);
+    }
+
+    Instant born() {
+        return born;
+    }
+
+    List<Call> calls() {
+        return calls;
+    }
+
+    /** The arguments of its constructor, with another clock. */
+    Object[] arguments(InstantSource otherClock) {
+        return Stream.of(arguments)
+                .map(argument -> argument instanceof InstantSource ? otherClock : argument)
+                .toArray();
+    }
+
+    private static Object[] copies(Operation operation, Object[] arguments) {
+        Object[] copies = new Object[operation.arguments().length];
+        for (int i = 0; i < copies.length; i++) {
+            copies[i] = copy(operation.arguments()[i], arguments[i]);
+        }
+        return copies;
+    }
+
+    private static Object copy(Codec codec, Object value) {
+        Encoder bytes = new Encoder(Protocol.FRAME_BYTES_MAX);
+        int start = bytes.position();
+        codec.write(bytes, value);
+        try {
+            return codec.read(new Decoder(bytes.bytesSince(start)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.SampleJson;
+import gossipkit.grading.core.result.Token;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.tests.Run;
+import gossipkit.tests.Subject;
+import gossipkit.tests.story.Story;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs one check with the arguments and the seed of a {@link Token}. */
+public final class Replay {
+
+    private final CheckCatalogue catalogue;
+    private final KillSwitch killSwitch;
+
+    /**
+     * @param catalogue the checks that a token may name
+     * @param killSwitch guards each run
+     */
+    public Replay(CheckCatalogue catalogue, KillSwitch killSwitch) {
+        this.catalogue = catalogue;
+        this.killSwitch = killSwitch;
+    }
+
+    /**
+     * @return what came of it, with the trace of the run, even if it passed
+     * @throws UsageError if the token names no check, or does not fit it
+     * @throws GraderFault if the check itself broke down
+     */
+    public CheckResult run(LoadedSubject subject, Token token) {
+        CheckInfo check =
+                catalogue.check(token.checkId()).orElseThrow(() -> new UsageError("no such check: " + token.checkId()));
+        List<Object> arguments = SampleJson.read(token.sample(), check.method());
+        CallStory calls = new CallStory();
+        Binding.bind(subject, token.seed(), calls);
+        try {
+            Ran ran = killSwitch.call(
+                    () -> new Ran(invoke(check, arguments), Subject.lastRun().orElseGet(() -> told(calls))));
+            subject.endRun();
+            return result(check, ran).withToken(token);
+        } catch (TimedOut e) {
+            subject.abandonRun();
+            return CheckResult.of(check, Outcome.TIMED_OUT, Failure.of(e.getMessage()))
+                    .withToken(token);
+        }
+    }
+
+    /** What went wrong, if anything did, and what had happened. */
+    private record Ran(Optional<Diagnosis> diagnosis, Run run) {}
+
+    /** Told now: what the subject returned may do anything when it is asked for its text. */
+    private static Run told(CallStory calls) {
+        Story story = calls.tell();
+        return () -> story;
+    }
+
+    private static CheckResult result(CheckInfo check, Ran ran) {
+        ran.diagnosis().flatMap(Diagnosis::fault).ifPresent(fault -> {
+            throw new GraderFault("the check " + check.id() + " crashed: " + fault, fault);
+        });
+        return new CheckResult(
+                check,
+                ran.diagnosis().map(Diagnosis::outcome).orElse(Outcome.PASSED),
+                ran.diagnosis().map(Diagnosis::failure),
+                Optional.empty(),
+                Optional.of(ran.run()));
+    }
+
+    private static Optional<Diagnosis> invoke(CheckInfo check, List<Object> arguments) {
+        try {
+            Constructor<?> constructor = check.type().getDeclaredConstructor();
+            constructor.setAccessible(true);
+            Method method = check.method();
+            method.setAccessible(true);
+            Object verdict = method.invoke(constructor.newInstance(), arguments.toArray());
+            return Boolean.FALSE.equals(verdict)
+                    ? Optional.of(Diagnosis.of(new AssertionError("the property is false")))
+                    : Optional.empty();
+        } catch (InvocationTargetException e) {
+            return Optional.of(Diagnosis.of(e.getCause()));
+        } catch (ReflectiveOperationException e) {
+            throw new GraderFault("the check " + check.id() + " cannot be called: " + e.getMessage(), e);
+        }
+    }
+}

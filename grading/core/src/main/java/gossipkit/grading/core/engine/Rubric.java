@@ -1,0 +1,93 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Points;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The marking table. Without its essential check an item is worth nothing. With it, it is worth a quarter of its
+ * points, and each of its rules that no failed check blames earns an equal share of the rest. Full points are for items
+ * of which every check passes, and only for these.
+ */
+public final class Rubric {
+
+    private static final int QUARTERS = 4;
+
+    private Rubric() {}
+
+    /**
+     * @param results what came of the checks, in the catalogue's order
+     * @param item only that item, or all of the exercise itself
+     * @return a report for each item asked for, also for one without checks
+     */
+    public static List<ItemReport> items(Lab lab, List<CheckResult> results, Optional<Item> item) {
+        return items(results, item.map(List::of).orElseGet(lab.exercise()::items));
+    }
+
+    /**
+     * @param results what came of the bonus checks, in the catalogue's order
+     * @return a report for each item of the bonus
+     */
+    public static List<ItemReport> bonus(Lab lab, List<CheckResult> results) {
+        return items(results, lab.bonusItems());
+    }
+
+    /**
+     * The same report with the points that its outcomes are worth now: whoever changes the marking grades nothing anew.
+     */
+    public static GradeReport scoredAnew(GradeReport report) {
+        return report.with(scoredAnew(report.lab(), report.items()), scoredAnew(report.lab(), report.bonusItems()));
+    }
+
+    private static List<ItemReport> scoredAnew(Lab lab, List<ItemReport> items) {
+        return items.stream()
+                .map(item -> item(lab.item(item.item().id()).orElse(item.item()), item.checks()))
+                .toList();
+    }
+
+    private static List<ItemReport> items(List<CheckResult> results, List<Item> items) {
+        return items.stream().map(item -> item(item, ofItem(results, item))).toList();
+    }
+
+    private static List<CheckReport> ofItem(List<CheckResult> results, Item item) {
+        return results.stream()
+                .filter(result -> result.check().item().equals(item))
+                .map(CheckReport::of)
+                .toList();
+    }
+
+    private static ItemReport item(Item item, List<CheckReport> checks) {
+        return new ItemReport(item, points(Points.of(item.points()), checks), checks);
+    }
+
+    private static Points points(Points full, List<CheckReport> checks) {
+        if (!checks.stream().filter(CheckReport::essential).allMatch(CheckReport::passed)
+                || checks.stream().noneMatch(CheckReport::essential)) {
+            return Points.ZERO;
+        }
+        if (checks.stream().allMatch(CheckReport::passed)) {
+            return full;
+        }
+        int rules = count(checks, CheckReport::rules);
+        int kept = rules - count(checks, CheckReport::broken);
+        int earned = rules + (QUARTERS - 1) * kept;
+        int possible = QUARTERS * rules;
+        int halfUp = (2 * full.tenths() * earned + possible) / (2 * possible);
+        return new Points(Math.min(halfUp, full.tenths() - 1));
+    }
+
+    private static int count(List<CheckReport> checks, Function<CheckReport, List<Rule>> which) {
+        return (int) checks.stream()
+                .flatMap(check -> which.apply(check).stream())
+                .distinct()
+                .count();
+    }
+}

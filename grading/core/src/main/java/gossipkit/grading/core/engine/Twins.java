@@ -1,0 +1,100 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.core.submission.Instances;
+import java.lang.reflect.InvocationHandler;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Two new members that get the calls of a recorded one. The second sees sets and maps in the other order, and has other
+ * identity hash codes. Nothing else differs, so neither must their answers.
+ */
+final class Twins {
+
+    /** How much of each answer is shown, and how much of that comes before the first difference. */
+    private static final int SHOWN = 160;
+
+    private static final int SHOWN_BEFORE = 60;
+
+    private final Instances instances;
+    private final RecordedMember recorded;
+    private final Budget budget = new Budget();
+    private Instant now;
+
+    /** What a call returned, or the type of what it threw. */
+    private record Answer(Object value, boolean isThrown, boolean isLast) {
+
+        @Override
+        public String toString() {
+            return isThrown ? "throws " + value : String.valueOf(value);
+        }
+    }
+
+    Twins(Instances instances, RecordedMember recorded) {
+        this.instances = instances;
+        this.recorded = recorded;
+        this.now = recorded.born();
+    }
+
+    /** The first call that they answer differently, as a breach of that rule. */
+    Optional<Failure> difference(String rule) {
+        Answer usual = answer(() -> instances.make(recorded.arguments(() -> now)));
+        Answer other = answer(() -> instances.inOtherOrder().orElseThrow().make(recorded.arguments(() -> now)));
+        if (usual.isThrown() || other.isThrown()) {
+            return usual.isThrown() || other.isLast()
+                    ? Optional.empty()
+                    : Optional.of(failure(rule, "the constructor", "returns", other.toString()));
+        }
+        for (RecordedMember.Call call : recorded.calls()) {
+            now = call.at();
+            Answer first = answer(() -> call.on((InvocationHandler) usual.value()));
+            Answer second = first.isLast() ? first : answer(() -> call.on((InvocationHandler) other.value()));
+            if (!first.equals(second)) {
+                return Optional.of(failure(rule, call.name(), first.toString(), second.toString()));
+            }
+            if (first.isLast()) {
+                break;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** After an error, such as an endless call or a lost process, a member cannot be called again. */
+    private Answer answer(GuardedObject.Call<?> call) {
+        try {
+            return new Answer(GuardedObject.guarded(call, recorded::name, budget), false, false);
+        } catch (GraderFault fault) {
+            throw fault;
+        } catch (Throwable thrown) {
+            String type = Thrown.typeOf(thrown);
+            return new Answer(type, true, thrown instanceof Error || type.endsWith("Error"));
+        }
+    }
+
+    private Failure failure(String rule, String call, String usual, String other) {
+        int from = Math.max(0, Arrays.mismatch(usual.toCharArray(), other.toCharArray()) - SHOWN_BEFORE);
+        List<String> lines = instances.observations().orderLines();
+        String where = lines.isEmpty() ? "" : " Look at " + Harmless.line(String.join(", ", lines), SHOWN) + ".";
+        return Failure.ofRule(
+                        rule,
+                        "the same result of " + call + " in every JVM: " + part(usual, from),
+                        "in another JVM: " + part(other, from),
+                        Optional.empty())
+                .withNote("The grader repeated the calls of the check "
+                        + recorded.check().id()
+                        + " with other identity hash codes, and with another order of Set.of, Set.copyOf, Map.of and"
+                        + " Map.copyOf." + where + " Where order matters, use a List, LinkedHashSet, LinkedHashMap,"
+                        + " TreeSet or TreeMap.");
+    }
+
+    private static String part(String text, int from) {
+        int to = Math.min(text.length(), from + SHOWN);
+        return (from > 0 ? "..." : "") + text.substring(from, to) + (to < text.length() ? "..." : "");
+    }
+}

@@ -1,0 +1,106 @@
+package gossipkit.grading.core.lab;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A lab, as its card says: the file {@code lab.yaml} beside its checks.
+ *
+ * @param id its name in commands, folders and packages
+ * @param place in the course, from 1; labs of the same place come by name
+ * @param title what it is about
+ * @param hours how long it takes
+ * @param passMark the share of the points that passes, in percent
+ * @param exercise the learner's class
+ * @param bonus a second class, which is reported separately
+ * @param simulation a {@link gossipkit.tests.simulation.SimulatedLab}, if its members form clusters
+ * @param over the same, with members of another lab below them, by the name of that lab
+ * @param classicMistakes the mistakes that nobody passes with, in the order of their letters
+ * @param essential the ids of the checks without which an item is worth nothing
+ * @param hints of each check, by its id: from a question to nearly the answer
+ */
+public record Lab(
+        String id,
+        int place,
+        String title,
+        Hours hours,
+        int passMark,
+        Part exercise,
+        Optional<Part> bonus,
+        Optional<Class<?>> simulation,
+        Map<String, Class<?>> over,
+        List<ClassicMistake> classicMistakes,
+        Set<String> essential,
+        Map<String, List<String>> hints) {
+
+    /**
+     * What learners need for a lab who know Java.
+     *
+     * @param pass until it is passed
+     * @param all for all of its points, without the bonus
+     */
+    public record Hours(int pass, int all) {}
+
+    /** The learner's class, and that of the bonus if there is one. */
+    public List<Part> parts() {
+        return Stream.concat(Stream.of(exercise), bonus.stream()).toList();
+    }
+
+    /** The package of what the learner's class speaks of. */
+    public String vocabulary() {
+        return exercise.type().getPackageName();
+    }
+
+    /** All items, those of the bonus last. */
+    public List<Item> items() {
+        return parts().stream().flatMap(part -> part.items().stream()).toList();
+    }
+
+    /** The items of the bonus; none if there is no bonus. */
+    public List<Item> bonusItems() {
+        return bonus.map(Part::items).orElse(List.of());
+    }
+
+    /** The item with that id. */
+    public Optional<Item> item(String itemId) {
+        return items().stream().filter(item -> item.id().equals(itemId)).findFirst();
+    }
+
+    /** All rules, those of the bonus last. */
+    public List<Rule> rules() {
+        return parts().stream().flatMap(part -> part.rules().stream()).toList();
+    }
+
+    /** The rule with that id. */
+    public Optional<Rule> rule(String ruleId) {
+        return rules().stream().filter(rule -> rule.id().equals(ruleId)).findFirst();
+    }
+
+    /** What is kept of it in JSON. Whoever reads that gets the lab as it is today. */
+    @JsonValue
+    @Override
+    public String toString() {
+        return id;
+    }
+
+    @JsonCreator
+    static Lab named(String id) {
+        return Labs.of(id);
+    }
+
+    /** There is one object for each lab, so its name is enough to tell it. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Lab lab && lab.id.equals(id);
+    }
+
+    @Override
+    public int hashCode() {
+        return id.hashCode();
+    }
+}

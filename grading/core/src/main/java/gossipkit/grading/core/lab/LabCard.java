@@ -1,0 +1,125 @@
+package gossipkit.grading.core.lab;
+
+import gossipkit.grading.core.base.UsageError;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Reads the card of a lab. */
+final class LabCard {
+
+    private static final int LAST = 100;
+
+    private final CardNode card;
+    private int rulesSoFar;
+    private final Set<String> essential = new TreeSet<>();
+    private final Map<String, List<String>> hints = new TreeMap<>();
+
+    private LabCard(CardNode card) {
+        this.card = card;
+    }
+
+    /** @throws UsageError if something in it is missing or wrong, with the line */
+    static Lab read(String file, String text) {
+        return new LabCard(CardNode.read(file, text)).lab();
+    }
+
+    private Lab lab() {
+        Part exercise = part(card.get("exercise"), false);
+        Optional<Part> bonus = card.find("bonus").map(node -> part(node, true));
+        CardNode hours = card.get("hours");
+        return new Lab(
+                card.get("id").text(),
+                card.find("place").map(CardNode::number).orElse(LAST),
+                card.get("title").text(),
+                new Lab.Hours(hours.get("pass").number(), hours.get("all").number()),
+                card.get("passMark").number(),
+                exercise,
+                bonus,
+                card.find("simulation").map(node -> type(node, node.text())),
+                card.find("over").map(LabCard::types).orElse(Map.of()),
+                mistakes(exercise),
+                Collections.unmodifiableSet(essential),
+                Collections.unmodifiableMap(hints));
+    }
+
+    private Part part(CardNode part, boolean bonus) {
+        List<Rule> rules = part.get("rules").entries().entrySet().stream()
+                .map(rule ->
+                        new Rule(rule.getKey(), ++rulesSoFar, rule.getValue().text()))
+                .toList();
+        List<Item> items = new ArrayList<>();
+        part.get("items").entries().forEach((id, item) -> {
+            items.add(new Item(
+                    id,
+                    bonus,
+                    items.size() + 1,
+                    item.get("category").text(),
+                    item.get("points").number()));
+            essential.add(id + "." + item.get("essential").text());
+            item.get("hints").entries().forEach((check, texts) -> hints.put(id + "." + check, texts.texts()));
+        });
+        CardNode constructor = part.get("constructor");
+        return new Part(
+                part.get("class").text(),
+                type(part.get("implements"), part.get("implements").text()),
+                constructor.texts().stream()
+                        .<Class<?>>map(name -> type(constructor, name))
+                        .toList(),
+                rules,
+                List.copyOf(items),
+                part.find("calls").map(CardNode::texts).orElse(List.of()),
+                part.find("view").map(CardNode::text),
+                part.find("determinism").map(node -> determinism(node, rules)));
+    }
+
+    private Part.Determinism determinism(CardNode node, List<Rule> rules) {
+        CardNode rule = node.get("rule");
+        CardNode check = node.get("check");
+        if (rules.stream().map(Rule::id).noneMatch(rule.text()::equals)) {
+            throw rule.wrong("is not among the rules: " + rule.text());
+        }
+        if (!hints.containsKey(check.text())) {
+            throw check.wrong("is not among the checks that have hints: " + check.text());
+        }
+        return new Part.Determinism(rule.text(), check.text());
+    }
+
+    private static Map<String, Class<?>> types(CardNode names) {
+        Map<String, Class<?>> types = new TreeMap<>();
+        names.entries().forEach((lab, name) -> types.put(lab, type(name, name.text())));
+        return types;
+    }
+
+    private static Class<?> type(CardNode node, String name) {
+        try {
+            return Class.forName(name, false, LabCard.class.getClassLoader());
+        } catch (ClassNotFoundException e) {
+            throw node.wrong("names a class that does not exist: " + name);
+        }
+    }
+
+    private List<ClassicMistake> mistakes(Part exercise) {
+        return card.get("classicMistakes").entries().entrySet().stream()
+                .map(mistake -> mistake(mistake.getKey(), mistake.getValue(), exercise))
+                .toList();
+    }
+
+    private static ClassicMistake mistake(String letter, CardNode mistake, Part exercise) {
+        CardNode id = mistake.get("rule");
+        Rule broken = exercise.rules().stream()
+                .filter(rule -> rule.id().equals(id.text()))
+                .findFirst()
+                .orElseThrow(() -> id.wrong("is not among the rules: " + id.text()));
+        return new ClassicMistake(
+                letter,
+                mistake.get("name").text(),
+                broken,
+                mistake.get("checks").texts());
+    }
+}

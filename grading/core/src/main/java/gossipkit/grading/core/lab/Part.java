@@ -1,0 +1,56 @@
+package gossipkit.grading.core.lab;
+
+import gossipkit.grading.remote.host.Contract;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a lab asks of one class of the learner's.
+ *
+ * @param className its name, without the package
+ * @param type the interface that it implements
+ * @param constructor the parameters of its one public constructor
+ * @param rules the rules that it has to follow, in the order of the instructions
+ * @param items what it is marked by, in that order
+ * @param view the method that checks ask after most calls, if there is one: it takes no arguments and changes nothing
+ * @param calls the ids of those items that call what only this part of the lab has
+ * @param determinism empty if no rule demands equal answers in every JVM
+ */
+public record Part(
+        String className,
+        Class<?> type,
+        List<Class<?>> constructor,
+        List<Rule> rules,
+        List<Item> items,
+        List<String> calls,
+        Optional<String> view,
+        Optional<Determinism> determinism) {
+
+    /**
+     * What it costs if answers depend on an order or a hash code that the JVM chooses.
+     *
+     * @param rule the id of the rule that demands equal answers in every JVM
+     * @param check the id of the check that fails
+     */
+    public record Determinism(String rule, String check) {}
+
+    /** What can be called on the class, as both ends of a pipe know it. */
+    public Contract contract() {
+        return new Contract(type, constructor, view.orElse(null));
+    }
+
+    /** The file that the class is in. */
+    public String file() {
+        return className + ".java";
+    }
+
+    /** The call of the constructor, for messages. */
+    public String constructorCall() {
+        return "new " + className + "(...)";
+    }
+
+    /** What all its items are worth. */
+    public int points() {
+        return items.stream().mapToInt(Item::points).sum();
+    }
+}

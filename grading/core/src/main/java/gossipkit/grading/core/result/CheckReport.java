@@ -1,0 +1,167 @@
+package gossipkit.grading.core.result;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.ShellWord;
+import gossipkit.grading.core.diagram.Diagram;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.tests.Run;
+import gossipkit.tests.story.Event;
+import gossipkit.tests.story.Story;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One check in a report. All text in it is safe to print.
+ *
+ * @param id the check's id
+ * @param essential whether its item is worth nothing without it
+ * @param hidden whether learners are not to know more of it than its outcome
+ * @param rules the rules that it checks
+ * @param outcome what came of it
+ * @param broken those of the rules that it is about which it did not earn: the one that the failure names, or all if it
+ *     names none
+ * @param message why it did not pass
+ * @param hints from a question to nearly the answer, if it did not pass
+ * @param replay the token of the failing run
+ * @param diagram the run that is told of
+ * @param alone whether one member runs in it, among others that the check plays
+ */
+public record CheckReport(
+        String id,
+        boolean essential,
+        boolean hidden,
+        List<Rule> rules,
+        Outcome outcome,
+        List<Rule> broken,
+        Optional<Message> message,
+        List<String> hints,
+        Optional<String> replay,
+        Optional<Diagram> diagram,
+        boolean alone) {
+
+    /** Makes the text safe to print. */
+    public CheckReport {
+        replay = replay.map(token -> Harmless.line(token, Harmless.CHARS_MAX));
+    }
+
+    /** What a report says of that result. */
+    public static CheckReport of(CheckResult result) {
+        CheckInfo check = result.check();
+        boolean wrong = result.outcome() != Outcome.PASSED && result.outcome() != Outcome.NOT_RUN;
+        boolean unwritten = result.failure().flatMap(Failure::todo).isPresent();
+        Optional<Story> story = result.run().map(Run::story);
+        return new CheckReport(
+                check.id(),
+                check.essential(),
+                check.hidden(),
+                check.rules(),
+                result.outcome(),
+                broken(result),
+                result.failure().map(failure -> new Message(failure.rule().flatMap(check.lab()::rule), failure)),
+                // A hint would look for a mistake in what is not there.
+                wrong && !unwritten ? check.hints() : List.of(),
+                result.token().map(Token::toString),
+                story.filter(run -> result.outcome() != Outcome.NOT_RUN)
+                        .flatMap(run -> Diagram.of(run, result.failure().flatMap(Failure::about))),
+                story.map(CheckReport::isAlone).orElse(false));
+    }
+
+    private static List<Rule> broken(CheckResult result) {
+        List<Rule> rules = result.check().rules();
+        Lab lab = result.check().lab();
+        if (result.passed()) {
+            return List.of();
+        }
+        return result.failure()
+                .flatMap(Failure::rule)
+                .flatMap(lab::rule)
+                .filter(rules::contains)
+                .map(List::of)
+                .orElse(rules);
+    }
+
+    private static boolean isAlone(Story story) {
+        return story.events().stream().flatMap(CheckReport::running).distinct().count() == 1;
+    }
+
+    private static Stream<String> running(Event event) {
+        return event instanceof Event.Called called
+                ? Stream.of(called.member())
+                : event instanceof Event.Changed changed ? Stream.of(changed.member()) : Stream.empty();
+    }
+
+    /** Whether it only waits for something that is not written yet: the class threw at a TODO. */
+    public boolean isUnwritten() {
+        return todo().isPresent();
+    }
+
+    /** The TODO that stopped it, if one did. */
+    public Optional<Todo> todo() {
+        return message.flatMap(told -> told.failure().todo());
+    }
+
+    /** As many of the hints as are to be shown. */
+    public List<String> hints(int steps) {
+        return hints.stream().limit(steps).toList();
+    }
+
+    /**
+     * How to run the failing run again.
+     *
+     * @param subject the subject as the user would type it again
+     */
+    public Optional<String> replayCommand(String subject) {
+        return replay.map(token -> "grading/kit replay " + token + " " + ShellWord.of(subject));
+    }
+
+    /** The same under that name, with its outcome and nothing else. */
+    CheckReport unnamed(String name) {
+        return new CheckReport(
+                name,
+                essential,
+                hidden,
+                List.of(),
+                outcome,
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                alone);
+    }
+
+    /** The same without what holds the seed. */
+    public CheckReport withoutSeed() {
+        return new CheckReport(
+                id,
+                essential,
+                hidden,
+                rules,
+                outcome,
+                broken,
+                message,
+                hints,
+                Optional.empty(),
+                diagram.map(Diagram::withoutSeed),
+                alone);
+    }
+
+    /** The same without the drawing of the run, for where there is no room for it. */
+    public CheckReport withoutDiagram() {
+        return new CheckReport(
+                id, essential, hidden, rules, outcome, broken, message, hints, replay, Optional.empty(), alone);
+    }
+
+    /** In words: what follows the item in its id. */
+    public String inWords() {
+        return id.substring(id.indexOf('.') + 1).replace('-', ' ');
+    }
+
+    /** Whether it earned points. */
+    public boolean passed() {
+        return outcome == Outcome.PASSED;
+    }
+}

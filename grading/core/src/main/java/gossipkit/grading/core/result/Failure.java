@@ -1,0 +1,60 @@
+package gossipkit.grading.core.result;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.ShortHashes;
+import java.util.Optional;
+
+/**
+ * Why a check did not pass, in words for a learner. All text in it is safe to print.
+ *
+ * @param rule the id of the rule that is broken, if it is known which
+ * @param expected what should have happened, if a rule is broken
+ * @param found what happened instead
+ * @param about the member whose story explains it, if it is one member's
+ * @param todo the TODO that the class threw at, if it did
+ * @param place the line of the class that threw, if one did
+ */
+public record Failure(
+        Optional<String> rule,
+        Optional<String> expected,
+        String found,
+        Optional<String> about,
+        Optional<Todo> todo,
+        Optional<Place> place) {
+
+    /** A line of the subject. */
+    public record Place(String file, int line) {
+
+        /** {@code GossipProtocol.java:87}. */
+        @Override
+        public String toString() {
+            return file + ":" + line;
+        }
+    }
+
+    /** Makes the text safe to print, and hashes in it short. */
+    public Failure {
+        expected = expected.map(ShortHashes::in).map(Harmless::block);
+        found = Harmless.block(ShortHashes.in(found));
+    }
+
+    /** A failure that one text tells completely. */
+    public static Failure of(String found) {
+        return thrown(found, Optional.empty(), Optional.empty());
+    }
+
+    /** The subject threw. */
+    public static Failure thrown(String found, Optional<Todo> todo, Optional<Place> place) {
+        return new Failure(Optional.empty(), Optional.empty(), found, Optional.empty(), todo, place);
+    }
+
+    /** A rule is broken. */
+    public static Failure ofRule(String rule, String expected, String found, Optional<String> about) {
+        return new Failure(Optional.of(rule), Optional.of(expected), found, about, Optional.empty(), Optional.empty());
+    }
+
+    /** This, with a sentence added to what was found. */
+    public Failure withNote(String note) {
+        return new Failure(rule, expected, found + "\n" + note, about, todo, place);
+    }
+}

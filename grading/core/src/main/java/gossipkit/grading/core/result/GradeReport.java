@@ -1,0 +1,259 @@
+package gossipkit.grading.core.result;
+
+import gossipkit.grading.core.base.FileSelection;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Part;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * What became of a subject. The same subject, seed and kit give an equal report. All text in it is safe to print.
+ *
+ * @param kit the kit's version
+ * @param lab what was graded
+ * @param subject the subject's name
+ * @param seed what all randomness came from; empty if that is not told
+ * @param isolation where the subject ran
+ * @param verdict whether there is a grade
+ * @param reason why not, or what is special about this grade
+ * @param items the items that were asked for, in the rubric's order: those of the exercise itself, or one of any kind
+ * @param bonusItems those of the bonus, if all was asked for and there is something in it
+ * @param bonusProblem why the bonus could not be graded, if there is one that could not
+ * @param printed what the subject printed, not part of {@code report.json}
+ * @param files which of the subject's files were graded; empty if none was found, or it is the kit's own
+ */
+public record GradeReport(
+        String kit,
+        Lab lab,
+        String subject,
+        OptionalLong seed,
+        Isolation isolation,
+        Verdict verdict,
+        Optional<String> reason,
+        List<ItemReport> items,
+        List<ItemReport> bonusItems,
+        Optional<String> bonusProblem,
+        String printed,
+        Optional<FileSelection> files) {
+
+    /** The version of the report's format. */
+    public static final int SCHEMA = 1;
+
+    /** The experience points for all items. */
+    public static final int XP_BASE = 200;
+
+    /** The experience points for the whole bonus. */
+    public static final int XP_BONUS = 400;
+
+    private static final int PERCENT = 100;
+
+    /** One without a bonus. */
+    public GradeReport(
+            String kit,
+            Lab lab,
+            String subject,
+            OptionalLong seed,
+            Isolation isolation,
+            Verdict verdict,
+            Optional<String> reason,
+            List<ItemReport> items,
+            String printed) {
+        this(kit, lab, subject, seed, isolation, verdict, reason, items, List.of(), Optional.empty(), printed);
+    }
+
+    /** One that says nothing about files. */
+    public GradeReport(
+            String kit,
+            Lab lab,
+            String subject,
+            OptionalLong seed,
+            Isolation isolation,
+            Verdict verdict,
+            Optional<String> reason,
+            List<ItemReport> items,
+            List<ItemReport> bonusItems,
+            Optional<String> bonusProblem,
+            String printed) {
+        this(
+                kit,
+                lab,
+                subject,
+                seed,
+                isolation,
+                verdict,
+                reason,
+                items,
+                bonusItems,
+                bonusProblem,
+                printed,
+                Optional.empty());
+    }
+
+    /** Makes the text safe to print. */
+    public GradeReport {
+        subject = Harmless.line(subject, Harmless.CHARS_MAX);
+        reason = reason.map(Harmless::block);
+        bonusProblem = bonusProblem.map(Harmless::block);
+        printed = Harmless.block(printed);
+    }
+
+    /** The seed in words. */
+    public String seedText() {
+        return seed.isPresent() ? "seed " + seed.getAsLong() : "hidden seed";
+    }
+
+    /** The same, had the subject run elsewhere. */
+    public GradeReport withIsolation(Isolation another) {
+        return new GradeReport(
+                kit, lab, subject, seed, another, verdict, reason, items, bonusItems, bonusProblem, printed, files);
+    }
+
+    /** The same with other items, and what the subject printed while they were graded. */
+    public GradeReport with(List<ItemReport> others, String printedThen) {
+        return new GradeReport(
+                kit,
+                lab,
+                subject,
+                seed,
+                isolation,
+                verdict,
+                reason,
+                others,
+                bonusItems,
+                bonusProblem,
+                printedThen,
+                files);
+    }
+
+    /** The same with other items. */
+    public GradeReport with(List<ItemReport> others, List<ItemReport> othersOfBonus) {
+        return new GradeReport(
+                kit,
+                lab,
+                subject,
+                seed,
+                isolation,
+                verdict,
+                reason,
+                others,
+                othersOfBonus,
+                bonusProblem,
+                printed,
+                files);
+    }
+
+    /** The same of a subject with that name. */
+    public GradeReport withSubject(String name) {
+        return new GradeReport(
+                kit, lab, name, seed, isolation, verdict, reason, items, bonusItems, bonusProblem, printed, files);
+    }
+
+    /** The same of a subject with those files. They are no part of a grade: identical sources share one. */
+    public GradeReport withFiles(Optional<FileSelection> chosen) {
+        UnaryOperator<String> explained =
+                errors -> chosen.map(found -> found.explain(errors)).orElse(errors);
+        return new GradeReport(
+                kit,
+                lab,
+                subject,
+                seed,
+                isolation,
+                verdict,
+                reason.map(explained),
+                items,
+                bonusItems,
+                bonusProblem.map(explained),
+                printed,
+                chosen);
+    }
+
+    /** The items' points added up: what is shown adds up too. The bonus is no part of it. */
+    public Points score() {
+        return sum(items.stream());
+    }
+
+    /** What the items of this report are worth: 100 unless only one was asked for. */
+    public int maxScore() {
+        return items.stream().mapToInt(item -> item.item().points()).sum();
+    }
+
+    /** Those of the exercise and of the bonus. */
+    public List<ItemReport> allItems() {
+        return Stream.concat(items.stream(), bonusItems.stream()).toList();
+    }
+
+    /** The checks that did not pass, in the items' order, but for those of the bonus. */
+    public List<CheckReport> failures() {
+        return ItemReport.failures(items);
+    }
+
+    /** The failures of code that was written and has run, the one to read first at the beginning. */
+    public List<CheckReport> mistakes() {
+        return ItemReport.worstFirst(items).stream()
+                .flatMap(item -> item.writtenFailures().stream())
+                .filter(check -> check.outcome() != Outcome.NOT_RUN)
+                .toList();
+    }
+
+    /** The checks that did not pass, with those of the bonus. */
+    public List<CheckReport> allFailures() {
+        return ItemReport.failures(allItems());
+    }
+
+    /** Whether it was graded, has enough points, and makes no classic mistake. */
+    public boolean passed() {
+        return hasEnoughPoints() && classicMistakes().isEmpty();
+    }
+
+    /** Whether it was graded and reached the pass mark. */
+    public boolean hasEnoughPoints() {
+        return verdict == Verdict.GRADED
+                && score().tenths() * PERCENT >= Points.of(maxScore()).tenths() * lab.passMark();
+    }
+
+    /** Those that the checks of this report have found. */
+    public List<ClassicMistake> classicMistakes() {
+        return lab.classicMistakes().stream().filter(this::makes).toList();
+    }
+
+    private boolean makes(ClassicMistake mistake) {
+        return failures().stream()
+                .anyMatch(check ->
+                        mistake.checks().contains(check.id()) && check.broken().contains(mistake.rule()));
+    }
+
+    /** Whether nothing is left to earn, in the exercise and in the bonus. */
+    public boolean isPerfect() {
+        return verdict == Verdict.GRADED
+                && score().equals(Points.of(maxScore()))
+                && bonus().equals(Points.of(bonusMax()));
+    }
+
+    /** What the bonus is worth; 0 if the lab has none. */
+    public int bonusMax() {
+        return lab.bonus().map(Part::points).orElse(0);
+    }
+
+    /** What the bonus items earned, whichever were graded. */
+    public Points bonus() {
+        return sum(allItems().stream().filter(item -> item.item().bonus()));
+    }
+
+    /** Experience points, whole: 200 for the exercise, and 400 for the bonus, in proportion. */
+    public int xp() {
+        Points base = sum(items.stream().filter(item -> !item.item().bonus()));
+        int tenths = base.tenths() * XP_BASE / PERCENT + bonus().tenths() * XP_BONUS / PERCENT;
+        return Math.round(tenths / 10f);
+    }
+
+    private static Points sum(Stream<ItemReport> items) {
+        return items.map(ItemReport::points).reduce(Points.ZERO, Points::plus);
+    }
+}

@@ -1,0 +1,65 @@
+package gossipkit.grading.core.result;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.lab.Rule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What a report says of a failure: the rule, what was expected, what was found.
+ *
+ * @param rule the rule that is broken, if it is known which
+ * @param failure all else
+ */
+public record Message(Optional<Rule> rule, Failure failure) {
+
+    /** So much of what was expected is always told. */
+    private static final int EXPECTED_CHARS_MIN = 40;
+
+    /**
+     * One part.
+     *
+     * @param label {@code rule S1}, {@code expected} or {@code found}
+     * @param text what it says, in one line or several
+     */
+    public record Part(String label, String text) {}
+
+    /** The parts that there are; what was found is always one. */
+    public List<Part> parts() {
+        List<Part> parts = new ArrayList<>();
+        rule.ifPresent(broken -> parts.add(new Part("rule " + broken, broken.sentence())));
+        failure.expected().ifPresent(expected -> parts.add(new Part("expected", expected)));
+        parts.add(new Part("found", found()));
+        return parts;
+    }
+
+    /** What is not written yet has not failed: nobody needs to know what was thrown there. */
+    private String found() {
+        return failure.todo().map(todo -> "not written yet: " + todo.text()).orElse(failure.found());
+    }
+
+    /** The parts with their labels, a line each; or what was found alone, without a label. */
+    public String text() {
+        List<Part> parts = parts();
+        return parts.size() == 1
+                ? found()
+                : parts.stream().map(part -> part.label() + ": " + part.text()).collect(Collectors.joining("\n"));
+    }
+
+    /**
+     * {@code S1, expected ALIVE at incarnation 4, found nothing}: the rule by its number only, and of what was found the
+     * first line, since a drawing may follow. If that is too long, what was expected is shortened first: the rule tells it
+     * too, but nothing else tells what was found.
+     */
+    public String inOneLine(int charsMax) {
+        if (parts().size() == 1) {
+            return found();
+        }
+        String start = rule.map(broken -> broken + ", ").orElse("") + "expected ";
+        String end = ", found " + found().lines().findFirst().orElse("");
+        int room = Math.max(EXPECTED_CHARS_MIN, charsMax - start.length() - end.length());
+        return start + Harmless.line(failure.expected().orElse(""), room) + end;
+    }
+}

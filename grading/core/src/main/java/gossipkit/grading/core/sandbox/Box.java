@@ -1,0 +1,38 @@
+package gossipkit.grading.core.sandbox;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What separates a submission's process from the rest of the machine.
+ *
+ * @param level its name in reports: {@code bwrap}, {@code unshare}, {@code setpriv} or {@code plain}
+ * @param keepsFrom what a submission cannot reach from there, for a reader of the report
+ * @param stronger how to get a stronger one here, if there are any
+ * @param command what stands before the command that is to run in it, with {@link OwnUser#ID} for the user
+ */
+public record Box(String level, String keepsFrom, Optional<String> stronger, List<String> command) {
+
+    static final String WORKING_FOLDER = "--chdir";
+
+    /** Copies the list. */
+    public Box {
+        command = List.copyOf(command);
+    }
+
+    /** Whether a submission in it cannot read the kit, nor other submissions. */
+    public boolean hidesFiles() {
+        return !command.isEmpty();
+    }
+
+    /** Whether a process in it starts in the folder of its jar, and sees the {@link HostArchive} there. */
+    boolean showsArchive() {
+        return command.contains(WORKING_FOLDER);
+    }
+
+    /** What it does, and how to get more. */
+    public String text() {
+        return "(" + level + "), without access to " + keepsFrom
+                + stronger.map(how -> "; for a stronger sandbox: " + how).orElse("");
+    }
+}

@@ -1,0 +1,190 @@
+package gossipkit.grading.core.sandbox;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.tests.Check;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The boxes that may be had on this machine. A process in one sees no files but a Java and what that is to run. */
+final class Boxes {
+
+    /** A loaded machine must not get a weaker box. */
+    private static final int PROBE_SECONDS_MAX = 300;
+
+    private static final String ALL = "files, network or other processes";
+
+    private static final List<String> LIMITS =
+            List.of("prlimit", "--nofile=64", "--fsize=0", "--core=0", "--memlock=0");
+    private static final List<String> FEW_THREADS = List.of("prlimit", "--nproc=96");
+    private static final List<String> OWN_USER =
+            List.of("--reuid", OwnUser.ID, "--regid", OwnUser.ID, "--clear-groups", "--inh-caps=-all");
+    private static final List<String> DIES_WITH_PARENT = List.of("--pdeathsig", "KILL");
+
+    private final Path java = ThisJava.home();
+    private final Path files;
+
+    /** @param files what runs in a box: a jar, or a folder of jars; a folder {@code root} is written beside it */
+    Boxes(Path files) {
+        this.files = files;
+    }
+
+    /** The best one that works here, or else one that hides nothing. */
+    Box best() {
+        Box bwrap = bwrap();
+        return works(bwrap)
+                ? bwrap
+                : inJavaRoot().stream().filter(this::works).findFirst().orElseGet(Boxes::plain);
+    }
+
+    /** All but the plain one, best first, whether or not they work here. */
+    List<Box> all() {
+        return Stream.concat(Stream.of(bwrap()), inJavaRoot().stream()).toList();
+    }
+
+    /** Whether a harmless process runs in it and cannot see the kit. */
+    boolean works(Box box) {
+        try {
+            return succeeds(Jvm.probe(box, files, filesOfKit()));
+        } catch (IOException | GraderFault cannotStart) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private static boolean succeeds(List<String> command) throws IOException, InterruptedException {
+        Optional<OwnUser> user = OwnUser.neededBy(command);
+        try {
+            Process probe = ChildEnvironment.builder(
+                            user.map(own -> own.in(command)).orElse(command))
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            boolean ended = probe.waitFor(PROBE_SECONDS_MAX, TimeUnit.SECONDS);
+            probe.destroyForcibly();
+            return ended && probe.exitValue() == 0;
+        } finally {
+            user.ifPresent(OwnUser::close);
+        }
+    }
+
+    /** Its folders, and where the checks and this class were loaded from. */
+    private static Stream<Path> filesOfKit() {
+        Path root = KitFolder.find().root();
+        return Stream.of(
+                root.resolve("exercise"),
+                root.resolve("grading"),
+                CodeSources.of(Check.class),
+                CodeSources.of(Boxes.class));
+    }
+
+    private Box bwrap() {
+        List<String> command = new ArrayList<>(LIMITS);
+        if (isRoot()) {
+            command.add("setpriv");
+            command.addAll(OWN_USER);
+        }
+        command.addAll(List.of("bwrap", "--unshare-all", "--die-with-parent", "--new-session"));
+        command.addAll(ChildEnvironment.bubblewrapOptions());
+        for (String system : List.of("/usr/bin", "/usr/lib", "/usr/lib64", "/usr/lib32", "/bin", "/lib", "/lib64")) {
+            command.addAll(List.of("--ro-bind-try", system, system));
+        }
+        Stream.concat(Stream.of(java, files), linkedFrom(java))
+                .map(Path::toString)
+                .forEach(path -> command.addAll(List.of("--ro-bind", path, path)));
+        String archive = files.resolveSibling(HostArchive.FILE).toString();
+        command.addAll(List.of(
+                "--ro-bind-try",
+                archive,
+                archive,
+                Box.WORKING_FOLDER,
+                files.getParent().toString()));
+        command.addAll(List.of("--proc", "/proc", "--dev-bind", "/dev/null", "/dev/null"));
+        command.addAll(List.of("--dev-bind", "/dev/urandom", "/dev/urandom", "--"));
+        command.addAll(FEW_THREADS);
+        return new Box("bwrap", ALL, Optional.empty(), command);
+    }
+
+    /** Those that lock a process into a {@link JavaRoot}, which only root may do. */
+    private List<Box> inJavaRoot() {
+        if (!isRoot()) {
+            return List.of();
+        }
+        Path root = files.resolveSibling("root");
+        try {
+            if (!Files.exists(root)) {
+                JavaRoot.write(root, java, files);
+            }
+        } catch (IOException noRoomOrNotLinux) {
+            return List.of();
+        }
+        List<String> locked = new ArrayList<>(FEW_THREADS);
+        locked.addAll(List.of("chroot", root.toString(), JavaRoot.SETPRIV.toString()));
+        locked.addAll(OWN_USER);
+        locked.addAll(List.of("--bounding-set=-all", "--no-new-privs"));
+        locked.addAll(DIES_WITH_PARENT);
+        return List.of(unshare(locked), setpriv(locked));
+    }
+
+    private static Box unshare(List<String> locked) {
+        List<String> command = new ArrayList<>(LIMITS);
+        command.add("setpriv");
+        command.addAll(DIES_WITH_PARENT);
+        command.addAll(List.of("unshare", "--net", "--ipc", "--uts", "--pid", "--fork", "--kill-child"));
+        command.addAll(locked);
+        return new Box("unshare", ALL, Optional.empty(), command);
+    }
+
+    private static Box setpriv(List<String> locked) {
+        return new Box(
+                "setpriv",
+                "files or other processes, but with access to the network",
+                Optional.of(Bubblewrap.howToGet()),
+                Stream.concat(LIMITS.stream(), locked.stream()).toList());
+    }
+
+    static Box plain() {
+        return new Box(
+                "plain",
+                "the grader's memory, but with access to all your files",
+                Optional.of(Bubblewrap.howToGet()),
+                List.of());
+    }
+
+    private static boolean isRoot() {
+        return "root".equals(System.getProperty("user.name"));
+    }
+
+    /** Some systems keep Java's settings in another place, and links to them in its home. */
+    private static Stream<Path> linkedFrom(Path home) {
+        try (Stream<Path> files = Files.walk(home)) {
+            return files
+                    .filter(Files::isSymbolicLink)
+                    .flatMap(Boxes::target)
+                    .filter(target -> !target.startsWith(home))
+                    .distinct()
+                    .toList()
+                    .stream();
+        } catch (IOException e) {
+            return Stream.empty();
+        }
+    }
+
+    private static Stream<Path> target(Path link) {
+        try {
+            return Stream.of(link.toRealPath());
+        } catch (IOException leadsNowhere) {
+            return Stream.empty();
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package gossipkit.grading.core.sandbox;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The environment of a process that compiles or runs a submission. It is almost empty, because secrets such as the
+ * tokens of a build server can be read in /proc even where a sandbox clears them. But a JVM needs a locale to open a
+ * path that is not ASCII.
+ */
+final class ChildEnvironment {
+
+    /** The locale that the process gets must change nothing that a submission can see. */
+    static final List<String> JVM_FLAGS = List.of(
+            "-Dfile.encoding=UTF-8", "-Duser.language=en", "-Duser.country=", "-Duser.script=", "-Duser.variant=");
+
+    private static final Set<String> INHERITED = Set.of("PATH", "SystemRoot", "LOCPATH");
+    private static final String CHARACTER_TYPE = "LC_CTYPE";
+
+    private ChildEnvironment() {}
+
+    /** A builder for the command, with this environment. */
+    static ProcessBuilder builder(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        Map<String, String> environment = builder.environment();
+        environment.keySet().retainAll(INHERITED);
+        environment.put(CHARACTER_TYPE, locale());
+        return builder;
+    }
+
+    /** The options by which bubblewrap clears the environment, but keeps the locale. */
+    static List<String> bubblewrapOptions() {
+        return List.of("--clearenv", "--setenv", CHARACTER_TYPE, locale());
+    }
+
+    /** The data of the locale C.UTF-8, if this process reads paths as UTF-8. A sandbox can show this one small file. */
+    static Optional<Path> localeFile() {
+        if (!StandardCharsets.UTF_8.name().equals(System.getProperty("sun.jnu.encoding"))) {
+            return Optional.empty();
+        }
+        return Stream.of("C.utf8", "C.UTF-8")
+                .map(name -> Path.of("/usr/lib/locale", name, CHARACTER_TYPE))
+                .filter(Files::isRegularFile)
+                .findFirst();
+    }
+
+    /** A locale that encodes paths as this process does. */
+    private static String locale() {
+        if (localeFile().isPresent()) {
+            return "C.UTF-8";
+        }
+        return Stream.of("LC_ALL", CHARACTER_TYPE, "LANG")
+                .map(name -> System.getenv().getOrDefault(name, ""))
+                .filter(value -> !value.isEmpty())
+                .findFirst()
+                .orElse("C");
+    }
+}

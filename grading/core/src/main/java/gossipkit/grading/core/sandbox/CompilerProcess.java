@@ -1,0 +1,164 @@
+package gossipkit.grading.core.sandbox;
+
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.submission.CompiledBonus;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.CompiledTests;
+import gossipkit.grading.core.submission.OwnTestsCompiler;
+import gossipkit.grading.core.submission.StandIn;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.client.Pipe;
+import gossipkit.grading.remote.host.Decoder;
+import gossipkit.grading.remote.host.Encoder;
+import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.host.Protocol;
+import gossipkit.grading.remote.host.TooMuch;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Compiles submissions in a {@link CompilerHost}; one that hangs or dies is replaced for the next submission. */
+final class CompilerProcess implements AutoCloseable {
+
+    /** As many submissions as there are; a single one is stopped by the limit. */
+    private static final Duration LIFE = Duration.ofDays(1);
+
+    private final List<String> command;
+    private ChildProcess child;
+
+    /** @param command starts a {@link CompilerHost} */
+    CompilerProcess(List<String> command) {
+        this.command = List.copyOf(command);
+    }
+
+    /**
+     * The class files of a submission. The bonus is asked for apart: it may be too much for the compiler, or for a
+     * frame, without any harm to the base.
+     *
+     * @throws Ungradable if the base does not compile, uses something forbidden, has no usable class of a lab, or is
+     *     too much for the compiler
+     */
+    CompiledSubject compile(SubjectSources sources) throws Ungradable {
+        CompiledSubject base = compile(CompilerHost.BASE, sources.base());
+        return base.with(CompiledBonus.of(sources, all -> compile(CompilerHost.BONUS, all)));
+    }
+
+    private CompiledSubject compile(int kind, SubjectSources sources) throws Ungradable {
+        CompiledSubject compiled = exchange(
+                kind,
+                sources,
+                answer -> new CompiledSubject(sources.name(), sources.lab(), answer.text(), classes(answer)));
+        // Once more here: the process that said so has seen the submission.
+        Subjects.requireAllowed(compiled);
+        return compiled;
+    }
+
+    /**
+     * The class files of tests.
+     *
+     * @throws Ungradable if they do not compile, use something forbidden, or are too much for the compiler
+     */
+    CompiledTests compileTests(SubjectSources sources) throws Ungradable {
+        CompiledTests compiled =
+                exchange(CompilerHost.TESTS, sources, answer -> new CompiledTests(sources.name(), classes(answer)));
+        OwnTestsCompiler.requireAllowed(compiled);
+        return compiled;
+    }
+
+    /** A death is the submission's fault only if the compiler can compile a correct class, and then dies again. */
+    private <T> T exchange(int kind, SubjectSources sources, Pipe.Results<T> compiled) throws Ungradable {
+        try {
+            return exchangeOnce(kind, sources, compiled);
+        } catch (IOException died) {
+            Optional<String> limit = endDeadCompiler();
+            requireWorkingCompiler(sources);
+            if (limit.isPresent()) {
+                throw new Ungradable(Verdict.NOT_COMPILED, sources.name(), limit.get());
+            }
+        }
+        try {
+            return exchangeOnce(kind, sources, compiled);
+        } catch (IOException diedAgain) {
+            throw new Ungradable(
+                    Verdict.NOT_COMPILED, sources.name(), endDeadCompiler().orElse("javac crashed"));
+        }
+    }
+
+    private void requireWorkingCompiler(SubjectSources sources) throws Ungradable {
+        String problem;
+        try {
+            exchangeOnce(CompilerHost.BASE, StandIn.subject(sources.lab()), Decoder::text);
+            return;
+        } catch (IOException died) {
+            problem = endDeadCompiler().isPresent()
+                    ? "it ran out of time or memory"
+                    : "its process ended without an answer";
+        } catch (Ungradable refused) {
+            problem = refused.reason();
+        }
+        throw StandIn.failed(sources, problem);
+    }
+
+    private <T> T exchangeOnce(int kind, SubjectSources sources, Pipe.Results<T> compiled)
+            throws IOException, Ungradable {
+        if (child == null) {
+            child = new ChildProcess(command, Limits.COMPILING, LIFE);
+        }
+        try {
+            child.send(request(kind, sources));
+            Decoder answer = child.receive();
+            child.answered();
+            if (answer.u8() == CompilerHost.REFUSED) {
+                throw new Ungradable(Verdict.values()[answer.u8()], sources.name(), answer.text());
+            }
+            return compiled.read(answer);
+        } catch (TooMuch e) {
+            throw new Ungradable(Verdict.NOT_COMPILED, sources.name(), "the sources are too large");
+        }
+    }
+
+    private static Encoder request(int kind, SubjectSources sources) {
+        Encoder request = new Encoder(Protocol.FRAME_BYTES_MAX);
+        request.u8(kind);
+        request.text(sources.name());
+        request.text(sources.lab().id());
+        sources.files().forEach((name, text) -> {
+            request.text(name);
+            request.text(text);
+        });
+        return request;
+    }
+
+    private static TreeMap<String, byte[]> classes(Decoder answer) throws IOException {
+        TreeMap<String, byte[]> classes = new TreeMap<>();
+        while (answer.hasMore()) {
+            classes.put(answer.text(), answer.blob());
+        }
+        return classes;
+    }
+
+    /** Returns the limit that it has broken, in words; empty if it crashed. */
+    private Optional<String> endDeadCompiler() {
+        Optional<String> limit = Optional.empty();
+        if (child.wasTooSlow()) {
+            limit = Optional.of("javac did not finish within " + Limits.COMPILING.toSeconds()
+                    + " s: is a type or constant endless?");
+        } else if (child.ranOutOfMemory()) {
+            limit = Optional.of("javac ran out of memory: a constant or a type grows without bound");
+        }
+        close();
+        return limit;
+    }
+
+    @Override
+    public void close() {
+        if (child != null) {
+            child.close();
+            child = null;
+        }
+    }
+}

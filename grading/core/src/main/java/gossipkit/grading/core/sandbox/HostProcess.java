@@ -1,0 +1,211 @@
+package gossipkit.grading.core.sandbox;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.sandbox.HostGone.Reason;
+import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.remote.client.Pipe;
+import gossipkit.grading.remote.client.SubjectThrew;
+import gossipkit.grading.remote.disguise.GossipProtocol;
+import gossipkit.grading.remote.host.Decoder;
+import gossipkit.grading.remote.host.Encoder;
+import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.host.Lists;
+import gossipkit.grading.remote.host.Observations;
+import gossipkit.grading.remote.host.Protocol;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
+
+/** A process with the submission in it. */
+final class HostProcess implements Pipe, AutoCloseable {
+
+    private static final String LOADING = "loading the classes";
+
+    private CompiledSubject subject;
+    private final Part part;
+    private final Budget budget;
+    private final ChildProcess child;
+    private final Encoder request = new Encoder(Protocol.FRAME_BYTES_MAX);
+    private long exchanges;
+    private boolean runEnded;
+    private volatile HostGone gone;
+    private volatile Observations observations = Observations.NONE;
+
+    /**
+     * Takes a process and gives it the submission.
+     *
+     * @param part which of its classes objects are made of
+     * @param budget what it may use up
+     * @throws gossipkit.grading.core.base.GraderFault if it cannot be started
+     */
+    HostProcess(Hosts hosts, CompiledSubject subject, Part part, Budget budget) {
+        this.part = part;
+        this.subject = subject;
+        this.budget = budget;
+        child = hosts.next();
+        child.awaitHello("the host of submissions");
+        child.employ(budget.computingLeft());
+        try {
+            load();
+        } catch (IOException broken) {
+            // Another JVM took these classes: whatever is wrong with them, the first call will tell.
+            lost(LOADING, null);
+        }
+    }
+
+    /**
+     * Gives it another submission in place of the one before, whose members are forgotten.
+     *
+     * @throws HostGone if it does not take it
+     */
+    void loadInstead(CompiledSubject other) {
+        subject = other;
+        try {
+            load();
+        } catch (IOException broken) {
+            throw lost(LOADING, null);
+        }
+    }
+
+    private void load() throws IOException {
+        request.clear();
+        request.u8(Protocol.LOAD);
+        part.contract().write(request);
+        request.text(subject.className(part));
+        // The kit's own disguise keeps its secret in a static field. No submission can lie in that package.
+        request.bool(!subject.packageName().equals(GossipProtocol.class.getPackageName()));
+        subject.classes().forEach((name, bytes) -> {
+            request.text(name);
+            request.blob(bytes);
+        });
+        child.send(request);
+        Decoder answer = child.receive();
+        child.answered();
+        if (answer.u8() != Protocol.ANSWER || answer.u8() != Protocol.RETURNED) {
+            throw new IOException("it refuses " + subject.className(part));
+        }
+    }
+
+    @Override
+    public Encoder request() {
+        observations.requireAllowed();
+        if (gone != null) {
+            throw gone;
+        }
+        request.clear();
+        request.u8(Protocol.CALLS);
+        if (runEnded) {
+            runEnded = false;
+            request.u8(Protocol.END_RUN);
+        }
+        return request;
+    }
+
+    @Override
+    public long exchanges() {
+        return exchanges;
+    }
+
+    /** Its members will not be called again. */
+    void endRun() {
+        runEnded = true;
+    }
+
+    /** Kills it; a thread that waits for an answer gets none. */
+    void abandon() {
+        gone = new HostGone(Reason.CRASHED, "the run was stopped");
+        close();
+    }
+
+    boolean isGone() {
+        return gone != null;
+    }
+
+    /** What it has reported of the submission so far. */
+    Observations observations() {
+        return observations;
+    }
+
+    /**
+     * @throws HostGone if no answer comes that can be read
+     * @throws gossipkit.grading.remote.host.ForbiddenCall if the call has reached forbidden code
+     */
+    @Override
+    public <T> T exchange(Supplier<String> call, Results<T> results) {
+        StackTraceElement stuckAt = null;
+        try {
+            child.send(request);
+            Decoder answer = child.receive();
+            for (int kind = answer.u8(); kind != Protocol.ANSWER; kind = answer.u8()) {
+                stuckAt = stuckAt(kind, answer);
+                answer = child.receive();
+            }
+            child.answered();
+            exchanges++;
+            Decoder aside = new Decoder(answer.takeTail());
+            budget.spendSteps(aside.i64());
+            observations = Observations.read(aside);
+            observations.requireAllowed();
+            T result = results.read(answer);
+            print(aside.takeRest());
+            return result;
+        } catch (IOException | RuntimeException broken) {
+            throw lost(call.get(), stuckAt);
+        }
+    }
+
+    private HostGone lost(String call, StackTraceElement stuckAt) {
+        if (gone == null) {
+            gone = whyGone(call, stuckAt);
+            // No submission that passes the gate can send a signal.
+            boolean killed = child.wasKilledFromOutside();
+            close();
+            if (killed) {
+                throw new GraderFault(
+                        "the submission's process was killed from outside: the machine may be out of memory");
+            }
+        }
+        return gone;
+    }
+
+    private static StackTraceElement stuckAt(int kind, Decoder frame) throws IOException {
+        if (kind != Protocol.STUCK) {
+            throw new IOException("no kind of answer");
+        }
+        return Lists.nullable(frame, SubjectThrew::frame);
+    }
+
+    /** Whoever listens to what a submission prints listens to this process's standard output. */
+    private static void print(byte[] printed) {
+        if (printed.length > 0) {
+            System.out.print(new String(printed, StandardCharsets.UTF_8));
+        }
+    }
+
+    private HostGone whyGone(String call, StackTraceElement stuckAt) {
+        if (child.wasTooCostly()) {
+            return new HostGone(
+                    Reason.TIMED_OUT,
+                    call + " was called after " + Limits.COMPUTING_OF_GRADE.toSeconds()
+                            + " s of computing: each call must be much cheaper");
+        }
+        if (child.wasTooSlow()) {
+            String place = stuckAt == null ? "" : " (" + stuckAt.getFileName() + ":" + stuckAt.getLineNumber() + ")";
+            return new HostGone(
+                    Reason.TIMED_OUT,
+                    call + " did not return within " + Limits.COMPUTING_OF_CALL.toSeconds() + " s of computing"
+                            + place);
+        }
+        return child.ranOutOfMemory()
+                ? new HostGone(Reason.CRASHED, call + " ran out of memory")
+                : new HostGone(Reason.CRASHED, call + " ended the process, or closed the connection to the grader");
+    }
+
+    @Override
+    public void close() {
+        child.close();
+        budget.spendComputing(child.takeComputedNanos());
+    }
+}

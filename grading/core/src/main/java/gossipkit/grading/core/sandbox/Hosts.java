@@ -1,0 +1,20 @@
+package gossipkit.grading.core.sandbox;
+
+import gossipkit.grading.remote.host.Limits;
+import java.util.List;
+
+/** Where processes for submissions come from. */
+@FunctionalInterface
+interface Hosts {
+    /**
+     * One that has not seen any submission. It may still be starting.
+     *
+     * @throws gossipkit.grading.core.base.GraderFault if it cannot be started
+     */
+    ChildProcess next();
+
+    /** Each is started when it is needed, by the thread that needs it. */
+    static Hosts startedBy(List<String> command) {
+        return () -> new ChildProcess(command, Limits.COMPUTING_OF_CALL, Limits.COMPUTING_OF_GRADE);
+    }
+}

@@ -1,0 +1,105 @@
+package gossipkit.grading.core.sandbox;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A folder with a Java, what that needs of the system, and nothing else: the root of all files for a process that is
+ * locked into it. That takes no right to mount, which most containers do not have.
+ */
+final class JavaRoot {
+
+    /** Gives up all rights; it is there too since only root can be locked in. */
+    static final Path SETPRIV = Path.of("/usr/bin/setpriv");
+
+    private static final Set<String> FOR_COMPILERS = Set.of("src.zip", "ct.sym");
+    private static final Pattern LIBRARY = Pattern.compile("/.+(?= \\()");
+
+    private final Path root;
+
+    private JavaRoot(Path root) {
+        this.root = root;
+    }
+
+    /**
+     * Fills a new folder. Everything has the same path in it as outside.
+     *
+     * @param java the home of the Java
+     * @param files what it is to run
+     * @throws IOException if something is not there, or there is no room
+     */
+    static void write(Path root, Path java, Path files) throws IOException {
+        JavaRoot made = new JavaRoot(root);
+        Path program = java.resolve("bin/java");
+        for (Path needed : List.of(program, java.resolve("lib"), java.resolve("conf"), files, SETPRIV)) {
+            made.add(needed);
+        }
+        for (Path library :
+                libraries(program, java.resolve("lib/server/libjvm.so"), java.resolve("lib/libzip.so"), SETPRIV)) {
+            made.add(library);
+        }
+        for (Path locale : ChildEnvironment.localeFile().stream().toList()) {
+            made.add(locale);
+        }
+        // From this link a Java learns where its libraries are.
+        Path self = Files.createDirectories(root.resolve("proc/self"));
+        Files.createSymbolicLink(self.resolve("exe"), program);
+        made.openFolders();
+    }
+
+    /** What the system loads together with these programs and libraries. */
+    private static List<Path> libraries(Path... of) throws IOException {
+        List<String> command = Stream.concat(Stream.of("ldd"), Stream.of(of).map(Path::toString))
+                .toList();
+        Process ldd = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        String said = new String(ldd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return LIBRARY.matcher(said)
+                .results()
+                .map(MatchResult::group)
+                .map(path -> Path.of(path).normalize())
+                .distinct()
+                .toList();
+    }
+
+    private void add(Path place) throws IOException {
+        try (Stream<Path> all = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                Path copy = root.resolve(file.subpath(0, file.getNameCount()));
+                if (!Files.exists(copy)
+                        && !FOR_COMPILERS.contains(file.getFileName().toString())) {
+                    Files.createDirectories(copy.getParent());
+                    copy(file.toRealPath(), copy);
+                }
+            }
+        }
+    }
+
+    /** A second name for the same file costs nothing, but goes no further than its disk. */
+    private static void copy(Path file, Path copy) throws IOException {
+        try {
+            Files.createLink(copy, file);
+        } catch (IOException | UnsupportedOperationException anotherDisk) {
+            Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
+        }
+    }
+
+    private void openFolders() throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
+            for (Path folder : all.filter(Files::isDirectory).toList()) {
+                Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+            }
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package gossipkit.grading.core.sandbox;
+
+import gossipkit.grading.core.base.ClassArchives;
+import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.remote.host.Host;
+import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.host.Probe;
+import gossipkit.grading.remote.testrunner.TestHost;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The command lines of the processes that a submission is compiled and run in. */
+final class Jvm {
+
+    /** Whatever they say belongs to no answer. */
+    private static final List<String> SILENT = List.of(
+            "-XX:-UsePerfData",
+            "-XX:+DisplayVMOutputToStderr",
+            "-Xlog:disable",
+            "-Xlog:all=error:stderr",
+            "-XX:+DisableAttachMechanism",
+            "-XX:ErrorFile=/dev/null");
+
+    private static final String ENDS_WITHOUT_MEMORY = "-XX:+ExitOnOutOfMemoryError";
+
+    /**
+     * One submission, one grade: no order may depend on where objects lie in memory, or on what the JVM draws for sets.
+     * What it compiles early would not see the order that the host chooses.
+     */
+    private static final List<String> SAME_ORDER = List.of(
+            "-XX:+UnlockExperimentalVMOptions",
+            "-XX:hashCode=2",
+            "-XX:CompileCommand=quiet",
+            "-XX:CompileCommand=exclude,java.util.ImmutableCollections$Set*::*",
+            "-XX:CompileCommand=exclude,java.util.ImmutableCollections$Map*::*");
+
+    private static final List<String> SUBMISSION = List.of(
+            "-Xmx" + Limits.MEMORY_MEGABYTES + "m",
+            "-Xss512k",
+            "-XX:MaxMetaspaceSize=48m",
+            "-XX:MaxDirectMemorySize=16m");
+
+    /** Two test engines and an assertion library are in it too. */
+    private static final List<String> TESTS =
+            List.of("-Xmx256m", "-Xss1m", "-XX:MaxMetaspaceSize=128m", "-XX:MaxDirectMemorySize=16m");
+
+    private static final int FIRST_WITH_NATIVE_ACCESS_RULES = 24;
+
+    private Jvm() {}
+
+    /**
+     * Runs a submission.
+     *
+     * @param files a jar with all that it needs, or a folder of jars
+     */
+    static List<String> host(Box box, Path files) {
+        return boxed(box, SUBMISSION, files, Host.class);
+    }
+
+    /**
+     * Looks whether any of these files can be seen from a box.
+     *
+     * @param files as for {@link #host}
+     */
+    static List<String> probe(Box box, Path files, Stream<Path> hidden) {
+        List<String> command = boxed(box, SUBMISSION, files, Probe.class);
+        hidden.map(Path::toString).forEach(command::add);
+        return command;
+    }
+
+    /**
+     * Runs tests.
+     *
+     * @param jars a folder with all that they need
+     */
+    static List<String> testHost(Box box, Path jars) {
+        return boxed(box, TESTS, jars, TestHost.class);
+    }
+
+    private static List<String> boxed(Box box, List<String> limits, Path files, Class<?> main) {
+        List<String> command = new ArrayList<>(box.command());
+        command.addAll(ThisJava.command());
+        command.add(ENDS_WITHOUT_MEMORY);
+        command.addAll(limits);
+        command.addAll(SAME_ORDER);
+        command.addAll(ChildEnvironment.JVM_FLAGS);
+        command.addAll(SILENT);
+        if (Runtime.version().feature() >= FIRST_WITH_NATIVE_ACCESS_RULES) {
+            command.add("--illegal-native-access=deny");
+            // The host chooses the order of sets by it.
+            command.add("--sun-misc-unsafe-memory-access=allow");
+        }
+        Path classPath = Files.isDirectory(files) ? files.resolve("*") : files;
+        if (box.showsArchive() && Files.exists(files.resolveSibling(HostArchive.FILE))) {
+            command.add("-XX:SharedArchiveFile=" + HostArchive.FILE);
+            classPath = files.getFileName();
+        }
+        command.addAll(List.of("-cp", classPath.toString(), main.getName()));
+        return command;
+    }
+
+    /**
+     * Compiles submissions.
+     *
+     * @param folder for temporary files, whoever may have to delete them
+     */
+    static List<String> compiler(Path folder) {
+        List<String> command = ThisJava.command();
+        command.add(ENDS_WITHOUT_MEMORY);
+        command.addAll(SILENT);
+        command.addAll(ChildEnvironment.JVM_FLAGS);
+        command.addAll(ClassArchives.flags());
+        command.add("-Xmx384m");
+        command.add("-Djava.io.tmpdir=" + folder);
+        String kit = System.getProperty(KitFolder.HOME);
+        if (kit != null) {
+            command.add("-D" + KitFolder.HOME + "=" + kit);
+        }
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), CompilerHost.class.getName()));
+        return command;
+    }
+}

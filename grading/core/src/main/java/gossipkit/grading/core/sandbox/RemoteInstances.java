@@ -1,0 +1,152 @@
+package gossipkit.grading.core.sandbox;
+
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.sandbox.HostGone.Reason;
+import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.remote.client.Place;
+import gossipkit.grading.remote.client.Recording;
+import gossipkit.grading.remote.client.RemoteObject;
+import gossipkit.grading.remote.host.Contract;
+import gossipkit.grading.remote.host.Encoder;
+import gossipkit.grading.remote.host.Observations;
+import gossipkit.grading.remote.host.Protocol;
+import java.lang.reflect.InvocationHandler;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/**
+ * The objects of one class of a submission, in a process of their own; one that is gone is replaced, but not for ever.
+ */
+final class RemoteInstances implements Instances {
+
+    private static final int DEATHS_MAX = 3;
+
+    /** One object in so many is run again alone, and the second of all. */
+    private static final int RECORDED_EVERY = 37;
+    /** What is recorded of all objects together. */
+    private static final long RECORDED_BYTES_MAX = 64 << 20;
+
+    private final Hosts hosts;
+    private final CompiledSubject subject;
+    private final Part part;
+    private final Contract contract;
+    private final Budget budget;
+    private final List<Recording> recordings = new ArrayList<>();
+    private final SplittableRandom choice;
+    private HostProcess host;
+    private int deaths;
+    private int made;
+    private boolean earlierHostUsedOrder;
+
+    /**
+     * @param subject what to give to a host
+     * @param part which of its classes
+     * @param budget what they may use up
+     */
+    RemoteInstances(Hosts hosts, CompiledSubject subject, Part part, Budget budget) {
+        this.hosts = hosts;
+        this.subject = subject;
+        this.part = part;
+        this.contract = part.contract();
+        this.budget = budget;
+        this.choice = new SplittableRandom(unknownTo(subject));
+    }
+
+    /** The same for the same submission, and nothing that is in it can know which: objects that count cannot behave. */
+    private static long unknownTo(CompiledSubject subject) {
+        Sha256 hash = new Sha256();
+        subject.classes().values().forEach(hash::add);
+        return hash.number();
+    }
+
+    @Override
+    public InvocationHandler make(Object... arguments) {
+        Place place = new Place(living(), made, recording());
+        made++;
+        return new RemoteObject(place, contract, part.constructorCall(), arguments);
+    }
+
+    @Override
+    public Optional<Instances> inOtherOrder() {
+        return Optional.of(arguments -> RemoteObject.inOtherOrder(
+                new Place(living(), made++, Recording.NONE), contract, part.constructorCall(), arguments));
+    }
+
+    @Override
+    public Observations observations() {
+        Observations seen = host == null ? Observations.NONE : host.observations();
+        return earlierHostUsedOrder ? seen.withOrderUsed() : seen;
+    }
+
+    private Recording recording() {
+        boolean chosen = choice.nextInt(RECORDED_EVERY) == 0 || made == 1;
+        if (!chosen || recordings.stream().mapToLong(Recording::bytes).sum() > RECORDED_BYTES_MAX) {
+            return Recording.NONE;
+        }
+        Recording recording = Recording.begin();
+        recordings.add(recording);
+        return recording;
+    }
+
+    private HostProcess living() {
+        observations().requireAllowed();
+        if (host != null && host.isGone()) {
+            earlierHostUsedOrder = observations().usedOrder();
+            host = null;
+            deaths++;
+        }
+        if (deaths >= DEATHS_MAX) {
+            throw new HostGone(
+                    Reason.GIVEN_UP,
+                    "the submission's process had already ended " + DEATHS_MAX + " times before this check");
+        }
+        if (host == null) {
+            budget.require();
+            host = new HostProcess(hosts, subject, part, budget);
+        }
+        return host;
+    }
+
+    @Override
+    public void turn(int condition) {
+        Encoder request = living().request();
+        request.u8(Protocol.TURN);
+        request.i32(condition);
+        host.exchange(() -> "turning a condition", answer -> null);
+    }
+
+    @Override
+    public void endRun() {
+        if (host != null) {
+            host.endRun();
+        }
+    }
+
+    @Override
+    public void abandonRun() {
+        if (host != null) {
+            host.abandon();
+        }
+    }
+
+    @Override
+    public Optional<String> findNondeterminism() {
+        return recordings.isEmpty() ? Optional.empty() : SecondRun.difference(this::anotherHost, recordings);
+    }
+
+    private HostProcess anotherHost() {
+        return new HostProcess(hosts, subject, part, new Budget());
+    }
+
+    @Override
+    public void close() {
+        if (host != null) {
+            host.close();
+        }
+    }
+}

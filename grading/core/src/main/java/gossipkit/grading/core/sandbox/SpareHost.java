@@ -1,0 +1,63 @@
+package gossipkit.grading.core.sandbox;
+
+import gossipkit.grading.remote.host.AsItIs;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** Keeps one host started, so that a grade does not wait for a JVM. Each host still serves one submission only. */
+final class SpareHost implements Hosts, AutoCloseable {
+    private final Hosts hosts;
+
+    /** It lives as long as they do: a box ends a process when the thread ends that has started it. */
+    private final ExecutorService starter = Executors.newSingleThreadExecutor(work -> {
+        Thread thread = new Thread(work, "hosts");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    private CompletableFuture<ChildProcess> spare;
+
+    SpareHost(Hosts hosts) {
+        this.hosts = hosts;
+    }
+
+    /** One will be needed soon. */
+    synchronized void prepare() {
+        if (spare == null) {
+            spare = CompletableFuture.supplyAsync(hosts::next, starter);
+        }
+    }
+
+    @Override
+    public synchronized ChildProcess next() {
+        ChildProcess host = take();
+        if (!host.isAlive()) {
+            // It has ended while it waited, which is not the submission's doing.
+            host.close();
+            host = take();
+        }
+        prepare();
+        return host;
+    }
+
+    private ChildProcess take() {
+        prepare();
+        try {
+            return AsItIs.resultOf(spare);
+        } finally {
+            spare = null;
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        if (spare != null) {
+            // One that could not be started is missed by nobody.
+            Optional.ofNullable(spare.exceptionally(notStarted -> null).join()).ifPresent(ChildProcess::closeUnused);
+            spare = null;
+        }
+        starter.shutdown();
+    }
+}

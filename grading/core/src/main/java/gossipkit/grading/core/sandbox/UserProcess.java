@@ -1,0 +1,87 @@
+package gossipkit.grading.core.sandbox;
+
+import gossipkit.grading.core.base.GraderFault;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+
+/**
+ * A living process of an {@link OwnUser}.
+ *
+ * @param user the user's number
+ * @param pid the process's
+ */
+record UserProcess(int user, long pid) {
+
+    private static final Pattern DEAD = Pattern.compile("(?m)^State:\\s+[ZX]");
+    /** A process has a number in each namespace, from this one inwards. */
+    private static final Pattern ELSEWHERE = Pattern.compile("(?m)^NSpid:\\s+\\d+\\s+\\d");
+
+    private static final long NANOS_TO_DIE = TimeUnit.SECONDS.toNanos(10);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /**
+     * All in this process's own namespace. Those in others have graders of their own, in containers, or end with their
+     * box, which has such a namespace to itself.
+     */
+    static List<UserProcess> all() {
+        List<UserProcess> found = new ArrayList<>();
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
+            for (Path folder : folders) {
+                int user = user(folder);
+                if (user >= OwnUser.FIRST && user <= OwnUser.LAST && isAliveHere(folder)) {
+                    found.add(new UserProcess(
+                            user, Long.parseLong(folder.getFileName().toString())));
+                }
+            }
+            return found;
+        } catch (IOException e) {
+            throw new GraderFault("the processes of submissions cannot be listed: " + e, e);
+        }
+    }
+
+    /**
+     * Kills all processes of a user, and those that they start meanwhile.
+     *
+     * @return whether none is left; the system may be unable to end one
+     */
+    static boolean endAllOf(int user) {
+        long start = System.nanoTime();
+        for (List<UserProcess> left = of(user); !left.isEmpty(); left = of(user)) {
+            if (System.nanoTime() - start > NANOS_TO_DIE) {
+                return false;
+            }
+            left.forEach(process -> ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroyForcibly));
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        return true;
+    }
+
+    private static List<UserProcess> of(int user) {
+        return all().stream().filter(process -> process.user() == user).toList();
+    }
+
+    private static int user(Path folder) {
+        try {
+            return (Integer) Files.getAttribute(folder, "unix:uid");
+        } catch (IOException ended) {
+            return -1;
+        }
+    }
+
+    /** The dead are listed too until somebody asks about them, which in a container may be never. */
+    private static boolean isAliveHere(Path folder) {
+        try {
+            String status = Files.readString(folder.resolve("status"));
+            return !DEAD.matcher(status).find() && !ELSEWHERE.matcher(status).find();
+        } catch (IOException ended) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package gossipkit.grading.core.sandbox;
+
+import java.time.Duration;
+
+/**
+ * Kills a process that computes too much, for one answer or in all, or that neither answers nor computes. The clock
+ * alone kills nobody: on a loaded machine neither side may get a processor.
+ */
+final class Watchdog implements AutoCloseable {
+
+    private static final int POLL_MILLIS = 50;
+
+    /** Shorter exchanges are never looked at: asking the system costs more than they do. */
+    private static final long LOOK_NANOS = Duration.ofMillis(200).toNanos();
+
+    private static final long LOOK_AT_LIFE_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** Whoever does nothing may do so for that much longer than it may compute. */
+    private static final int IDLE_FACTOR = 2;
+
+    /** After that nobody waits for a processor: others of this process may, which counts too. */
+    private static final int PROLONGED_MAX = 40;
+
+    private static final long IDLE = 0;
+
+    private final Process process;
+    private final long limitNanos;
+    private volatile long lifeNanos;
+
+    private volatile long since = IDLE;
+    private volatile boolean bit;
+    private volatile boolean lifeSpent;
+    private volatile boolean closed;
+    private long computed;
+    private long told;
+
+    /**
+     * @param limit what the process may compute for one exchange
+     * @param life what it may compute in all
+     */
+    Watchdog(Process process, Duration limit, Duration life) {
+        this.process = process;
+        this.lifeNanos = life.toNanos();
+        this.limitNanos = limit.toNanos();
+        Thread thread = new Thread(this::watch, "watchdog");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** What the process has computed so far does not count. */
+    synchronized void beginLife(Duration life) {
+        look();
+        told = computed;
+        lifeNanos = computed + life.toNanos();
+    }
+
+    void exchangeBegins() {
+        since = System.nanoTime() | 1;
+    }
+
+    void exchangeEnds() {
+        since = IDLE;
+    }
+
+    /** Whether it killed the process because an answer did not come. */
+    boolean hasBitten() {
+        return bit;
+    }
+
+    /** Whether it killed the process because it had computed too much in all. */
+    boolean sawLifeSpent() {
+        return lifeSpent;
+    }
+
+    /** What the process has computed since this was last asked. */
+    synchronized long takeComputedNanos() {
+        long more = computed - told;
+        told = computed;
+        return more;
+    }
+
+    /** The process will be killed by others. */
+    @Override
+    public void close() {
+        look();
+        closed = true;
+    }
+
+    private void watch() {
+        long watched = IDLE;
+        long watchedSince = IDLE;
+        long looked = System.nanoTime();
+        ProcessorTime before = null;
+        while (!closed && process.isAlive()) {
+            long start = since;
+            long now = System.nanoTime();
+            if (start != IDLE && start != watched && now - start > LOOK_NANOS) {
+                watched = start;
+                before = times();
+                // Not since the exchange began: what was waited for until now is in no difference.
+                watchedSince = System.nanoTime();
+            } else if (start != IDLE && start == watched && now - looked > LOOK_NANOS) {
+                looked = now;
+                bit = isOver(now - watchedSince, times().minus(before)) && start == since;
+            } else if (now - looked > LOOK_AT_LIFE_NANOS) {
+                looked = now;
+                look();
+            }
+            lifeSpent = computed > lifeNanos;
+            if (bit || lifeSpent) {
+                bite();
+                return;
+            }
+            pause();
+        }
+    }
+
+    private boolean isOver(long elapsed, ProcessorTime spent) {
+        long idle = elapsed - spent.usedNanos() - spent.waitedNanos();
+        return spent.usedNanos() > limitNanos
+                || idle > IDLE_FACTOR * limitNanos
+                || elapsed > PROLONGED_MAX * limitNanos;
+    }
+
+    private ProcessorTime times() {
+        return look().withWaitOf(ProcessorTime.ofThisProcess());
+    }
+
+    /** A dead process tells nothing any more. */
+    private synchronized ProcessorTime look() {
+        ProcessorTime times = ProcessorTime.of(process.toHandle());
+        computed = Math.max(computed, times.usedNanos());
+        return times;
+    }
+
+    /** What it has started dies too: whoever holds the other end of the pipe keeps it open. */
+    private void bite() {
+        ChildProcess.family(process).forEach(ProcessHandle::destroyForcibly);
+    }
+
+    private void pause() {
+        try {
+            Thread.sleep(POLL_MILLIS);
+        } catch (InterruptedException e) {
+            closed = true;
+        }
+    }
+}

@@ -1,0 +1,247 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.remote.host.Limits;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import org.apache.commons.compress.MemoryLimitException;
+import org.apache.commons.compress.PasswordRequiredException;
+import org.apache.commons.compress.archivers.ArchiveEntry;
+import org.apache.commons.compress.archivers.ArchiveException;
+import org.apache.commons.compress.archivers.ArchiveStreamFactory;
+import org.apache.commons.compress.archivers.sevenz.SevenZArchiveEntry;
+import org.apache.commons.compress.archivers.sevenz.SevenZFile;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.compress.archivers.zip.ZipMethod;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.tukaani.xz.ArrayCache;
+import org.tukaani.xz.BasicArrayCache;
+
+/** Unpacks one zip, jar, 7z or tar into memory. */
+final class ArchiveReader {
+
+    /** With those that cannot be opened: their authors are told so. */
+    private static final Pattern ENDING =
+            Pattern.compile("\\.(zip|jar|7z|tar|t?gz|t?bz2?|t?xz|rar|zipx|t?zst|lz|lzma|lz4|cab|7z\\.001)$");
+
+    /** The others need a library that the kit lacks, or allocate what the archive asks for. */
+    private static final Set<ZipMethod> ZIP_METHODS =
+            Set.of(ZipMethod.STORED, ZipMethod.DEFLATED, ZipMethod.ENHANCED_DEFLATED, ZipMethod.BZIP2);
+
+    private static final String UNUSUAL = "uses a rare method of compression: hand in a zip with the default settings";
+
+    /** A larger jar inside an archive is a library, and would use up the limit for nothing. */
+    private static final int JAR_BYTES_MAX = 1_000_000;
+
+    private static final int PATH_CHARS_MAX = 1_000;
+    private static final byte[] NOT_READ = {};
+
+    static {
+        // Otherwise each of a million empty blocks allocates a dictionary of its own.
+        ArrayCache.setDefaultCache(BasicArrayCache.getInstance());
+    }
+
+    private final String name;
+    private final String path;
+    private final UnpackLimit limit;
+    private final SortedMap<String, byte[]> files = new TreeMap<>();
+
+    /**
+     * @param name the subject's name
+     * @param path where the archive is in the subject; empty if it is the subject
+     */
+    ArchiveReader(String name, String path, UnpackLimit limit) {
+        this.name = name;
+        this.path = path;
+        this.limit = limit;
+    }
+
+    /** Whether a file of that name is an archive. */
+    static boolean isArchive(String file) {
+        return ENDING.matcher(file.toLowerCase(Locale.ROOT)).find();
+    }
+
+    /**
+     * The files by their paths in the subject. Only archives and what may be sources have content.
+     *
+     * @throws Ungradable if it cannot be unpacked, or holds too much
+     */
+    SortedMap<String, byte[]> read(byte[] archive) throws Ungradable {
+        if (archive.length == 0) {
+            throw unreadable("is empty: pack your sources again");
+        }
+        try {
+            Optional<Compression> compression = Compression.of(archive);
+            unpack(compression.isPresent() ? compression.get().expand(archive, limit) : archive);
+            return files;
+        } catch (PasswordRequiredException e) {
+            throw unreadable("has a password: hand in a zip without one");
+        } catch (MemoryLimitException | org.tukaani.xz.MemoryLimitException e) {
+            throw unreadable(
+                    "needs more than " + UnpackLimit.BYTES_MAX / 1_000_000 + " MB of memory to unpack: hand in a zip");
+        } catch (IOException | RuntimeException | StackOverflowError damaged) {
+            // All of it is in memory: this is no fault of a disk.
+            boolean isUnusual = String.valueOf(damaged.getMessage()).startsWith("Unsupported compression method");
+            throw unreadable(isUnusual ? UNUSUAL : "is damaged: pack your sources again");
+        }
+    }
+
+    private void unpack(byte[] archive) throws IOException, Ungradable {
+        switch (format(archive)) {
+            case ArchiveStreamFactory.ZIP -> unzip(archive);
+            case ArchiveStreamFactory.SEVEN_Z -> unpackSevenZip(archive);
+            case ArchiveStreamFactory.TAR -> untar(archive);
+            default -> addSingleSource(archive);
+        }
+    }
+
+    private static String format(byte[] archive) {
+        try {
+            return ArchiveStreamFactory.detect(new ByteArrayInputStream(archive));
+        } catch (ArchiveException unknown) {
+            return "";
+        }
+    }
+
+    /** Such as {@code Gate.java.gz}. */
+    private void addSingleSource(byte[] content) throws Ungradable {
+        String own = path.isEmpty() ? name : path.substring(path.lastIndexOf('/') + 1);
+        String file = own.substring(0, own.lastIndexOf('.'));
+        if (!SourceTree.isJava(file)) {
+            throw unreadable("is not a zip, jar, 7z or tar archive: hand in a zip");
+        }
+        files.put(inSubject(file), content);
+    }
+
+    private void unzip(byte[] archive) throws IOException, Ungradable {
+        requireSmallDirectory(archive);
+        try (ZipFile zip = ZipFile.builder()
+                .setSeekableByteChannel(new SeekableInMemoryByteChannel(archive))
+                .get()) {
+            for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+                if (register(entry)) {
+                    unzip(zip, entry);
+                }
+            }
+        }
+    }
+
+    /** The library makes an object for each entry before any can be counted. Stored jars add their own entries. */
+    private void requireSmallDirectory(byte[] zip) throws Ungradable {
+        int entries = 0;
+        for (int i = 0; i + 3 < zip.length; i++) {
+            entries += zip[i] == 'P' && zip[i + 1] == 'K' && zip[i + 2] == 1 && zip[i + 3] == 2 ? 1 : 0;
+        }
+        if (entries > 10 * SourceTree.FILES_MAX) {
+            throw limit.tooManyFiles();
+        }
+    }
+
+    private void unzip(ZipFile zip, ZipArchiveEntry entry) throws IOException, Ungradable {
+        if (entry.getGeneralPurposeBit().usesEncryption()) {
+            throw new PasswordRequiredException(name);
+        }
+        if (ZIP_METHODS.stream().noneMatch(method -> method.getCode() == entry.getMethod())) {
+            throw unreadable(UNUSUAL);
+        }
+        try (CheckedInputStream in = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
+            add(entry, in);
+            if (in.read() < 0 && in.getChecksum().getValue() != entry.getCrc()) {
+                throw new IOException("wrong checksum");
+            }
+        }
+    }
+
+    private void unpackSevenZip(byte[] archive) throws IOException, Ungradable {
+        limit.countBytes(SevenZipIndex.expandedSize(archive));
+        try (SevenZFile seven = SevenZFile.builder()
+                .setSeekableByteChannel(new SeekableInMemoryByteChannel(archive))
+                .setDefaultName("unnamed.7z")
+                .setUseDefaultNameForUnnamedEntries(true)
+                .setMaxMemoryLimitKiB(UnpackLimit.MEMORY_KIB_MAX)
+                .get()) {
+            for (SevenZArchiveEntry entry = seven.getNextEntry(); entry != null; entry = seven.getNextEntry()) {
+                // Files share one compressed stream: even one that is skipped has to be expanded.
+                limit.countBytes(entry.getSize());
+                if (register(entry)) {
+                    files.put(inSubject(pathOf(entry)), content(seven, entry));
+                }
+            }
+        }
+    }
+
+    private static byte[] content(SevenZFile seven, SevenZArchiveEntry entry) throws IOException {
+        byte[] content = new byte[(int) entry.getSize()];
+        int filled = 0;
+        while (filled < content.length) {
+            int read = seven.read(content, filled, content.length - filled);
+            if (read < 0) {
+                throw new IOException("a file ends too early");
+            }
+            filled += read;
+        }
+        return content;
+    }
+
+    private void untar(byte[] archive) throws IOException, Ungradable {
+        try (TarArchiveInputStream tar = new TarArchiveInputStream(new ByteArrayInputStream(archive))) {
+            for (ArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                if (register(entry)) {
+                    add(entry, tar);
+                }
+            }
+        }
+    }
+
+    /** Counts and lists the entry, and says whether its content is wanted. */
+    private boolean register(ArchiveEntry entry) throws Ungradable {
+        limit.countFile();
+        if (entry.isDirectory() || entry.getName().length() > PATH_CHARS_MAX) {
+            return false;
+        }
+        String file = pathOf(entry);
+        boolean isLibrary = file.endsWith(".jar") && entry.getSize() > JAR_BYTES_MAX;
+        if (isLibrary || climbsOut(file) || !SourceTree.isAuthored(file)) {
+            return false;
+        }
+        files.put(inSubject(file), NOT_READ);
+        return SourceTree.mayBeSource(file) || isArchive(file);
+    }
+
+    private void add(ArchiveEntry entry, InputStream in) throws IOException, Ungradable {
+        String file = pathOf(entry);
+        // One byte more than a source may have shows that it has too many.
+        files.put(inSubject(file), isArchive(file) ? limit.readAll(in) : limit.read(in, Limits.SOURCE_FILE_BYTES + 1));
+    }
+
+    private static String pathOf(ArchiveEntry entry) {
+        return entry.getName().replace('\\', '/').replaceAll("(?<=^|/)(\\./)+", "");
+    }
+
+    private static boolean climbsOut(String file) {
+        List<String> parts = Arrays.asList(file.split("/", -1));
+        return parts.get(0).isEmpty() || parts.get(0).endsWith(":") || parts.contains("..");
+    }
+
+    private String inSubject(String file) {
+        return path.isEmpty() ? file : path + "/" + file;
+    }
+
+    private Ungradable unreadable(String problem) {
+        return new Ungradable(Verdict.UNREADABLE, name, (path.isEmpty() ? "" : path + " in ") + name + " " + problem);
+    }
+}

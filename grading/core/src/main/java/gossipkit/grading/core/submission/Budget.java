@@ -1,0 +1,53 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.host.Limits;
+import java.time.Duration;
+
+/**
+ * What a subject may still use up in the grade under way. Its base and its bonus share it: whoever stays inside the
+ * limit of each call can be too slow all the same.
+ */
+public final class Budget {
+
+    private long steps;
+    private long nanos;
+
+    /** A whole one. */
+    public Budget() {
+        renew();
+    }
+
+    /** Another grade begins. */
+    public synchronized void renew() {
+        steps = Limits.STEPS_OF_GRADE;
+        nanos = Limits.COMPUTING_OF_GRADE.toNanos();
+    }
+
+    /** A call took so many steps. */
+    public synchronized void spendSteps(long taken) {
+        steps -= taken;
+    }
+
+    /** A process of the subject's has ended, which computed for so long. */
+    public synchronized void spendComputing(long takenNanos) {
+        nanos -= takenNanos;
+    }
+
+    /** For how long its next process may compute. */
+    public synchronized Duration computingLeft() {
+        return Duration.ofNanos(Math.max(0, nanos));
+    }
+
+    /** @throws EndlessCall if nothing is left */
+    public synchronized void require() {
+        if (steps < 0) {
+            throw new EndlessCall("the submission took more than " + Limits.STEPS_OF_GRADE / 1_000_000
+                    + " million steps in all: each call must be much cheaper");
+        }
+        if (nanos <= 0) {
+            throw new EndlessCall("the submission computed for more than " + Limits.COMPUTING_OF_GRADE.toSeconds()
+                    + " s in all: each call must be much cheaper");
+        }
+    }
+}

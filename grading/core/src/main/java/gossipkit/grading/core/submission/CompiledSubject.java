@@ -1,0 +1,45 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Part;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A subject as javac made it; nothing of it has run.
+ *
+ * @param name as reports write it, see {@link LoadedSubject#name()}
+ * @param lab what it is an answer to
+ * @param packageName the package of all its classes
+ * @param classes the class files, by binary name
+ * @param bonus its expert part, compiled apart
+ */
+public record CompiledSubject(
+        String name, Lab lab, String packageName, SortedMap<String, byte[]> classes, CompiledBonus bonus) {
+
+    /** Copies the map. */
+    public CompiledSubject {
+        classes = Collections.unmodifiableSortedMap(new TreeMap<>(classes));
+    }
+
+    /** One without the expert part. */
+    public CompiledSubject(String name, Lab lab, String packageName, SortedMap<String, byte[]> classes) {
+        this(name, lab, packageName, classes, CompiledBonus.NONE);
+    }
+
+    /** The same with that expert part. */
+    public CompiledSubject with(CompiledBonus other) {
+        return new CompiledSubject(name, lab, packageName, classes, other);
+    }
+
+    /** The same with other class files. */
+    public CompiledSubject with(SortedMap<String, byte[]> rewritten) {
+        return new CompiledSubject(name, lab, packageName, rewritten, bonus);
+    }
+
+    /** The full name that its class for that part of the lab must have. */
+    public String className(Part part) {
+        return packageName + "." + part.className();
+    }
+}

@@ -1,0 +1,60 @@
+package gossipkit.grading.core.submission;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
+import org.tukaani.xz.SingleXZInputStream;
+
+/** What a tar, or any single file, is compressed with. The first bytes tell, whatever the file is called. */
+enum Compression {
+    GZIP("1f8b", GzipCompressorInputStream::new),
+    BZIP2("425a68", BZip2CompressorInputStream::new),
+    XZ("fd377a585a00", in -> new SingleXZInputStream(in, UnpackLimit.MEMORY_KIB_MAX));
+
+    private final byte[] signature;
+    private final Decoder decoder;
+
+    /** Reads one compressed stream, and no byte after it. */
+    @FunctionalInterface
+    private interface Decoder {
+        InputStream open(InputStream in) throws IOException;
+    }
+
+    Compression(String signature, Decoder decoder) {
+        this.signature = HexFormat.of().parseHex(signature);
+        this.decoder = decoder;
+    }
+
+    /** Empty if the file is not compressed. */
+    static Optional<Compression> of(byte[] file) {
+        return Arrays.stream(values()).filter(one -> one.beginsAt(file, 0)).findFirst();
+    }
+
+    /** Parallel compressors write one stream after another. Each costs time, even if empty, so it counts as a file. */
+    byte[] expand(byte[] file, UnpackLimit limit) throws IOException, Ungradable {
+        List<InputStream> parts = new ArrayList<>();
+        ByteArrayInputStream rest = new ByteArrayInputStream(file);
+        while (beginsAt(file, file.length - rest.available())) {
+            limit.countFile();
+            try (InputStream in = decoder.open(rest)) {
+                parts.add(new ByteArrayInputStream(limit.readAll(in)));
+            }
+        }
+        return (parts.size() == 1 ? parts.get(0) : new SequenceInputStream(Collections.enumeration(parts)))
+                .readAllBytes();
+    }
+
+    private boolean beginsAt(byte[] file, int start) {
+        int end = Math.min(file.length, start + signature.length);
+        return Arrays.equals(file, start, end, signature, 0, signature.length);
+    }
+}

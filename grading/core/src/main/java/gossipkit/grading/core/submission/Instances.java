@@ -1,0 +1,80 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.remote.host.AsItIs;
+import gossipkit.grading.remote.host.Branches;
+import gossipkit.grading.remote.host.Observations;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Optional;
+
+/** Makes the objects of one class of a subject, wherever they run. */
+@FunctionalInterface
+public interface Instances extends AutoCloseable {
+
+    /**
+     * Makes one.
+     *
+     * @param arguments of the constructor; a random stream is grown from one number drawn from the one that is given, so
+     *     that the same stream can be had in another process
+     * @return what calls on the object are handed to
+     * @throws Throwable what the constructor throws
+     */
+    InvocationHandler make(Object... arguments) throws Throwable;
+
+    /**
+     * Makes one, to be called as what it implements. A {@link LocalObject} is called directly.
+     *
+     * @param type the interface
+     */
+    default <T> T makeAs(Class<T> type, Object... arguments) {
+        try {
+            InvocationHandler object = make(arguments);
+            return type.cast(
+                    object instanceof LocalObject local
+                            ? local.itself()
+                            : Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, object));
+        } catch (Throwable thrown) {
+            throw AsItIs.thrown(thrown);
+        }
+    }
+
+    /** Makes objects of the same class that see sets and maps in the other order; empty if the order is the JVM's. */
+    default Optional<Instances> inOtherOrder() {
+        return Optional.empty();
+    }
+
+    /** What the objects have done so far, apart from their answers. */
+    default Observations observations() {
+        return Observations.NONE;
+    }
+
+    /** Calls {@link Branches#turn} where the objects run. */
+    default void turn(int condition) {
+        Branches.turn(condition);
+    }
+
+    /** A run is over: none of the objects made so far will be called again. */
+    default void endRun() {
+        // The garbage collector sees to it.
+    }
+
+    /** A run was given up, while a thread was still in it: what that does must not reach later runs. */
+    default void abandonRun() {
+        // Whoever makes objects refuses the thread that was left behind.
+    }
+
+    /**
+     * Runs some of the objects again, each alone: equal calls must get equal answers.
+     *
+     * @return what was different, in a sentence; empty if nothing was, or it cannot be told
+     */
+    default Optional<String> findNondeterminism() {
+        return Optional.empty();
+    }
+
+    /** No object will be called again, and none made. */
+    @Override
+    default void close() {
+        // There is nothing to close.
+    }
+}

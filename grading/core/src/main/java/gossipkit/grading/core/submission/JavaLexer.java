@@ -1,0 +1,115 @@
+package gossipkit.grading.core.submission;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Splits Java into words, literals and single signs, without comments. It accepts any text in linear time, which a
+ * parser does not: it runs in the grader's own process, on files that may be broken or hostile.
+ */
+final class JavaLexer {
+
+    private static final Set<String> TYPE_KEYWORDS = Set.of("class", "interface", "enum", "record");
+    private static final String TEXT_BLOCK = "\"\"\"";
+
+    private final String text;
+    private int position;
+
+    private JavaLexer(String text) {
+        this.text = text;
+    }
+
+    static List<String> tokens(String text) {
+        JavaLexer lexer = new JavaLexer(text);
+        List<String> tokens = new ArrayList<>();
+        while (lexer.position < text.length()) {
+            int start = lexer.position;
+            if (!lexer.skipSpaceOrComment()) {
+                lexer.skipToken();
+                tokens.add(text.substring(start, lexer.position));
+            }
+        }
+        return tokens;
+    }
+
+    /** The token at that index; an empty one before the first and after the last. */
+    static String at(List<String> tokens, int index) {
+        return index >= 0 && index < tokens.size() ? tokens.get(index) : "";
+    }
+
+    /** Whether the token is an identifier or a keyword. */
+    static boolean isWord(String token) {
+        return !token.isEmpty() && isWordPart(token.charAt(0)) && !Character.isDigit(token.charAt(0));
+    }
+
+    /** Whether the token at that index is the name in the declaration of a type. */
+    static boolean declaresType(List<String> tokens, int index) {
+        return TYPE_KEYWORDS.contains(at(tokens, index - 1))
+                && isWord(at(tokens, index))
+                && !at(tokens, index - 2).equals(".");
+    }
+
+    /** The words from that index on that are joined by dots: {@code java.util.List} has three. */
+    static List<String> dottedName(List<String> tokens, int index) {
+        List<String> words = new ArrayList<>();
+        for (int next = index; isWord(at(tokens, next)); next += 2) {
+            words.add(tokens.get(next));
+            if (!at(tokens, next + 1).equals(".")) {
+                break;
+            }
+        }
+        return words;
+    }
+
+    private static boolean isWordPart(char character) {
+        return Character.isSurrogate(character)
+                || Character.isJavaIdentifierPart(character) && !Character.isIdentifierIgnorable(character);
+    }
+
+    private boolean skipSpaceOrComment() {
+        if (Character.isWhitespace(text.charAt(position))) {
+            position++;
+        } else if (text.startsWith("//", position)) {
+            while (position < text.length() && !isAtLineEnd()) {
+                position++;
+            }
+        } else if (text.startsWith("/*", position)) {
+            int end = text.indexOf("*/", position + 2);
+            position = end < 0 ? text.length() : end + 2;
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void skipToken() {
+        char first = text.charAt(position);
+        if (text.startsWith(TEXT_BLOCK, position)) {
+            skipLiteral(TEXT_BLOCK);
+        } else if (first == '"' || first == '\'') {
+            skipLiteral(String.valueOf(first));
+        } else {
+            position++;
+            while (isWordPart(first) && position < text.length() && isWordPart(text.charAt(position))) {
+                position++;
+            }
+        }
+    }
+
+    /** An unclosed literal ends with its line, so that the rest of the file is still understood. */
+    private void skipLiteral(String quote) {
+        position += quote.length();
+        while (position < text.length() && !text.startsWith(quote, position)) {
+            if (isAtLineEnd() && !quote.equals(TEXT_BLOCK)) {
+                return;
+            }
+            position += text.charAt(position) == '\\' ? 2 : 1;
+        }
+        position = Math.min(text.length(), position + quote.length());
+    }
+
+    private boolean isAtLineEnd() {
+        return text.charAt(position) == '\n' || text.charAt(position) == '\r';
+    }
+}

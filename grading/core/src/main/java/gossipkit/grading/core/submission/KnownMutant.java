@@ -1,0 +1,30 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+
+/**
+ * A mistake that the suite is known to catch.
+ *
+ * @param lab whose reference it changes
+ * @param id as in {@code mutant:ID}
+ * @param title the mistake in a few words
+ * @param rule the rule that it breaks
+ * @param origin {@code sheet} or {@code kit}
+ * @param declared the item that must catch it
+ * @param belief what its author believed
+ * @param wrong why that is wrong
+ */
+public record KnownMutant(
+        Lab lab, String id, String title, String rule, String origin, String declared, String belief, String wrong) {
+
+    /** How a command line names it. */
+    public String argument() {
+        return Subject.Mutant.PREFIX + id;
+    }
+
+    /** Whether it is a mistake in the bonus: of the exercise itself it breaks nothing. */
+    public boolean bonus() {
+        return lab.item(declared).map(Item::bonus).orElse(false);
+    }
+}

@@ -1,0 +1,87 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/** The mutants of this kit. */
+public final class KnownMutants {
+
+    private final KitFolder kit;
+    private final Optional<MutantModule> module;
+
+    /** The mutants on the class path, of the reference in that kit. */
+    public KnownMutants(KitFolder kit) {
+        this(
+                kit,
+                ServiceLoader.load(MutantModule.class, MutantModule.class.getClassLoader())
+                        .findFirst());
+    }
+
+    /** @param module empty in a learner's kit */
+    KnownMutants(KitFolder kit, Optional<MutantModule> module) {
+        this.kit = kit;
+        this.module = module;
+    }
+
+    /**
+     * Where they come from.
+     *
+     * @throws UsageError if this kit has no mutants
+     */
+    public MutantModule module() {
+        return module.orElseThrow(() -> new UsageError("this kit has no mutants"));
+    }
+
+    /**
+     * All of them, those of the exercise sheet first, those of the bonus too.
+     *
+     * @throws UsageError if this kit has no mutants, or their catalogue is broken
+     */
+    public List<KnownMutant> list() {
+        return module().list();
+    }
+
+    /** Those of them that change the reference of that lab. */
+    public static List<KnownMutant> of(Lab lab, List<KnownMutant> mutants) {
+        return mutants.stream().filter(mutant -> mutant.lab().equals(lab)).toList();
+    }
+
+    /** Those of them that get the exercise itself wrong. */
+    public static List<KnownMutant> ofBase(List<KnownMutant> mutants) {
+        return mutants.stream().filter(mutant -> !mutant.bonus()).toList();
+    }
+
+    /** Those of them that learners' own tests are to notice: these tests are about {@code GossipProtocol}. */
+    public static List<KnownMutant> forOwnTests(List<KnownMutant> mutants) {
+        return ofBase(of(Labs.flagship(), mutants));
+    }
+
+    /** @throws UsageError if there is no mutant with that id */
+    public KnownMutant known(String id) {
+        List<KnownMutant> all = list();
+        return all.stream().filter(mutant -> mutant.id().equals(id)).findFirst().orElseThrow(() -> {
+            List<String> ids = all.stream().map(KnownMutant::id).toList();
+            return new UsageError("no mutant \"" + id + "\"" + NearestNames.suggest(id, ids));
+        });
+    }
+
+    /**
+     * The reference with that mistake in it.
+     *
+     * @throws Ungradable if its diff does not fit the reference, or the disk fails: no fault of the mutant's
+     */
+    public SubjectSources sources(KnownMutant mutant) throws Ungradable {
+        String name = mutant.argument();
+        try {
+            return new SubjectSources(name, mutant.lab(), module().sources(mutant, kit.solution(mutant.lab())));
+        } catch (IOException | UsageError e) {
+            throw new Ungradable(Verdict.GRADER_ERROR, name, name + " cannot be made: " + e.getMessage());
+        }
+    }
+}

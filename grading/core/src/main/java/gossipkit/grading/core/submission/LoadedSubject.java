@@ -1,0 +1,41 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.lab.Lab;
+
+/**
+ * A subject that was found, compiled, found free of forbidden uses, and loaded.
+ *
+ * @param name as reports write it: {@code exercise}, {@code solution}, {@code mutant:ID}, or the last part of a path
+ * @param lab what it is an answer to
+ * @param isolation where its objects run
+ * @param instances makes its objects
+ * @param bonus its second class
+ * @param budget what it may use up in a grade
+ */
+public record LoadedSubject(String name, Lab lab, Isolation isolation, Instances instances, Bonus bonus, Budget budget)
+        implements AutoCloseable {
+
+    /** One in this process, without the second class, that has used up nothing yet. */
+    public LoadedSubject(String name, Lab lab, Instances instances) {
+        this(name, lab, Isolation.NONE, instances, Bonus.NONE, new Budget());
+    }
+
+    /** A run is over, see {@link Instances#endRun()}. */
+    public void endRun() {
+        instances.endRun();
+        bonus.instances().ifPresent(Instances::endRun);
+    }
+
+    /** A run was given up, see {@link Instances#abandonRun()}. */
+    public void abandonRun() {
+        instances.abandonRun();
+        bonus.instances().ifPresent(Instances::abandonRun);
+    }
+
+    @Override
+    public void close() {
+        instances.close();
+        bonus.instances().ifPresent(Instances::close);
+    }
+}

@@ -1,0 +1,28 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.remote.host.Statics;
+import gossipkit.grading.remote.host.SubmissionLoader;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+
+/**
+ * An object of a compiled subject in this process. As in a host, each call sees the member's own static fields, and
+ * fails if it has reached forbidden code.
+ *
+ * @param object the object
+ * @param statics its static fields
+ * @param submission its classes
+ */
+public record LocalMember(LocalObject object, Statics statics, SubmissionLoader submission)
+        implements InvocationHandler {
+
+    @Override
+    public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        statics.enter();
+        try {
+            return object.invoke(proxy, method, arguments);
+        } finally {
+            submission.observations().requireAllowed();
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package gossipkit.grading.core.submission;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The names by which a source file can mean a type in another file. When in doubt, a name counts: a file too many is
+ * compiled in vain, but a file too few is a compile error.
+ */
+final class References {
+
+    /** Types that are declared in deeper blocks hide no name here. It bounds the work for a hostile file. */
+    private static final int DEPTH_MAX = 8;
+
+    /** No package has more parts. */
+    private static final int PARTS_MAX = 12;
+
+    private final List<String> tokens;
+    private final Deque<Scope> scopes = new ArrayDeque<>(List.of(new Scope()));
+    private final Set<String> qualified = new HashSet<>();
+    private final Set<String> importedPackages = new TreeSet<>();
+    private int depth;
+
+    /** The names in a block, and the types that it declares. */
+    private record Scope(Set<String> used, Set<String> declared) {
+        Scope() {
+            this(new HashSet<>(), new HashSet<>());
+        }
+
+        Set<String> undeclared() {
+            declared.forEach(used::remove);
+            return used;
+        }
+    }
+
+    References(String text) {
+        tokens = JavaLexer.tokens(text);
+        int index = 0;
+        while (index < tokens.size()) {
+            index += read(index);
+        }
+        while (depth > 0) {
+            closeBlock();
+        }
+    }
+
+    /** The simple names that the file neither declares nor imports one by one. */
+    Set<String> simple() {
+        return scopes.getLast().undeclared();
+    }
+
+    /** Each name with dots in it, and each beginning of such a name. */
+    Set<String> qualified() {
+        return qualified;
+    }
+
+    /** What it imports with a star. */
+    Set<String> importedPackages() {
+        return importedPackages;
+    }
+
+    /** Returns how many tokens it has read. */
+    private int read(int index) {
+        String token = tokens.get(index);
+        if (token.equals("{") && ++depth <= DEPTH_MAX) {
+            scopes.push(new Scope());
+        } else if (token.equals("}") && depth > 0) {
+            closeBlock();
+        } else if (token.equals("import")) {
+            return readImport(index);
+        } else if (JavaLexer.declaresType(tokens, index) && depth <= DEPTH_MAX) {
+            scopes.getFirst().declared().add(token);
+        } else if (JavaLexer.isWord(token)) {
+            return readName(index);
+        }
+        return 1;
+    }
+
+    private void closeBlock() {
+        if (depth-- <= DEPTH_MAX) {
+            Set<String> undeclared = scopes.pop().undeclared();
+            scopes.getFirst().used().addAll(undeclared);
+        }
+    }
+
+    private int readImport(int index) {
+        boolean isStatic = JavaLexer.at(tokens, index + 1).equals("static");
+        int start = index + (isStatic ? 2 : 1);
+        List<String> name = JavaLexer.dottedName(tokens, start);
+        addQualified(name);
+        if (JavaLexer.at(tokens, start + 2 * name.size()).equals("*")) {
+            importedPackages.add(String.join(".", name));
+        } else if (!isStatic && !name.isEmpty()) {
+            scopes.getLast().declared().add(name.get(name.size() - 1));
+        }
+        return start - index + Math.max(0, 2 * name.size() - 1);
+    }
+
+    private int readName(int index) {
+        List<String> name = JavaLexer.dottedName(tokens, index);
+        String before = JavaLexer.at(tokens, index - 1);
+        boolean isMethod = JavaLexer.at(tokens, index + 1).equals("(") && !mayPrecedeTypeWithArguments(before);
+        if (!isMethod) {
+            scopes.getFirst().used().add(name.get(0));
+        }
+        addQualified(name);
+        return 2 * name.size() - 1;
+    }
+
+    private static boolean mayPrecedeTypeWithArguments(String token) {
+        return Set.of("new", "@", ">", "instanceof", "case").contains(token);
+    }
+
+    private void addQualified(List<String> name) {
+        for (int parts = 2; parts <= Math.min(name.size(), PARTS_MAX); parts++) {
+            qualified.add(String.join(".", name.subList(0, parts)));
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package gossipkit.grading.core.submission;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import org.apache.commons.compress.PasswordRequiredException;
+
+/**
+ * The list of files at the end of a 7z archive, which is compressed too. The library expands it without a limit, up to
+ * 2 GB, so its size is read first.
+ */
+final class SevenZipIndex {
+
+    private static final int OFFSET_AT = 12;
+    private static final int START_BYTES = 32;
+    private static final int COMPRESSED = 0x17;
+    private static final String AES = "\u0006\u00f1\u0007\u0001";
+    private static final int AES_WITHIN_BYTES = 128;
+    private static final int ID_LENGTH_BITS = 0x0f;
+    private static final int HAS_MANY_STREAMS = 0x10;
+    private static final int HAS_PROPERTIES = 0x20;
+
+    private final ByteBuffer bytes;
+
+    private SevenZipIndex(byte[] archive) {
+        bytes = ByteBuffer.wrap(archive).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /**
+     * To how many bytes it expands; 0 if it is not compressed.
+     *
+     * @throws IOException if it is encrypted, or not laid out as archivers do it: one stream with one coder
+     */
+    static long expandedSize(byte[] archive) throws IOException {
+        return new SevenZipIndex(archive).read();
+    }
+
+    private long read() throws IOException {
+        bytes.position(Math.toIntExact(START_BYTES + bytes.getLong(OFFSET_AT)));
+        if (bytes.get() != COMPRESSED) {
+            return 0;
+        }
+        int length = Math.min(bytes.remaining(), AES_WITHIN_BYTES);
+        if (new String(bytes.array(), bytes.position(), length, StandardCharsets.ISO_8859_1).contains(AES)) {
+            throw new PasswordRequiredException("7z");
+        }
+        skipPackedStream();
+        // The coders begin, with one folder that is described right here and has one coder.
+        expect(0x07, 0x0b, 1, 0, 1);
+        skipCoder();
+        expect(0x0c);
+        return number();
+    }
+
+    /** Its position, that there is one, its size, and possibly its checksum. */
+    private void skipPackedStream() throws IOException {
+        expect(0x06);
+        number();
+        expect(1, 0x09);
+        number();
+        if (bytes.get(bytes.position()) != 0) {
+            expect(0x0a, 1);
+            bytes.getInt();
+        }
+        expect(0);
+    }
+
+    private void skipCoder() throws IOException {
+        int flags = bytes.get();
+        if ((flags & HAS_MANY_STREAMS) != 0) {
+            throw new IOException("a coder with several streams");
+        }
+        skip(flags & ID_LENGTH_BITS);
+        if ((flags & HAS_PROPERTIES) != 0) {
+            skip(number());
+        }
+    }
+
+    private void skip(long count) {
+        bytes.position(Math.toIntExact(bytes.position() + count));
+    }
+
+    private void expect(int... expected) throws IOException {
+        for (int one : expected) {
+            if (bytes.get() != one) {
+                throw new IOException("an unknown layout of the index");
+            }
+        }
+    }
+
+    /** The leading one bits of the first byte count the bytes that follow; its other bits are the highest. */
+    private long number() {
+        int first = Byte.toUnsignedInt(bytes.get());
+        long value = 0;
+        for (int i = 0; i < Long.BYTES; i++) {
+            int bit = 0x80 >> i;
+            if ((first & bit) == 0) {
+                return value | (long) (first & (bit - 1)) << (Byte.SIZE * i);
+            }
+            value |= Byte.toUnsignedLong(bytes.get()) << (Byte.SIZE * i);
+        }
+        return value;
+    }
+}

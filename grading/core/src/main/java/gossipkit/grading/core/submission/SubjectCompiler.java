@@ -1,0 +1,67 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.Verdict;
+import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.tools.JavaCompiler;
+import javax.tools.ToolProvider;
+
+/** Compiles a subject against the JDK and the vocabulary alone. */
+final class SubjectCompiler {
+
+    private static final String AVAILABLE = "the JDK and the types of the lab";
+
+    private final Javac javac;
+
+    SubjectCompiler() {
+        this(ToolProvider.getSystemJavaCompiler());
+    }
+
+    /** @param compiler null where Java comes without one */
+    SubjectCompiler(JavaCompiler compiler) {
+        this(new Javac(compiler, AVAILABLE, "-g", "-parameters"));
+    }
+
+    private SubjectCompiler(Javac javac) {
+        this.javac = javac;
+    }
+
+    /** One whose class files tell nothing of their sources: no lines, no names of variables. */
+    static SubjectCompiler withoutLines() {
+        return new SubjectCompiler(new Javac(ToolProvider.getSystemJavaCompiler(), AVAILABLE, "-g:none"));
+    }
+
+    /**
+     * The class files of a subject.
+     *
+     * @throws Ungradable if it does not compile, lies in the wrong package, or there is no working compiler here
+     */
+    CompiledSubject compile(SubjectSources sources) throws Ungradable {
+        try {
+            return compileOnce(sources);
+        } catch (Ungradable why) {
+            if (why.verdict() == Verdict.NOT_COMPILED) {
+                requireWorkingCompiler(sources);
+            }
+            throw why;
+        }
+    }
+
+    private void requireWorkingCompiler(SubjectSources sources) throws Ungradable {
+        try {
+            compileOnce(StandIn.subject(sources.lab()));
+        } catch (Ungradable why) {
+            throw StandIn.failed(sources, why.reason());
+        }
+    }
+
+    private CompiledSubject compileOnce(SubjectSources sources) throws Ungradable {
+        AtomicReference<String> packageName = new AtomicReference<>();
+        SortedMap<String, byte[]> classes = javac.compile(
+                sources,
+                files -> MemoryFiles.vocabularyOnly(files, sources.lab()),
+                // Before the types are resolved: in the wrong package every one of them may be an error.
+                units -> packageName.set(SubjectPackage.of(sources, units)));
+        return new CompiledSubject(sources.name(), sources.lab(), packageName.get(), classes);
+    }
+}

@@ -1,0 +1,154 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.Subject.AtPath;
+import gossipkit.grading.core.submission.Subject.Mutant;
+import gossipkit.grading.core.submission.Subject.Reference;
+import gossipkit.grading.core.submission.Subject.Starter;
+import gossipkit.grading.remote.host.Limits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Parses the SUBJECT of a command line, and reads the sources that it names. */
+public final class SubjectFinder {
+
+    private final KitFolder kit;
+    private final KnownMutants mutants;
+    private final Path here;
+
+    /** @param here the caller's folder */
+    SubjectFinder(KitFolder kit, KnownMutants mutants, Path here) {
+        this.here = here;
+        this.kit = kit;
+        this.mutants = mutants;
+    }
+
+    /** Whether an argument has the form of a subject of the kit. No file is read. */
+    public static boolean isOfKit(String argument) {
+        return argument.equals(Starter.OF_FLAGSHIP)
+                || Labs.has(argument)
+                || argument.equals(Reference.OF_FLAGSHIP)
+                || argument.startsWith(Reference.PREFIX)
+                || argument.startsWith(Mutant.PREFIX);
+    }
+
+    /** @throws UsageError if there is no such lab, mutant or path */
+    Subject parse(String argument) {
+        if (!isOfKit(argument)) {
+            return read(argument);
+        }
+        if (argument.startsWith(Mutant.PREFIX)) {
+            return new Mutant(mutants.known(argument.substring(Mutant.PREFIX.length())), mutants);
+        }
+        if (argument.equals(Reference.OF_FLAGSHIP) || argument.startsWith(Reference.PREFIX)) {
+            Lab lab = argument.equals(Reference.OF_FLAGSHIP)
+                    ? Labs.flagship()
+                    : Labs.of(argument.substring(Reference.PREFIX.length()));
+            return new Reference(argument, lab, unambiguous(argument, kit.solution(lab)));
+        }
+        Lab lab = argument.equals(Starter.OF_FLAGSHIP) ? Labs.flagship() : Labs.of(argument);
+        return new Starter(argument, lab, unambiguous(argument, kit.exercise(lab)));
+    }
+
+    private Subject read(String argument) {
+        try {
+            return new AtPath(argument, Optional.of(at(path(argument))), Optional.empty());
+        } catch (Ungradable why) {
+            return new AtPath(argument, Optional.empty(), Optional.of(why));
+        }
+    }
+
+    private Path unambiguous(String name, Path folder) {
+        Path beside = here.resolve(name).toAbsolutePath().normalize();
+        if (Files.exists(beside) && !folder.toAbsolutePath().normalize().startsWith(beside)) {
+            throw new UsageError("\"" + name + "\" may be " + beside + " or the kit's own " + folder + ": write ./"
+                    + name + " for the first, or call the kit from another folder for the second");
+        }
+        return folder;
+    }
+
+    /** The sources in one of the kit's own folders. */
+    static SubjectSources inKit(String name, Lab lab, Path folder) throws Ungradable {
+        if (!Files.isDirectory(folder)) {
+            throw new UsageError("this kit has no " + name + ": there is no folder " + folder);
+        }
+        return search(name, List.of(lab), folder);
+    }
+
+    private Path path(String argument) {
+        try {
+            Path path = Path.of(argument);
+            if (!argument.isBlank() && Files.exists(path)) {
+                return path;
+            }
+        } catch (InvalidPathException e) {
+            // No file can have that name, so there is none.
+        }
+        throw new UsageError("no file or folder \"" + argument + "\": name exercise, a lab, "
+                + (kit.isLearners() ? "" : "solution, mutant:ID, ") + "or the path of a folder, zip or .java file");
+    }
+
+    /** The sources at that path. */
+    static SubjectSources at(Path path) throws Ungradable {
+        // Whoever hands in several labs, or nothing, means the flagship.
+        List<Lab> labs = Stream.concat(Stream.of(Labs.flagship()), Labs.all().stream())
+                .distinct()
+                .toList();
+        return search(nameOf(path), labs, path);
+    }
+
+    /** The last part of a path. */
+    static String nameOf(Path path) {
+        Path last = path.toAbsolutePath().normalize().getFileName();
+        return last == null ? "/" : last.toString();
+    }
+
+    private static SubjectSources search(String name, List<Lab> labs, Path path) throws Ungradable {
+        UnpackLimit limit = new UnpackLimit(name);
+        try {
+            return new SourceSearch(name, tree(name, path, limit), limit)
+                    .find(labs.stream()
+                            .map(lab -> WantedClass.of(lab, lab.exercise()))
+                            .toList());
+        } catch (IOException e) {
+            throw SourceSearch.unreadable(name, e);
+        }
+    }
+
+    /**
+     * What lies at a path.
+     *
+     * @throws UsageError if it is neither a folder, nor an archive, nor a file with Java in it
+     */
+    static SourceTree tree(String name, Path path, UnpackLimit limit) throws IOException, Ungradable {
+        if (Files.isDirectory(path)) {
+            return new FolderTree(name, path);
+        }
+        // Nothing that blocks its reader, or never ends.
+        if (Files.isRegularFile(path)) {
+            if (ArchiveReader.isArchive(name)) {
+                return ArchiveTree.of(name, path, limit);
+            }
+            FileTree file = new FileTree(name, new TreeMap<>(Map.of(name, path)));
+            if (SourceTree.isJava(name) || SourceTree.mayBeSource(name) && beginsLikeJava(file, name)) {
+                return file;
+            }
+        }
+        throw new UsageError(name + " is neither a folder, nor a zip or .tar.gz, nor a .java file");
+    }
+
+    private static boolean beginsLikeJava(FileTree tree, String file) throws IOException, Ungradable {
+        return Outline.of(TextFile.decode(tree.read(file, Limits.SOURCE_FILE_BYTES)))
+                .beginsLikeJava();
+    }
+}

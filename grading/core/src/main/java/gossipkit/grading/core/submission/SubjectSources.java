@@ -1,0 +1,73 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.FileSelection;
+import gossipkit.grading.core.lab.Lab;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A subject as its author wrote it: the Java files that are compiled.
+ *
+ * @param name as reports write it, see {@link LoadedSubject#name()}
+ * @param lab what it is an answer to
+ * @param files the text of each file, by file name; the name of one in a sub-package begins with its folder
+ * @param selection where they were found, and what else was there; empty if they were not searched for
+ */
+public record SubjectSources(String name, Lab lab, SortedMap<String, String> files, Optional<FileSelection> selection) {
+
+    /** Copies the files. */
+    public SubjectSources {
+        files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
+    }
+
+    /** Files that were not searched for. */
+    public SubjectSources(String name, Lab lab, SortedMap<String, String> files) {
+        this(name, lab, files, Optional.empty());
+    }
+
+    /** Whether there is a bonus, of whatever quality. */
+    public boolean hasBonus() {
+        return lab.bonus().map(part -> files.containsKey(part.file())).orElse(false);
+    }
+
+    /** The same without the bonus, and without the helpers that only the bonus uses. */
+    public SubjectSources base() {
+        if (!hasBonus()) {
+            return this;
+        }
+        String bonus = lab.bonus().orElseThrow().file();
+        TreeMap<String, String> others = new TreeMap<>(files);
+        others.remove(bonus);
+        TypeIndex<String> helpers = new TypeIndex<>();
+        others.forEach((file, text) -> helpers.add(file, Outline.of(text)));
+        Set<String> ofBase = neededBy(lab.exercise().file(), helpers);
+        neededBy(bonus, helpers).stream().filter(file -> !ofBase.contains(file)).forEach(others::remove);
+        return new SubjectSources(name, lab, others, selection);
+    }
+
+    private Set<String> neededBy(String start, TypeIndex<String> helpers) {
+        Set<String> needed = new HashSet<>();
+        Deque<String> next = new ArrayDeque<>(List.of(start));
+        while (!next.isEmpty()) {
+            String file = next.remove();
+            if (needed.add(file)) {
+                String text = files.getOrDefault(file, "");
+                helpers.usedBy(Outline.of(text).packageName(), new References(text))
+                        .forEach(type -> next.addAll(helpers.declaring(type)));
+            }
+        }
+        return needed;
+    }
+
+    /** The same under another name. */
+    public SubjectSources named(String another) {
+        return new SubjectSources(another, lab, files, selection);
+    }
+}

@@ -1,0 +1,177 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.tests.purity.Gate;
+import gossipkit.tests.purity.Violation;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The path from a SUBJECT to something that can be graded: find its sources, compile them, put traps in the place of
+ * forbidden code, load it. Nothing of the subject runs before its first member is made.
+ */
+public final class Subjects implements SubjectLoader {
+
+    private static final int VIOLATIONS_SHOWN = 10;
+
+    private final SubjectCompiler compiler = new SubjectCompiler();
+    private final SubjectCompiler withoutLines = SubjectCompiler.withoutLines();
+    private KitFolder kit;
+    private KnownMutants mutants;
+
+    /** Those of the kit that this runs in. It is looked for at first use: the compiler's process has none. */
+    public Subjects() {}
+
+    /** Subjects by path, and the ones that come with that kit. */
+    public Subjects(KitFolder kit) {
+        this.kit = kit;
+    }
+
+    /** The kit's folder. */
+    public synchronized KitFolder kit() {
+        if (kit == null) {
+            kit = KitFolder.find();
+        }
+        return kit;
+    }
+
+    /** The kit's catalogue of mistakes, which is read once. */
+    public synchronized KnownMutants mutants() {
+        if (mutants == null) {
+            mutants = new KnownMutants(kit());
+        }
+        return mutants;
+    }
+
+    /**
+     * @param argument {@code exercise}, a lab, {@code solution}, {@code solution:LAB}, {@code mutant:ID}, or a path
+     * @throws gossipkit.grading.core.base.UsageError if there is no such lab, mutant or path
+     */
+    public Subject parse(String argument) {
+        return new SubjectFinder(kit(), mutants(), Path.of("")).parse(argument);
+    }
+
+    /** The learner's class of that lab. */
+    public Subject starter(Lab lab) {
+        return new Subject.Starter(Subject.Starter.argumentFor(lab), lab, kit().exercise(lab));
+    }
+
+    /** The reference of that lab. */
+    public Subject reference(Lab lab) {
+        return new Subject.Reference(Subject.Reference.argumentFor(lab), lab, kit().solution(lab));
+    }
+
+    /** The reference with that mistake. */
+    public Subject mutant(KnownMutant mutant) {
+        return new Subject.Mutant(mutant, mutants());
+    }
+
+    @Override
+    public LoadedSubject load(SubjectSources sources) throws Ungradable {
+        return load(compile(sources));
+    }
+
+    /** Parses, reads and loads. */
+    public LoadedSubject load(String argument) throws Ungradable {
+        return load(find(argument));
+    }
+
+    /** The sources that an argument names, as they are now. */
+    public SubjectSources find(String argument) throws Ungradable {
+        return parse(argument).sources();
+    }
+
+    /**
+     * The sources at a path, whatever it is called.
+     *
+     * @throws gossipkit.grading.core.base.UsageError if it is neither a folder, nor a zip, nor a .java file
+     * @throws Ungradable as {@link Subject#sources}
+     */
+    public SubjectSources find(Path path) throws Ungradable {
+        return SubjectFinder.at(path);
+    }
+
+    /**
+     * Compiles sources from anywhere, and passes them through the {@link Gate}: first the base alone, then all of it once more if
+     * there is a bonus. What is wrong with the bonus is no fault of the base.
+     *
+     * @throws Ungradable if the base does not compile, lies in the wrong package, or cannot be checked
+     */
+    public CompiledSubject compile(SubjectSources sources) throws Ungradable {
+        CompiledSubject base = compileTogether(sources.base());
+        return base.with(CompiledBonus.of(sources, this::compileTogether));
+    }
+
+    /**
+     * Compiles base and bonus as one.
+     *
+     * @throws Ungradable as {@link #compile}, for the fault of either
+     */
+    public CompiledSubject compileTogether(SubjectSources sources) throws Ungradable {
+        CompiledSubject compiled = compiler.compile(sources);
+        CompiledSubject withTraps = compiled.with(gate(compiled.lab()).rewrite(compiled.classes()));
+        requireAllowed(withTraps);
+        return withTraps;
+    }
+
+    /** @throws Ungradable if the classes have forbidden code that is not behind a trap */
+    public static void requireAllowed(CompiledSubject compiled) throws Ungradable {
+        List<Violation> violations = gate(compiled.lab()).violations(compiled.classes());
+        if (!violations.isEmpty()) {
+            throw new Ungradable(Verdict.FORBIDDEN, compiled.name(), text(violations));
+        }
+    }
+
+    /**
+     * Loads compiled classes, each time in a new class loader: what is static in one is not in the other.
+     *
+     * @param compiled what {@link #compile} made
+     * @throws Ungradable if there is no usable class of the lab among them
+     */
+    public LoadedSubject load(CompiledSubject compiled) throws Ungradable {
+        Lab lab = compiled.lab();
+        return new LoadedSubject(
+                compiled.name(),
+                lab,
+                Isolation.NONE,
+                new SubjectClass(compiled, lab.exercise()).load(),
+                compiled.bonus().load(this::loadBonus),
+                new Budget());
+    }
+
+    /**
+     * Loads the bonus, in a class loader of its own.
+     *
+     * @param compiled what {@link #compileTogether} made
+     * @throws Ungradable if there is no usable second class among the classes
+     */
+    public Bonus loadBonus(CompiledSubject compiled) throws Ungradable {
+        return Bonus.of(new SubjectClass(compiled, compiled.lab().bonus().orElseThrow()).load());
+    }
+
+    /**
+     * Compiles sources of the kit's own, of which class files are to tell as little as can be; the base alone.
+     *
+     * @throws Ungradable as {@link #compile}, but for what is forbidden
+     */
+    public CompiledSubject compileWithoutLines(SubjectSources sources) throws Ungradable {
+        return withoutLines.compile(sources.base());
+    }
+
+    private static Gate gate(Lab lab) {
+        return new Gate(lab.vocabulary(), lab.exercise().constructor(), ForbiddenCall.class);
+    }
+
+    private static String text(List<Violation> violations) {
+        int more = violations.size() - VIOLATIONS_SHOWN;
+        return violations.stream()
+                        .limit(VIOLATIONS_SHOWN)
+                        .map(Violation::toString)
+                        .collect(Collectors.joining("\n"))
+                + (more > 0 ? "\n... and " + more + " more" : "");
+    }
+}

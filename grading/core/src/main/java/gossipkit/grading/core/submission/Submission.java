@@ -1,0 +1,104 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Lab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What one learner has handed in. It is not trusted: whatever is wrong with it is its verdict, and nobody else's.
+ *
+ * @param name its file name, as it is; of files from a learning platform, what their names have in common
+ * @param learnerId the number that a learning platform has given its author; empty if a person has named it
+ * @param folder what the folder of its reports is called, safe everywhere and only its own
+ * @param uploads one folder, archive or Java file; or several files, by the names that their author gave them
+ */
+public record Submission(String name, Optional<String> learnerId, String folder, SortedMap<String, Path> uploads) {
+
+    private static final long FILE_BYTES_MAX = 100_000_000;
+
+    /** Where it lies; of several files, the first. */
+    public Path path() {
+        return uploads.get(uploads.firstKey());
+    }
+
+    /**
+     * Its answer to that lab.
+     *
+     * @throws Ungradable if there are no sources that could be graded
+     */
+    public SubjectSources read(Lab lab) throws Ungradable {
+        return search(all -> all.find(List.of(WantedClass.of(lab, lab.exercise()))));
+    }
+
+    /**
+     * One more Java file of it, wherever that is and whatever it is called.
+     *
+     * @param file the name of its class, with {@code .java}
+     * @param given its text as it was handed out, which loses against any other copy
+     * @throws Ungradable if there is none, or it is not clear which one is meant
+     */
+    public SubjectSources read(Lab lab, String file, String given) throws Ungradable {
+        WantedClass wanted =
+                new WantedClass(lab, file.substring(0, file.lastIndexOf('.')), any -> false).withStarter(given);
+        return search(all -> new SubjectSources(name, lab, new TreeMap<>(Map.of(file, all.text(wanted)))));
+    }
+
+    /**
+     * As {@link #read(Lab)}, from a learner who was given a class to change.
+     *
+     * @param given its text, which loses against any other copy
+     */
+    public SubjectSources readChanged(Lab lab, String given) throws Ungradable {
+        return search(
+                all -> all.find(List.of(WantedClass.of(lab, lab.exercise()).withStarter(given))));
+    }
+
+    private interface Query {
+        SubjectSources ask(SourceSearch search) throws IOException, Ungradable;
+    }
+
+    private SubjectSources search(Query query) throws Ungradable {
+        try {
+            for (Path upload : uploads.values()) {
+                requireOrdinary(upload);
+            }
+            UnpackLimit limit = new UnpackLimit(name);
+            SourceTree tree = uploads.size() == 1
+                    ? SubjectFinder.tree(uploads.firstKey(), path(), limit)
+                    : new FileTree(name, uploads);
+            return query.ask(new SourceSearch(name, tree, limit));
+        } catch (UsageError e) {
+            throw new Ungradable(Verdict.NOT_FOUND, name, e.getMessage());
+        } catch (IOException | RuntimeException e) {
+            throw SourceSearch.unreadable(name, e);
+        }
+    }
+
+    /** A link might lead to another's work, and a pipe is never at its end. */
+    private void requireOrdinary(Path path) throws IOException, Ungradable {
+        BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        if (file.isSymbolicLink()) {
+            throw unreadable(name + " is a link: replace it with the real file or folder");
+        }
+        if (!file.isDirectory() && !file.isRegularFile()) {
+            throw unreadable(name + " is neither a folder nor a file");
+        }
+        if (uploads.size() == 1 && file.isRegularFile() && file.size() > FILE_BYTES_MAX) {
+            throw unreadable(name + " is larger than " + FILE_BYTES_MAX + " bytes");
+        }
+    }
+
+    private Ungradable unreadable(String reason) {
+        return new Ungradable(Verdict.UNREADABLE, name, reason);
+    }
+}

@@ -1,0 +1,60 @@
+package gossipkit.grading.core.submission;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The top-level types of some files.
+ *
+ * @param <F> what stands for a file
+ */
+final class TypeIndex<F> {
+
+    private final Map<String, List<F>> files = new HashMap<>();
+    private final Map<String, TreeMap<String, String>> typesByPackage = new HashMap<>();
+
+    void add(F file, Outline outline) {
+        for (String type : Set.copyOf(outline.types())) {
+            files.computeIfAbsent(outline.qualified(type), first -> new ArrayList<>())
+                    .add(file);
+            typesByPackage
+                    .computeIfAbsent(outline.packageName(), first -> new TreeMap<>())
+                    .put(type, outline.qualified(type));
+        }
+    }
+
+    /** The files that declare the type with that full name. */
+    List<F> declaring(String type) {
+        return files.getOrDefault(type, List.of());
+    }
+
+    /** The full names of the types in this index that a file in that package needs in order to compile. */
+    SortedSet<String> usedBy(String ownPackage, References references) {
+        Set<String> names = references.simple();
+        SortedSet<String> used = new TreeSet<>(references.qualified());
+        used.removeIf(name -> !files.containsKey(name));
+        used.addAll(named(ownPackage, names));
+        for (String imported : references.importedPackages()) {
+            if (!imported.equals(ownPackage) && typesByPackage.containsKey(imported)) {
+                List<String> named = named(imported, names);
+                // To javac, the import of a package without any type is an error.
+                String any = typesByPackage.get(imported).firstEntry().getValue();
+                used.addAll(named.isEmpty() ? List.of(any) : named);
+            }
+        }
+        return used;
+    }
+
+    private List<String> named(String packageName, Set<String> names) {
+        return typesByPackage.getOrDefault(packageName, new TreeMap<>()).entrySet().stream()
+                .filter(type -> names.contains(type.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+}

@@ -1,0 +1,118 @@
+package gossipkit.grading.core.sandbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Users that submissions run as where the grader is root. */
+class OwnUserTest {
+
+    private static final List<String> AS_USER =
+            List.of("setpriv", "--reuid", OwnUser.ID, "--regid", OwnUser.ID, "--clear-groups");
+
+    private static final String MARK = "loop-of-" + ProcessHandle.current().pid();
+
+    /** Its parent ends at once, and it is in a session of its own. */
+    private static final List<String> LEAVES_A_LOOP =
+            List.of("sh", "-c", "setsid sh -c 'while :; do :; done' " + MARK + " & exit 0");
+
+    @BeforeAll
+    static void onlyRootHasThem() {
+        assumeTrue("root".equals(System.getProperty("user.name")), "not root");
+    }
+
+    private static OwnUser take() {
+        return OwnUser.neededBy(AS_USER).orElseThrow();
+    }
+
+    private static void leaveALoop(OwnUser user) throws IOException, InterruptedException {
+        startALoop(user);
+        assertThat(loops()).hasSize(1);
+    }
+
+    private static void startALoop(OwnUser user) throws IOException, InterruptedException {
+        List<String> command =
+                user.in(Stream.concat(AS_USER.stream(), LEAVES_A_LOOP.stream()).toList());
+        assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+    }
+
+    private static List<ProcessHandle> loops() {
+        return ProcessHandle.allProcesses()
+                .filter(process -> Stream.of(process.info().arguments().orElse(new String[0]))
+                        .anyMatch(argument -> argument.contains(MARK)))
+                .toList();
+    }
+
+    /** What another grader says when it wants to have that user. */
+    private static String anotherGraderTakes(int id) throws IOException {
+        Process other = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        AnotherGrader.class.getName(),
+                        Integer.toString(id))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        return new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    /** Takes a user, says whether it got it, and ends without giving it back. */
+    static final class AnotherGrader {
+
+        public static void main(String[] id) {
+            System.out.print(OwnUser.take(Integer.parseInt(id[0])).isPresent() ? "taken" : "refused");
+        }
+    }
+
+    @Test
+    void noOtherGraderGetsAUserThatIsTaken() throws IOException {
+        int id;
+        try (OwnUser user = take()) {
+            id = user.id();
+            assertThat(OwnUser.take(id)).isEmpty();
+            assertThat(anotherGraderTakes(id)).isEqualTo("refused");
+        }
+        assertThat(anotherGraderTakes(id)).isEqualTo("taken");
+        assertThat(anotherGraderTakes(id)).isEqualTo("taken");
+    }
+
+    @Test
+    void noSubmissionGetsARealUser() {
+        assertThat(OwnUser.take(1)).isEmpty();
+    }
+
+    @Test
+    void aProcessThatOutlivesItsParentIsDeadBeforeTheUserIsFree() throws IOException, InterruptedException {
+        OwnUser user = take();
+        leaveALoop(user);
+        user.close();
+        assertThat(loops()).isEmpty();
+    }
+
+    @Test
+    void whatAKilledGraderLeftIsDeadBeforeTheNextSubmissionBegins() throws IOException, InterruptedException {
+        OwnUser user = take();
+        user.close();
+        // Any other grader of this machine may end it first.
+        startALoop(user);
+        take().close();
+        assertThat(loops()).isEmpty();
+    }
+
+    @Test
+    void aUserIsGivenBackOnlyOnce() {
+        OwnUser first = take();
+        first.close();
+        try (OwnUser second = OwnUser.take(first.id()).orElseThrow()) {
+            first.close();
+            assertThat(OwnUser.take(second.id())).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package gossipkit.grading.core.sandbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gossipkit.grading.core.engine.PrintedOutput;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Sources;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.client.SubjectThrew;
+import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.net.Address;
+import gossipkit.swim.GossipAction;
+import gossipkit.swim.GossipConfig;
+import gossipkit.swim.Member;
+import gossipkit.swim.MemberId;
+import gossipkit.swim.MembershipProtocol;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** To its caller, a member in another process is like one in its own. */
+class RemoteMemberTest {
+
+    private static final String TICK = "public List<GossipAction> tick() {\n        return List.of();";
+    private static final IsolatedSubjects SUBJECTS = IsolatedSubjects.start();
+
+    @AfterAll
+    static void close() {
+        SUBJECTS.close();
+    }
+
+    private static LoadedSubject reference() throws Ungradable {
+        return SUBJECTS.load(new Subjects().find("solution"));
+    }
+
+    private static LoadedSubject ticking(String body) throws Ungradable {
+        return SUBJECTS.load(
+                Sources.subject(Sources.doNothingBut("public List<GossipAction> tick() {\n        " + body, TICK)));
+    }
+
+    static MembershipProtocol member(LoadedSubject subject) {
+        return subject.instances()
+                .makeAs(
+                        MembershipProtocol.class,
+                        new MemberId("node1"),
+                        new Address("10.0.0.1", 7946),
+                        GossipConfig.defaults(),
+                        new SplittableRandom(1),
+                        InstantSource.fixed(Instant.EPOCH));
+    }
+
+    @Test
+    void itReturnsWhatTheSubjectReturns() throws Ungradable {
+        try (LoadedSubject there = reference()) {
+            MembershipProtocol here = member(new Subjects().load("solution"));
+            MembershipProtocol remote = member(there);
+            assertThat(remote.updateMetadata("role", "leader")).isEqualTo(here.updateMetadata("role", "leader"));
+            assertThat(remote.allMembers()).isEqualTo(here.allMembers()).hasSize(1);
+            assertThat(remote.metadata(new MemberId("node1"))).isEqualTo(here.metadata(new MemberId("node1")));
+            assertThat(remote.metadata(new MemberId("nobody"))).isEmpty();
+            assertThat(remote.isAlive(new MemberId("node1"))).isTrue();
+            assertThat(remote.clusterSize()).isEqualTo(1);
+            assertThat(remote.leave()).isEqualTo(here.leave());
+            assertThat(remote.aliveMembers()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void nullGoesThroughAndIsRefusedThere() throws Ungradable {
+        try (LoadedSubject there = reference()) {
+            MembershipProtocol member = member(there);
+            assertThatThrownBy(() -> member.handleTimer(null)).isExactlyInstanceOf(NullPointerException.class);
+            assertThatThrownBy(() -> member.bootstrap(java.util.Arrays.asList((Address) null)))
+                    .isExactlyInstanceOf(NullPointerException.class);
+        }
+    }
+
+    @Test
+    void whatItThrowsComesWithItsClassMessageAndLine() throws Ungradable {
+        try (LoadedSubject there = ticking("throw new IllegalStateException(\"lost\");")) {
+            assertThatThrownBy(() -> member(there).tick())
+                    .isInstanceOfSatisfying(
+                            SubjectThrew.class,
+                            thrown -> assertThat(thrown.type()).isEqualTo("java.lang.IllegalStateException"))
+                    .hasMessage("lost")
+                    .satisfies(thrown ->
+                            assertThat(thrown.getStackTrace()[0].getFileName()).isEqualTo("GossipProtocol.java"));
+        }
+    }
+
+    @Test
+    void aListThatIsHandedOutIsTheSubjectsOwn() throws Ungradable {
+        String members = "    private final List<Member> all = new java.util.ArrayList<>();\n";
+        String text = Sources.doNothingAnd(members)
+                .replace(TICK, "public List<GossipAction> tick() {\n        all.add(me()); return List.of();")
+                .replaceFirst(
+                        "(?s)(public List<Member> allMembers\\(\\) \\{).*?\\}",
+                        "$1 return all; } private Member me() { return new Member(new MemberId(\"x\"), "
+                                + "gossipkit.swim.MemberState.ALIVE, 0, new Address(\"h\", 1), java.util.Map.of(), "
+                                + "java.time.Instant.EPOCH); }");
+        try (LoadedSubject there = SUBJECTS.load(Sources.subject(text))) {
+            MembershipProtocol member = member(there);
+            List<Member> handedOut = member.allMembers();
+            assertThat(handedOut).isEmpty();
+            member.tick();
+            assertThat(handedOut).hasSize(1);
+            handedOut.clear();
+            assertThat(member.allMembers()).isEmpty();
+        }
+    }
+
+    @Test
+    void whatItPrintsIsTheSubjectsOwnWordsAndNoFrame() throws Ungradable {
+        try (LoadedSubject there = ticking("System.out.print(\"hello\"); return List.of();");
+                PrintedOutput printed = new PrintedOutput()) {
+            assertThat(member(there).tick()).isEmpty();
+            assertThat(printed.text()).isEqualTo("hello");
+        }
+    }
+
+    @Test
+    void nullThatIsReturnedArrivesAsNull() throws Ungradable {
+        try (LoadedSubject nothing = ticking("return null;");
+                LoadedSubject holdsNull = ticking("return java.util.Arrays.asList((GossipAction) null);")) {
+            assertThat(member(nothing).tick()).isNull();
+            List<GossipAction> actions = member(holdsNull).tick();
+            assertThat(actions).containsExactly((GossipAction) null);
+        }
+    }
+
+    @Test
+    void aCallThatDoesNotReturnIsNamedWithItsLine() throws Ungradable {
+        try (LoadedSubject there =
+                ticking("while (clock() >= 0) { }\n        return List.of(); } " + "private int clock() { return 1;")) {
+            MembershipProtocol member = member(there);
+            assertThatThrownBy(member::tick)
+                    .isInstanceOf(EndlessCall.class)
+                    .hasMessageMatching("tick\\(\\) of node1 went round the loop at GossipProtocol\\.java:\\d+"
+                            + " ten million times");
+            assertThatThrownBy(member::tick).isInstanceOf(EndlessCall.class);
+            assertThat(member(there).leave()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void whereTheStackEndsDoesNotMakeAMemberLookUnrepeatable() throws Ungradable {
+        String circle = IntStream.range(0, 13)
+                .mapToObj(n -> "} List<GossipAction> m" + n + "() { return m" + (n + 1) % 13 + "();")
+                .collect(Collectors.joining("\n"));
+        try (LoadedSubject there = ticking("return m0();" + circle)) {
+            // The first member has the JVM compile the methods, so the second gets deeper than when it runs again.
+            for (MembershipProtocol member : List.of(member(there), member(there))) {
+                for (int call = 0; call < 20; call++) {
+                    assertThatThrownBy(member::tick).isInstanceOf(StackOverflowError.class);
+                }
+            }
+
+            assertThat(there.instances().findNondeterminism()).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package gossipkit.grading.instructor.authoring;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.TemporaryFolder;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The kit in another JVM, as unlike this one as a user's may be: with another language, time zone, encoding, hash codes
+ * and number of cores. What depends on hash order or on defaults shows there, and not in a second run in one JVM.
+ */
+final class SecondJvm {
+
+    private static final List<String> ELSEWHERE = List.of(
+            "-Duser.language=tr",
+            "-Duser.country=TR",
+            "-Duser.timezone=Asia/Kathmandu",
+            "-Dfile.encoding=ISO-8859-1",
+            "-XX:+UnlockExperimentalVMOptions",
+            "-XX:hashCode=2",
+            "-XX:ActiveProcessorCount=1");
+
+    private SecondJvm() {}
+
+    /**
+     * What a command writes to its {@code --out} there, by the files' names.
+     *
+     * @throws GraderFault if it cannot be run
+     */
+    static Map<String, String> files(String... arguments) {
+        try (TemporaryFolder out = TemporaryFolder.create("verify")) {
+            List<String> all = new ArrayList<>(List.of(arguments));
+            all.addAll(List.of("--out", out.path().toString()));
+            KitProcess.start(ELSEWHERE, all).getInputStream().readAllBytes();
+            Map<String, String> contents = new TreeMap<>();
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(out.path())) {
+                for (Path file : files) {
+                    contents.put(file.getFileName().toString(), Files.readString(file));
+                }
+            }
+            return contents;
+        } catch (IOException e) {
+            throw new GraderFault("the second JVM cannot be heard: " + e.getMessage(), e);
+        }
+    }
+}

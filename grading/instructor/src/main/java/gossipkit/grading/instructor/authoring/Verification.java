@@ -1,0 +1,327 @@
+package gossipkit.grading.instructor.authoring;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.mutation.Samples;
+import gossipkit.grading.report.platform.ReportFiles;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Goes through all that the kit promises, one thing after another. */
+public final class Verification {
+
+    private static final int FAILURES_TOLD_MAX = 10;
+    private static final long SEED = 1;
+    private static final Points UNDESERVED_MAX = Points.of(5);
+    /** More than that are shared among the cores. */
+    private static final int SEEDS_HERE_MAX = 50;
+
+    /** A separate process takes longer, and so do all mutants: they get one seed for so many, and not without end. */
+    private static final int SEEDS_FOR_ONE_COSTLY = 5;
+
+    private static final int COSTLY_MAX = 50;
+
+    private static final int SEEDS_OF_VARIANTS_MAX = 5;
+
+    private final Subjects subjects;
+    private final List<KnownMutant> mutants;
+    private final int seeds;
+    private final Lab lab;
+    private final Subject reference;
+    private final Subject starter;
+    private final Grader outcomes;
+    private final Grader explaining;
+    private final Map<Subject, GradeReport> explained = new HashMap<>();
+    /** Those that mutants were found to make. */
+    private final Set<ClassicMistake> classic = new HashSet<>();
+
+    private Consumer<String> doing = what -> {};
+
+    /**
+     * @param subjects finds, compiles and loads
+     * @param mutants the known mistakes of the lab
+     * @param checks those of the lab
+     * @param seeds with how many seeds the reference is graded; each mutant with a fifth of them, at most 50
+     */
+    public Verification(Subjects subjects, List<KnownMutant> mutants, CheckCatalogue checks, int seeds) {
+        this.subjects = subjects;
+        this.mutants = mutants;
+        this.seeds = seeds;
+        this.lab = checks.lab();
+        this.reference = subjects.reference(lab);
+        this.starter = subjects.starter(lab);
+        this.outcomes = new Grader(checks, SuiteSettings.outcomesOnly());
+        this.explaining = new Grader(checks, SuiteSettings.explaining());
+    }
+
+    /**
+     * Examines all promises.
+     *
+     * @param listener told about each finding as it is made
+     * @param progress told what is being done, in a few words
+     * @return whether all promises are kept
+     * @throws GraderFault if a promise could not be examined
+     */
+    public boolean run(Consumer<Finding> listener, Consumer<String> progress) {
+        return run(
+                List.of(
+                        this::reference,
+                        this::starter,
+                        this::trivialSubjects,
+                        this::variants,
+                        () -> killed(mutants, "each mutant"),
+                        this::classicMistakes,
+                        this::reportsAgree,
+                        this::sameBytesElsewhere,
+                        this::sameInBothIsolations),
+                listener,
+                progress);
+    }
+
+    /**
+     * As {@link #run}, but only what shows that the kit works on this machine: reference, starter, classic mistakes.
+     */
+    public boolean runQuickly(Consumer<Finding> listener, Consumer<String> progress) {
+        List<KnownMutant> ofSheet = mutants.stream()
+                .filter(mutant -> mutant.origin().equals("sheet"))
+                .toList();
+        return run(
+                List.of(this::reference, this::starter, () -> killed(ofSheet, "each mutant with a classic mistake")),
+                listener,
+                progress);
+    }
+
+    private boolean run(List<Supplier<Finding>> examinations, Consumer<Finding> listener, Consumer<String> progress) {
+        boolean kept = true;
+        for (Supplier<Finding> examination : examinations) {
+            String step = "step " + (examinations.indexOf(examination) + 1) + " of " + examinations.size();
+            doing = what -> progress.accept(step + ", " + what);
+            Finding finding = examination.get();
+            listener.accept(finding);
+            kept &= finding.kept();
+        }
+        return kept;
+    }
+
+    private Finding reference() {
+        Progress progress = (done, total) -> doing.accept("seed " + done + " of " + total);
+        List<String> lines = seeds > SEEDS_HERE_MAX ? Soak.inWorkers(lab, SEED, seeds, progress) : soakedHere(progress);
+        List<String> failures =
+                lines.stream().filter(line -> !line.equals(Soak.PASSED)).toList();
+        String some = failures.stream().limit(FAILURES_TOLD_MAX).collect(Collectors.joining("; "));
+        String detail = failures.isEmpty() ? "no failures" : failures.size() + " failed, " + some;
+        return new Finding(
+                "the reference gets 100.0" + (lab.bonus().isPresent() ? " and bonus 100.0" : "") + " with " + seeds
+                        + (seeds == 1 ? " seed" : " seeds"),
+                failures.isEmpty(),
+                detail);
+    }
+
+    private List<String> soakedHere(Progress progress) {
+        List<String> lines = new ArrayList<>();
+        Soak.here(outcomes, load(reference), SEED, seeds, line -> {
+            lines.add(line);
+            progress.ended(lines.size(), seeds);
+        });
+        return lines;
+    }
+
+    private Finding starter() {
+        doing.accept("the starter");
+        GradeReport report = outcomes.grade(load(starter), SEED, Optional.empty());
+        return new Finding(
+                "the starter gets 0.0" + (lab.bonus().isPresent() ? " and bonus 0.0" : ""),
+                isNothing(report),
+                isNothing(report) ? "no check passes" : Soak.told(report));
+    }
+
+    private Finding trivialSubjects() {
+        List<GradeReport> reports = Samples.trivial(lab, subjects.kit(), subjects).stream()
+                .map(sources -> outcomes.grade(load(sources), SEED, Optional.empty()))
+                .toList();
+        boolean kept = isNothing(reports.get(0)) && reports.stream().allMatch(Verification::isNextToNothing);
+        String detail = reports.stream()
+                .map(report -> report.subject() + " "
+                        + report.reason().orElse(report.score().toString()))
+                .collect(Collectors.joining(", "));
+        return new Finding("an empty implementation gets 0 points, trivial ones get at most 5.0", kept, detail);
+    }
+
+    private static boolean isNextToNothing(GradeReport report) {
+        return report.verdict() == Verdict.GRADED && report.score().compareTo(UNDESERVED_MAX) <= 0;
+    }
+
+    private static boolean isNothing(GradeReport report) {
+        boolean nonePasses = report.allItems().stream()
+                .noneMatch(item -> item.checks().stream().anyMatch(CheckReport::passed));
+        return report.verdict() == Verdict.GRADED && nonePasses;
+    }
+
+    /** Several seeds for each: such a class may break a check on few of them. */
+    private Finding variants() {
+        List<SubjectSources> variants = Samples.variants(lab, subjects.kit(), subjects);
+        List<String> accused = new ArrayList<>();
+        for (SubjectSources sources : variants) {
+            LoadedSubject variant = load(sources);
+            for (long seed = SEED; seed < SEED + Math.min(seeds, SEEDS_OF_VARIANTS_MAX); seed++) {
+                GradeReport report = outcomes.grade(variant, seed, Optional.empty());
+                // Some have no bonus.
+                if (!report.score().equals(Points.of(report.maxScore()))) {
+                    accused.add(sources.name() + ", seed " + seed + ": " + Soak.told(report));
+                }
+            }
+        }
+        String detail = accused.isEmpty() ? variants.size() + " of them" : String.join("; ", accused);
+        return new Finding("other right implementations get 100.0 too", accused.isEmpty(), detail);
+    }
+
+    Finding killed(List<KnownMutant> some, String which) {
+        List<String> wrong = new ArrayList<>();
+        for (KnownMutant mutant : some) {
+            doing.accept("mutant " + (some.indexOf(mutant) + 1) + " of " + some.size());
+            flawOf(mutant).ifPresent(flaw -> wrong.add(mutant.id() + " (" + flaw + ")"));
+        }
+        String detail = wrong.isEmpty() ? some.size() + " of " + some.size() : "not " + String.join(", ", wrong);
+        return new Finding(which + " is killed by the item that it declares", wrong.isEmpty(), detail);
+    }
+
+    /**
+     * Only that item is graded, since {@code kit mutants} grades all; but a mistake in the bonus must cost nothing
+     * else.
+     */
+    private Optional<String> flawOf(KnownMutant mutant) {
+        LoadedSubject subject = load(subjects.mutant(mutant));
+        if (mutant.bonus()
+                && !outcomes.grade(new LoadedSubject(subject.name(), lab, subject.instances()), SEED, Optional.empty())
+                        .failures()
+                        .isEmpty()) {
+            return Optional.of("it also fails outside the bonus");
+        }
+        int tried = Math.max(1, Math.min(seeds / SEEDS_FOR_ONE_COSTLY, COSTLY_MAX));
+        return LongStream.range(SEED, SEED + tried)
+                .filter(seed -> !isKilled(subject, mutant.declared(), seed))
+                .mapToObj(seed -> "it passes " + mutant.declared() + " with seed " + seed)
+                .findFirst();
+    }
+
+    private boolean isKilled(LoadedSubject subject, String declared, long seed) {
+        GradeReport report = outcomes.grade(subject, seed, lab.item(declared));
+        classic.addAll(report.classicMistakes());
+        return report.items().stream()
+                .flatMap(item -> item.checks().stream())
+                .anyMatch(check -> check.outcome() == Outcome.FAILED || check.outcome() == Outcome.CRASHED);
+    }
+
+    /** The mutants have just been graded: what they are told of is what learners are told of. */
+    private Finding classicMistakes() {
+        List<String> unmade = lab.classicMistakes().stream()
+                .filter(mistake -> !classic.contains(mistake))
+                .map(ClassicMistake::toString)
+                .toList();
+        String detail = unmade.isEmpty()
+                ? lab.classicMistakes().size() + " of " + lab.classicMistakes().size()
+                : "no mutant makes " + String.join(", ", unmade);
+        return new Finding("each classic mistake is noticed, and nobody passes with it", unmade.isEmpty(), detail);
+    }
+
+    private Finding reportsAgree() {
+        List<GradeReport> reports =
+                Stream.of(starter, reference, mutant(0)).map(this::explained).toList();
+        List<String> found = Stream.concat(reports.stream(), Agreement.ungraded(reports.get(0)))
+                .flatMap(report -> Agreement.disagreements(report).stream()
+                        .map(one -> report.subject() + " " + report.verdict() + ": " + one))
+                .toList();
+        String detail = found.isEmpty() ? "the same numbers in each" : found.get(0);
+        return new Finding("all report files of a grade agree", found.isEmpty(), detail);
+    }
+
+    private Finding sameBytesElsewhere() {
+        List<String> different = Stream.of(reference, mutant(0))
+                .flatMap(subject -> differentElsewhere(subject).stream())
+                .toList();
+        String detail = different.isEmpty() ? "equal" : "other bytes in " + String.join(" and ", different);
+        return new Finding("a second JVM writes the same bytes", different.isEmpty(), detail);
+    }
+
+    private List<String> differentElsewhere(Subject subject) {
+        doing.accept(subject.argument() + " in a second JVM");
+        Map<String, String> elsewhere = SecondJvm.files("grade", subject.argument(), "--seed", Long.toString(SEED));
+        return ReportFiles.of(explained(subject), subject.argument(), 1).entrySet().stream()
+                .filter(file -> !file.getValue().equals(elsewhere.get(file.getKey())))
+                .map(file -> subject.argument() + " " + file.getKey())
+                .toList();
+    }
+
+    private Finding sameInBothIsolations() {
+        int grades = Math.min(1 + seeds / SEEDS_FOR_ONE_COSTLY, COSTLY_MAX);
+        List<String> different = new ArrayList<>();
+        try (EqualIsolations isolations = new EqualIsolations(subjects, explaining)) {
+            for (int done = 0; done < grades; done++) {
+                doing.accept("pair of grades " + (done + 1) + " of " + grades);
+                // By turns, so that reports with failures are compared too.
+                Subject subject = done % 2 == 0 ? reference : mutant(done / 2);
+                if (!isolations.holdFor(subject, SEED + done)) {
+                    different.add(subject.argument() + " with seed " + (SEED + done));
+                }
+            }
+        } catch (Ungradable why) {
+            throw why.asFault();
+        }
+        String detail = different.isEmpty() ? grades + " grades compared" : "not for " + String.join(", ", different);
+        return new Finding("reports are the same with each isolation", different.isEmpty(), detail);
+    }
+
+    /** The report with every failure explained; two promises are about the same ones. */
+    private GradeReport explained(Subject subject) {
+        doing.accept(subject.argument());
+        return explained.computeIfAbsent(subject, name -> explaining.grade(load(name), SEED, Optional.empty()));
+    }
+
+    /** One whose report has failures in it. */
+    private Subject mutant(int number) {
+        return subjects.mutant(mutants.get(number % mutants.size()));
+    }
+
+    private LoadedSubject load(Subject subject) {
+        try {
+            return subjects.load(subject.sources());
+        } catch (Ungradable why) {
+            throw why.asFault();
+        }
+    }
+
+    private LoadedSubject load(SubjectSources sources) {
+        doing.accept(sources.name());
+        try {
+            return subjects.load(sources);
+        } catch (Ungradable why) {
+            throw why.asFault();
+        }
+    }
+}

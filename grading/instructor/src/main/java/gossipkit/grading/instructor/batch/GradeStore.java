@@ -1,0 +1,93 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The grades that a batch keeps for the next call, a file for each key. Only one batch at a time can have it open. */
+final class GradeStore implements AutoCloseable {
+
+    private final Path out;
+    private final KeptFolder kept;
+    private final FileChannel lockFile;
+
+    /**
+     * @param notices told why kept grades cannot be used
+     * @throws UsageError if the folder for results cannot be written to, or another batch is writing to it
+     */
+    GradeStore(BatchOrder order, Consumer<String> notices) {
+        this.out = order.out();
+        Path folder = order.seed().hidden() ? order.privateOut().resolve(BatchOrder.KEPT) : order.kept();
+        this.kept = new KeptFolder(folder, notices);
+        this.lockFile = lock(out);
+    }
+
+    /** The system forgets the lock when this process ends, however it does. */
+    private static FileChannel lock(Path out) {
+        try {
+            FileChannel file =
+                    FileChannel.open(out.resolve("batch.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (isLocked(file)) {
+                return file;
+            }
+            file.close();
+        } catch (IOException e) {
+            throw OutputFolder.unwritable(out, e);
+        }
+        throw new UsageError("another batch is writing to " + out + ": wait for it, or choose another folder");
+    }
+
+    private static boolean isLocked(FileChannel file) throws IOException {
+        try {
+            return file.tryLock() != null;
+        } catch (OverlappingFileLockException inThisProcess) {
+            return false;
+        }
+    }
+
+    /** The grade that an earlier call has kept for that job, if it is there and intact. */
+    Optional<TimedReport> find(Job job) {
+        return kept.find(job.key().fileName(), TimedReport.class, job.names());
+    }
+
+    /** Says so if these jobs have to be graded because the kit has changed since an earlier call. */
+    void tellIfOutdated(List<Job> open) {
+        Set<String> names = Set.copyOf(kept.names());
+        Set<String> ofAnySuite = names.stream().map(GradeKey::withoutSuite).collect(Collectors.toSet());
+        boolean gradedBefore = open.stream()
+                .map(job -> job.key().fileName())
+                .anyMatch(name -> !names.contains(name) && ofAnySuite.contains(GradeKey.withoutSuite(name)));
+        // Another version may also hash the same submission differently.
+        List<String> grades =
+                names.stream().filter(name -> name.matches("[0-9a-f]{64}-.*")).toList();
+        boolean allOutdated = !open.isEmpty()
+                && !grades.isEmpty()
+                && grades.stream().noneMatch(open.get(0).key()::hasSuiteOf);
+        if (gradedBefore || allOutdated) {
+            kept.tellOutdated("the submissions");
+        }
+    }
+
+    /** Keeps it for later calls. */
+    void keep(GradeKey key, TimedReport graded) {
+        kept.keep(key.fileName(), graded);
+    }
+
+    @Override
+    public void close() {
+        try {
+            lockFile.close();
+        } catch (IOException e) {
+            throw OutputFolder.unwritable(out, e);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.submission.Ungradable;
+import java.util.List;
+
+/** Those who grade what a batch has no grade of yet, wherever they are. */
+@FunctionalInterface
+public interface Graders {
+
+    /** Where their results go, from any thread. */
+    interface Answers {
+
+        void graded(Job job, TimedReport report);
+
+        /** Nobody can grade that one. */
+        void ungradable(Job job, Ungradable why);
+
+        /** Something that the user should know, in a line. */
+        void notice(String text);
+    }
+
+    /** The process is about to end, and the batch with it: what happens to workers now means nothing. */
+    final class Stopped extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        public Stopped() {
+            super("the batch was stopped");
+        }
+    }
+
+    /**
+     * Returns when each job has its answer.
+     *
+     * @param jobs each with another key
+     * @throws Stopped if this process is ending
+     */
+    void grade(List<Job> jobs, Answers answers);
+}

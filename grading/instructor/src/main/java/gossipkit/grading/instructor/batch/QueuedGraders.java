@@ -1,0 +1,82 @@
+package gossipkit.grading.instructor.batch;
+
+import com.github.kagkarlsson.scheduler.SchedulerClient;
+import com.github.kagkarlsson.scheduler.task.TaskInstance;
+import gossipkit.grading.core.base.ShutdownHook;
+import gossipkit.grading.core.submission.Ungradable;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntConsumer;
+
+/** Graders on any number of machines: leaves jobs in the queue, and collects what workers make of them. */
+public final class QueuedGraders implements Graders {
+
+    private final GradeQueue queue;
+    private final GradeTable grades;
+    private final SchedulerClient jobs;
+    private final IntConsumer waiting;
+    private final Runnable interrupted;
+
+    /**
+     * @param queue stays the caller's to close
+     * @param waiting told how many jobs now wait for workers, if there are any
+     * @param interrupted told if this process ends before they are done
+     */
+    public QueuedGraders(GradeQueue queue, IntConsumer waiting, Runnable interrupted) {
+        this.queue = queue;
+        this.waiting = waiting;
+        this.interrupted = interrupted;
+        this.grades = queue.grades();
+        this.jobs = SchedulerClient.Builder.create(queue.database())
+                .tableName(GradeQueue.JOBS)
+                .serializer(new JobSerializer())
+                .build();
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * @throws gossipkit.grading.core.base.GraderFault if the queue stays away: workers go on, and another call collects
+     */
+    @Override
+    public void grade(List<Job> wanted, Answers answers) {
+        Map<GradeKey, Job> open = new LinkedHashMap<>();
+        wanted.forEach(job -> open.put(job.key(), job));
+        Retry retry = queue.retry(answers::notice);
+        try (ShutdownHook end = new ShutdownHook(interrupted)) {
+            retry.run(() -> grades.forgetUnusable(open, answers));
+            retry.run(() -> grades.collect(open, answers));
+            retry.run(() -> leaveAll(open, answers));
+            if (!open.isEmpty()) {
+                waiting.accept(open.size());
+            }
+            while (!open.isEmpty()) {
+                Retry.pause();
+                retry.run(() -> grades.collect(open, answers));
+            }
+        }
+    }
+
+    /** Leaves jobs in the queue; one that is there already, for this batch or another, stays the only one. */
+    private void leaveAll(Map<GradeKey, Job> open, Answers answers) {
+        // Long due, in this order, whatever the clocks of the machines say.
+        Instant due = Instant.EPOCH;
+        for (Job job : List.copyOf(open.values())) {
+            try {
+                jobs.scheduleIfNotExists(task(job), due);
+                due = due.plusMillis(1);
+            } catch (Ungradable why) {
+                open.remove(job.key());
+                answers.ungradable(job, why);
+            }
+        }
+    }
+
+    private static TaskInstance<GradeRequest> task(Job job) throws Ungradable {
+        GradeKey key = job.key();
+        String kind = GradeQueue.taskName(key.suite(), key.seed().fingerprint());
+        return new TaskInstance<>(kind, key.fileName(), job.request());
+    }
+}

@@ -1,0 +1,141 @@
+package gossipkit.grading.instructor.classroom;
+
+import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.instructor.classroom.Teams.Team;
+import java.util.List;
+
+/** Finds whose a submission is. Where its name has an id and a name, both must agree with the roster. */
+final class Authorship {
+
+    private static final String RENAME = "rename it to the id or e-mail address of its author";
+    private static final String ADD_TEAMS = "if it is a team's, add a column Group to the roster, or use --groups";
+
+    /** From so many downloads on, numbers that never fit are numbers of another kind, and no mistake. */
+    private static final int OTHER_NUMBERS_MIN = 3;
+
+    private final Roster roster;
+    private final Numbering numbering;
+
+    /** How the numbers in the names of downloads relate to the ids of the roster. */
+    private enum Numbering {
+        SAME,
+        DIFFERENT,
+        UNKNOWN
+    }
+
+    Authorship(Roster roster, List<Submission> all) {
+        this.roster = roster;
+        this.numbering = roster.is(RosterFormat.PLAIN) ? numberingOf(all) : Numbering.SAME;
+    }
+
+    /** A plain roster may have the platform's numbers, or student numbers. Learners with unique names show which. */
+    private Numbering numberingOf(List<Submission> all) {
+        int fitting = 0;
+        int others = 0;
+        for (Submission download : all) {
+            List<Learner> named = roster.withDownloadName(DownloadName.learnerOf(download));
+            if (download.learnerId().isPresent() && named.size() == 1) {
+                if (roster.withId(download.learnerId().get()).contains(named.get(0))) {
+                    fitting++;
+                } else {
+                    others++;
+                }
+            }
+        }
+        if (fitting > Math.max(1, others)) {
+            return Numbering.SAME;
+        }
+        return others >= OTHER_NUMBERS_MIN ? Numbering.DIFFERENT : Numbering.UNKNOWN;
+    }
+
+    /** A doubt also says what to do. */
+    Match of(Submission submission) {
+        String name = submission.name();
+        if (roster.format().isEmpty()) {
+            return Match.of(roster.withExactly(name).stream()
+                    .filter(learner -> learner.toString().equals(name))
+                    .toList());
+        }
+        if (DownloadName.isAnonymous(name)) {
+            return Match.unclear(
+                    List.of(),
+                    "is anonymous, and Canvas's export does not say whose it is: download the submissions again"
+                            + " when Canvas shows the names");
+        }
+        return submission
+                .learnerId()
+                .map(id -> ofDownload(DownloadName.learnerOf(submission), id))
+                .orElseGet(() -> advised(new TypedNames(roster).find(name), renaming()));
+    }
+
+    private Match ofDownload(String name, String id) {
+        Match person = ofPerson(name, id);
+        List<Team> teams = roster.teams().named(name);
+        if (teams.isEmpty()) {
+            boolean mayBeTeam = roster.teams().isEmpty()
+                    && roster.withDownloadName(name).isEmpty()
+                    && !RosterFormat.isHiddenName(name);
+            return advised(person, mayBeTeam ? ADD_TEAMS + "; or else " + RENAME : renaming());
+        }
+        // The number of a team says nothing of a learner who has the same one.
+        Match team = (person.isSure() ? person : Match.of(List.of())).orTeam(teams);
+        // Moodle writes the number of the team, Canvas that of one member.
+        if (team.isSure()
+                && roster.is(RosterFormat.CANVAS)
+                && Match.common(team.learners(), owners(id)).isEmpty()) {
+            return Match.unclear(
+                    Match.union(team.learners(), owners(id)),
+                    "has the name of a team, but its id is not that of a member: correct the teams");
+        }
+        return advised(team, "give each team a name of its own");
+    }
+
+    private Match ofPerson(String name, String id) {
+        List<Learner> named = roster.withDownloadName(name);
+        List<Learner> owners = owners(id);
+        if (numbering != Numbering.SAME) {
+            boolean contradicts = numbering == Numbering.UNKNOWN
+                    && !named.isEmpty()
+                    && !owners.isEmpty()
+                    && Match.common(named, owners).isEmpty();
+            return contradicts ? TypedNames.contradiction(named, owners) : Match.of(named);
+        }
+        boolean hidden = roster.is(RosterFormat.MOODLE) && RosterFormat.isHiddenName(name);
+        List<Learner> agreeing = owners.stream()
+                .filter(owner -> hidden || named.contains(owner) || named.isEmpty() && owner.answersTo(name))
+                .toList();
+        if (!agreeing.isEmpty() || owners.isEmpty() && named.isEmpty()) {
+            return Match.of(agreeing);
+        }
+        return disagreement(named, owners);
+    }
+
+    private Match disagreement(List<Learner> named, List<Learner> owners) {
+        if (owners.isEmpty()) {
+            return Match.unclear(named, "has the name of " + named.get(0).name() + ", but another id");
+        }
+        if (!named.isEmpty()) {
+            return TypedNames.contradiction(named, owners);
+        }
+        Learner owner = owners.get(0);
+        return Match.unclear(
+                owners,
+                "has the id of " + roster.labelOf(owner)
+                        + (owner.named() ? ", but another name" : ", but the roster has no name to confirm it"));
+    }
+
+    /** Those to whom the platform may have given that number. */
+    private List<Learner> owners(String id) {
+        return roster.withId(id).stream()
+                .filter(learner -> learner.id().isEmpty() || learner.id().equals(id))
+                .toList();
+    }
+
+    private String renaming() {
+        return roster.teams().isEmpty() ? RENAME : RENAME + ", or to the name of its team on the roster";
+    }
+
+    private static Match advised(Match match, String advice) {
+        return new Match(match.learners(), match.doubt().map(doubt -> doubt + ": " + advice));
+    }
+}

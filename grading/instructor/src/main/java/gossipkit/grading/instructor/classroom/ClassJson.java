@@ -1,0 +1,105 @@
+package gossipkit.grading.instructor.classroom;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.instructor.classroom.ClassReport.Row;
+import java.util.List;
+import java.util.function.Function;
+
+/** {@code class.json}: its keys and their order are a contract. No times: the same grades give the same bytes. */
+final class ClassJson {
+
+    /** For what is written component by component. */
+    private static final JsonMapper MAPPER = new JsonMapper();
+
+    private ClassJson() {}
+
+    static String of(ClassReport report) {
+        ObjectNode root = object();
+        root.put("schema", ClassReport.SCHEMA);
+        root.put("kit", report.setting().kit());
+        root.put("exercise", report.setting().lab().id());
+        root.set("seed", JsonText.seed(report.setting().seed()));
+        root.put("isolation", report.setting().isolation());
+        root.put("anonymous", report.setting().anonymous());
+        root.put("total", report.rows().size());
+        root.set("verdicts", MAPPER.valueToTree(report.verdicts()));
+        root.set("attention", MAPPER.valueToTree(report.attention()));
+        root.set("scores", tree(report.setting().lab(), report.scores()));
+        root.put("graded", report.graded());
+        root.set("shared", MAPPER.valueToTree(report.shared()));
+        root.set("items", array(report.items(), ClassJson::tree));
+        root.set("bonus", array(report.bonus(), standing -> tree(standing).put("tried", standing.graded())));
+        root.set("rules", array(report.rules(), ClassJson::tree));
+        report.withoutMutants().ifPresent(why -> root.put("withoutMutants", why));
+        root.set("mutants", MAPPER.valueToTree(report.mutants()));
+        root.set("similar", MAPPER.valueToTree(report.alike()));
+        root.set("submissions", array(report.rows(), ClassJson::tree));
+        return JsonText.of(root);
+    }
+
+    private static ObjectNode tree(Lab lab, Scores scores) {
+        ObjectNode tree = object();
+        tree.put("count", scores.count());
+        tree.put("passMark", lab.passMark());
+        tree.put("passed", scores.passed());
+        scores.spread()
+                .ifPresent(spread -> tree.put("lowerQuartile", spread.lower().doubleValue())
+                        .put("median", spread.median().doubleValue())
+                        .put("upperQuartile", spread.upper().doubleValue())
+                        .put("mean", spread.mean().doubleValue()));
+        tree.set("histogram", MAPPER.valueToTree(scores.histogram()));
+        return tree;
+    }
+
+    private static ObjectNode tree(ItemStanding item) {
+        return object().put("id", item.item().id())
+                .put("maxPoints", item.item().points())
+                .put("mean", item.mean().doubleValue())
+                .put("full", item.full())
+                .put("zero", item.zero());
+    }
+
+    private static ObjectNode tree(RuleStanding standing) {
+        ObjectNode rule = object();
+        rule.put("id", standing.rule().id());
+        rule.put("text", standing.rule().sentence());
+        rule.put("submissions", standing.submissions());
+        ObjectNode example = rule.putObject("example");
+        example.put("check", standing.example().check());
+        example.put("message", standing.example().message());
+        standing.example().diagram().ifPresent(diagram -> example.put("trace", diagram));
+        return rule;
+    }
+
+    private static ObjectNode tree(Row row) {
+        Entry entry = row.entry();
+        ObjectNode tree = object();
+        tree.put("name", entry.name());
+        entry.folder().ifPresent(folder -> tree.put("folder", folder));
+        tree.put("verdict", entry.verdict().name());
+        if (entry.counts()) {
+            tree.put("score", entry.score().value());
+        }
+        entry.bonus().ifPresent(bonus -> tree.put("bonus", bonus.value()));
+        tree.put("passed", entry.passed());
+        tree.set("failed", MAPPER.valueToTree(entry.failed()));
+        tree.set("sameChecksAs", MAPPER.valueToTree(row.likeness().exact()));
+        tree.set("nearlySameChecksAs", MAPPER.valueToTree(row.likeness().near()));
+        return tree;
+    }
+
+    private static ObjectNode object() {
+        return JsonNodeFactory.instance.objectNode();
+    }
+
+    private static <T> ArrayNode array(List<T> all, Function<T, ObjectNode> tree) {
+        ArrayNode array = JsonNodeFactory.instance.arrayNode();
+        all.forEach(one -> array.add(tree.apply(one)));
+        return array;
+    }
+}

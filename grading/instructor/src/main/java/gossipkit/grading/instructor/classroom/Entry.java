@@ -1,0 +1,149 @@
+package gossipkit.grading.instructor.classroom;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.report.text.NotGraded;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What a class report knows of one submission. Its report itself would be too large to hold for all of them.
+ *
+ * @param name the submission's name, safe to print
+ * @param folder the name of the folder with its reports, or nothing if that is not to be told
+ * @param verdict whether there is a grade
+ * @param reason why there is none, in a line; it may tell the submission's name
+ * @param passed whether it passed
+ * @param score all points but those of the bonus
+ * @param items the points of each item, in the rubric's order, with those of the bonus if it was tried
+ * @param failed the ids of the checks that did not pass, in the catalogue's order
+ * @param mistakes those of them that did not stop at a TODO, the one that its report shows first at the beginning
+ * @param rules the rules that the failed checks are about
+ * @param sources what of its sources can be compared, if they could be read
+ * @param millis how long grading it took, if that is known
+ */
+public record Entry(
+        String name,
+        Optional<String> folder,
+        Verdict verdict,
+        Optional<String> reason,
+        boolean passed,
+        Points score,
+        Map<Item, Points> items,
+        List<String> failed,
+        List<String> mistakes,
+        Set<Rule> rules,
+        Optional<Sources> sources,
+        OptionalLong millis) {
+
+    private static final int NAME_CHARS_MAX = 200;
+
+    /**
+     * What tells sources apart.
+     *
+     * @param hash of all of them
+     * @param prints of what the submission's author wrote
+     */
+    public record Sources(String hash, Prints prints) {}
+
+    /** Makes the name safe to print. */
+    public Entry {
+        name = Harmless.line(name, NAME_CHARS_MAX);
+        failed = List.copyOf(failed);
+    }
+
+    /** What that report says. */
+    public static Entry of(
+            String name, String folder, GradeReport report, Optional<Sources> sources, OptionalLong millis) {
+        List<CheckReport> failures = failures(report);
+        Set<Rule> rules = new TreeSet<>();
+        failures.forEach(check -> rules.addAll(check.rules()));
+        Map<Item, Points> items = new TreeMap<>();
+        report.allItems().forEach(item -> items.put(item.item(), item.points()));
+        return new Entry(
+                name,
+                Optional.of(folder),
+                report.verdict(),
+                report.reason()
+                        .filter(why -> report.verdict() != Verdict.GRADED)
+                        .flatMap(why -> why.lines().findFirst()),
+                report.passed(),
+                report.score(),
+                items,
+                failures.stream().map(CheckReport::id).toList(),
+                report.mistakes().stream().map(CheckReport::id).toList(),
+                rules,
+                sources,
+                millis);
+    }
+
+    /** The checks that a submission is to answer for: where there is no grade, none has run. */
+    static List<CheckReport> failures(GradeReport report) {
+        return report.verdict() == Verdict.GRADED
+                ? report.items().stream()
+                        .map(ItemReport::failures)
+                        .flatMap(List::stream)
+                        .toList()
+                : List.of();
+    }
+
+    /** Whether the checks have run. */
+    public boolean isGraded() {
+        return verdict == Verdict.GRADED;
+    }
+
+    /** Why there is no grade, in a line. Where nothing usable was found, the reason says it all. */
+    String whyNoGrade() {
+        String title = NotGraded.title(verdict).replace("not graded: ", "");
+        return reason.map(why -> verdict == Verdict.NOT_FOUND ? why : title + ": " + why)
+                .orElse(title);
+    }
+
+    /** The points of the bonus, if it was tried. */
+    public Optional<Points> bonus() {
+        return items.keySet().stream().filter(Item::bonus).map(items::get).reduce(Points::plus);
+    }
+
+    /** The score as it is written; nothing where there is none. */
+    public String scoreText() {
+        return counts() ? score.toString() : "";
+    }
+
+    /** The points of the bonus as they are written; nothing where it was not tried. */
+    public String bonusText() {
+        return bonus().map(Points::toString).orElse("");
+    }
+
+    /** Whether the score counts, see {@link Verdict#hasScore()}. */
+    public boolean counts() {
+        return verdict.hasScore();
+    }
+
+    /** The same under another name, with nothing that tells whose it is. */
+    Entry named(String another) {
+        return new Entry(
+                another,
+                Optional.empty(),
+                verdict,
+                Optional.empty(),
+                passed,
+                score,
+                items,
+                failed,
+                mistakes,
+                rules,
+                sources,
+                millis);
+    }
+}

@@ -1,0 +1,55 @@
+package gossipkit.grading.instructor.classroom;
+
+import gossipkit.grading.core.diagram.Diagram;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.Message;
+import gossipkit.grading.core.result.Outcome;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * How a rule was broken, once, by nobody in particular.
+ *
+ * @param check the id of the check that noticed
+ * @param message what was expected and found
+ * @param run what happened, if there is a run; drawn only when somebody reads it, since few examples are kept
+ * @param ofThatRule whether it was this rule that was broken, and not another that the same check looks at
+ */
+public record Example(String check, String message, Optional<Diagram> run, boolean ofThatRule) {
+
+    /** The less there is to read, the better; then any order that does not depend on who was graded first. */
+    static final Comparator<Example> SMALLEST_FIRST = Comparator.comparing((Example example) -> !example.ofThatRule)
+            .thenComparing(example -> example.run.isEmpty())
+            .thenComparing(example -> example.run.map(Diagram::height).orElse(0))
+            .thenComparing(example -> example.message.length())
+            .thenComparing(Example::check)
+            .thenComparing(Example::message)
+            .thenComparing(example -> example.run.map(Diagram::toString).orElse(""));
+
+    /** Of whatever rule. */
+    static Example of(CheckReport failure) {
+        return new Example(failure.id(), message(failure), failure.diagram(), failure.outcome() == Outcome.FAILED);
+    }
+
+    static Example of(CheckReport failure, Rule rule) {
+        boolean ofThatRule = failure.outcome() == Outcome.FAILED
+                && failure.message().flatMap(Message::rule).filter(rule::equals).isPresent();
+        return new Example(failure.id(), message(failure), failure.diagram(), ofThatRule);
+    }
+
+    /** The run as text, if there is one. */
+    public Optional<String> diagram() {
+        return run.map(Diagram::text);
+    }
+
+    /** What was thrown are the author's own words, and may tell who that is. */
+    private static String message(CheckReport failure) {
+        return switch (failure.outcome()) {
+            case FAILED -> failure.message().map(Message::text).orElse("");
+            case CRASHED -> "the submission threw an exception";
+            case TIMED_OUT -> "the submission did not return in time";
+            default -> "the check did not run to its end";
+        };
+    }
+}

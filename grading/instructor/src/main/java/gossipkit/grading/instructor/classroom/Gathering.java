@@ -1,0 +1,86 @@
+package gossipkit.grading.instructor.classroom;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.instructor.classroom.Entry.Sources;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/**
+ * What is needed of all reports for that of the class, taken from each as it comes, in whatever order, on any thread.
+ */
+public final class Gathering {
+
+    /** Different names may look the same once they are safe to print; folders are always different. */
+    private static final Comparator<Entry> ORDER = Comparator.comparing(Entry::name)
+            .thenComparing(entry -> entry.folder().orElse(""));
+
+    private static final BinaryOperator<Example> SMALLER = BinaryOperator.minBy(Example.SMALLEST_FIRST);
+
+    private final Fingerprinting fingerprinting;
+    private final List<Entry> entries = new ArrayList<>();
+    private final Map<Rule, Example> examples = new TreeMap<>();
+    private final Map<String, Example> mistakes = new TreeMap<>();
+    private final List<AlikeSources.Known> known = new ArrayList<>();
+
+    /** @param starter the texts of what everybody was given */
+    public Gathering(Collection<String> starter) {
+        fingerprinting = new Fingerprinting(starter);
+    }
+
+    /**
+     * What of a submission's sources can be compared.
+     *
+     * @param hash of all of them
+     * @param texts of its files
+     */
+    public Sources sources(String hash, Collection<String> texts) {
+        return new Sources(hash, fingerprinting.of(texts));
+    }
+
+    /** Adds sources that submissions may have been copied from, by the texts of their files. */
+    public synchronized void compareWith(String name, Collection<String> texts) {
+        known.add(new AlikeSources.Known(Harmless.line(name, Harmless.CHARS_MAX), fingerprinting.of(texts)));
+    }
+
+    /** Adds a submission with the report that its entry was made of. */
+    public synchronized void add(Entry entry, GradeReport report) {
+        entries.add(entry);
+        report.mistakes().forEach(failure -> mistakes.merge(failure.id(), Example.of(failure), SMALLER));
+        for (CheckReport failure : Entry.failures(report)) {
+            failure.rules().forEach(rule -> examples.merge(rule, Example.of(failure, rule), SMALLER));
+        }
+    }
+
+    /** Whether anybody fails anything, and so can be compared with the known mutants. */
+    public synchronized boolean hasFailures() {
+        return !examples.isEmpty();
+    }
+
+    /** All so far, sorted by name. */
+    synchronized List<Entry> entries() {
+        return entries.stream().sorted(ORDER).toList();
+    }
+
+    /** The smallest example of each rule. */
+    synchronized Map<Rule, Example> examples() {
+        return Collections.unmodifiableMap(new TreeMap<>(examples));
+    }
+
+    /** The smallest failure of each check, by its id. */
+    synchronized Map<String, Example> mistakes() {
+        return new TreeMap<>(mistakes);
+    }
+
+    synchronized List<AlikeSources.Known> known() {
+        return List.copyOf(known);
+    }
+}

@@ -1,0 +1,66 @@
+package gossipkit.grading.instructor.classroom;
+
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.Points;
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * How the graded submissions did at one item.
+ *
+ * @param item which item
+ * @param graded how many submissions
+ * @param tenths ten times the points that they earned together
+ * @param full how many earned all points
+ * @param zero how many earned none
+ */
+public record ItemStanding(Item item, int graded, long tenths, int full, int zero) {
+
+    /** The items of the exercise, the hardest first. */
+    static List<ItemStanding> of(List<Entry> graded) {
+        return of(false, graded);
+    }
+
+    /** The items of the bonus, the hardest first; none if nobody tried it. */
+    static List<ItemStanding> ofBonus(List<Entry> graded) {
+        return of(
+                true, graded.stream().filter(entry -> entry.bonus().isPresent()).toList());
+    }
+
+    private static List<ItemStanding> of(boolean bonus, List<Entry> graded) {
+        return graded.stream()
+                .flatMap(entry -> entry.items().keySet().stream())
+                .filter(item -> item.bonus() == bonus)
+                .distinct()
+                .map(item -> of(item, graded))
+                .sorted(Comparator.comparingDouble(ItemStanding::success).thenComparing(ItemStanding::item))
+                .toList();
+    }
+
+    private static ItemStanding of(Item item, List<Entry> graded) {
+        List<Points> points = graded.stream()
+                .map(entry -> entry.items().getOrDefault(item, Points.ZERO))
+                .toList();
+        return new ItemStanding(
+                item,
+                points.size(),
+                points.stream().mapToLong(Points::tenths).sum(),
+                (int) points.stream().filter(Points.of(item.points())::equals).count(),
+                (int) points.stream().filter(Points.ZERO::equals).count());
+    }
+
+    private double success() {
+        return (double) tenths / item.points();
+    }
+
+    /** The mean of their points, to two decimals. */
+    public BigDecimal mean() {
+        return Spread.mean(tenths, graded);
+    }
+
+    /** What they could have earned together, ten times. */
+    public long tenthsMax() {
+        return (long) Points.of(item.points()).tenths() * graded;
+    }
+}

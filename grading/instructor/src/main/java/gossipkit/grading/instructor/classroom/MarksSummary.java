@@ -1,0 +1,91 @@
+package gossipkit.grading.instructor.classroom;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.instructor.classroom.Gradebook.Problem;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The last lines on the screen: what to look at, and totals that an instructor can check at a glance.
+ *
+ * @param column where the marks go; empty without a roster
+ * @param strangers the submissions whose authors are not clear
+ */
+record MarksSummary(Roster roster, Optional<MarkColumn> column, List<LearnerResult> results, List<Problem> strangers) {
+
+    private static final int LIST_LINES_MAX = 10;
+    private static final int LINE_CHARS_MAX = 400;
+
+    String text(Path out) {
+        List<String> lines = new ArrayList<>();
+        lines.add("marks: " + out.resolve(Gradebook.MARKS));
+        column.ifPresent(present -> lines.add("to import into the platform: " + out.resolve(Gradebook.IMPORT)));
+        List<Problem> unmarked = problems(result -> result.mark().isEmpty());
+        List<Problem> kept = problems(result -> result.mark().isPresent());
+        list("no mark for ", strangers, lines);
+        list("no mark for ", unmarked, lines);
+        list("not written for ", kept, lines);
+        if (!strangers.isEmpty()
+                && roster.is(RosterFormat.PLAIN)
+                && results.stream().allMatch(result -> result.submissions().isEmpty())) {
+            lines.add("no submission fits anybody. Check the header: " + Roster.LAYOUT.advice());
+        }
+        lines.add("");
+        lines.add(written());
+        if (!kept.isEmpty()) {
+            lines.add(counted(kept.size(), "mark is", "marks are")
+                    + " not written, because the column has other marks: check that it is the right one, then add"
+                    + " --overwrite");
+        }
+        lines.add(counted(unmarked.size(), "learner has", "learners have") + " no mark");
+        column.ifPresent(
+                present -> lines.add(counted(strangers.size(), "submission fits", "submissions fit") + " nobody"));
+        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+    }
+
+    /** Those who only handed in nothing come last, so that a cut list still shows what needs work. */
+    private List<Problem> problems(Predicate<LearnerResult> kind) {
+        return results.stream()
+                .filter(result -> !result.isWritten())
+                .filter(kind)
+                .map(result -> result.problemIn(roster))
+                .sorted(Comparator.comparing(problem -> problem.reason().equals(Gradebook.NOTHING)))
+                .toList();
+    }
+
+    private static void list(String prefix, List<Problem> problems, List<String> lines) {
+        problems.stream()
+                .limit(LIST_LINES_MAX)
+                .forEach(problem -> lines.add(Harmless.line(prefix + problem, LINE_CHARS_MAX)));
+        if (problems.size() > LIST_LINES_MAX) {
+            lines.add("... and " + (problems.size() - LIST_LINES_MAX) + " more: see " + Gradebook.MARKS);
+        }
+    }
+
+    private String written() {
+        List<LearnerResult> written =
+                results.stream().filter(LearnerResult::isWritten).toList();
+        long zeros = written.stream()
+                .filter(result -> result.mark().orElseThrow().points().equals(Points.ZERO))
+                .count();
+        long withoutSubmission = written.stream()
+                .filter(result -> result.submissions().isEmpty())
+                .count();
+        String place = column.map(MarkColumn::toString).orElse(Gradebook.MARKS + ", out of 100");
+        return counted(written.size(), "mark", "marks") + " written to " + Harmless.part(place, LINE_CHARS_MAX)
+                + (zeros == 0 ? "" : "; " + counted(zeros, "is", "are") + " 0")
+                + (withoutSubmission == 0
+                        ? ""
+                        : "; " + counted(withoutSubmission, "is", "are") + " from --adjust, without a submission");
+    }
+
+    private static String counted(long count, String one, String several) {
+        return count + " " + (count == 1 ? one : several);
+    }
+}

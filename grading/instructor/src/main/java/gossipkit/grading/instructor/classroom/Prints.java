@@ -1,0 +1,51 @@
+package gossipkit.grading.instructor.classroom;
+
+import java.util.Collection;
+
+/** The fingerprints of one submission's own code. */
+public final class Prints {
+
+    private static final int PERCENT = 100;
+
+    /** So many are not found in other code by chance: some hundred lines. */
+    private static final int LONG_MIN = 150;
+
+    private final long[] sorted;
+
+    Prints(Collection<Long> hashes) {
+        sorted = hashes.stream().mapToLong(Long::longValue).sorted().distinct().toArray();
+    }
+
+    /** How many there are: about one for every six tokens. */
+    public int count() {
+        return sorted.length;
+    }
+
+    /**
+     * How alike two are, in percent, rounded down. Of two long ones, that is what they share of the shorter one: added
+     * or missing files hide no copy.
+     */
+    public int percentAlike(Prints other) {
+        int shorter = Math.min(sorted.length, other.sorted.length);
+        return shorter >= LONG_MIN ? shared(other) * PERCENT / shorter : percentOfBoth(other);
+    }
+
+    /** Twice what they share, in percent of what both have, rounded down. Without any prints nothing is alike. */
+    public int percentOfBoth(Prints other) {
+        int all = sorted.length + other.sorted.length;
+        return all == 0 ? 0 : 2 * shared(other) * PERCENT / all;
+    }
+
+    private int shared(Prints other) {
+        int shared = 0;
+        int here = 0;
+        int there = 0;
+        while (here < sorted.length && there < other.sorted.length) {
+            int order = Long.compare(sorted[here], other.sorted[there]);
+            shared += order == 0 ? 1 : 0;
+            here += order <= 0 ? 1 : 0;
+            there += order >= 0 ? 1 : 0;
+        }
+        return shared;
+    }
+}

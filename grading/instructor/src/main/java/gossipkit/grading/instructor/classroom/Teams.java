@@ -1,0 +1,89 @@
+package gossipkit.grading.instructor.classroom;
+
+import gossipkit.grading.instructor.classroom.table.Words;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Who works together. */
+final class Teams {
+
+    /** What Moodle and people write for somebody without a team. These learners have nothing in common. */
+    private static final Set<String> NO_TEAM = Stream.of(
+                    "",
+                    "none",
+                    "n/a",
+                    "no group",
+                    "no team",
+                    "Default group",
+                    "Not a member of any group",
+                    "Member of more than one group",
+                    "Standard-Gruppe",
+                    "Mitglied in mehr als einer Gruppe",
+                    "Groupe par défaut",
+                    "Membre de plusieurs groupes",
+                    "Grupo predeterminado",
+                    "Grupo por defecto",
+                    "Miembro de más de un grupo")
+            .map(Words::key)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private final Map<String, Team> byName = new HashMap<>();
+    private final Map<Learner, Team> byMember = new HashMap<>();
+    private final NameIndex<Team> index = NameIndex.forTeams();
+
+    /** Two teams whose names differ only in punctuation stay two teams. */
+    static final class Team {
+
+        private final String name;
+        private final Set<Learner> members = new LinkedHashSet<>();
+
+        private Team(String name) {
+            this.name = name;
+        }
+
+        String name() {
+            return name;
+        }
+
+        int size() {
+            return members.size();
+        }
+
+        List<Learner> members() {
+            return List.copyOf(members);
+        }
+    }
+
+    /** @param header of the column that names the team: "1" under "Group" is also called "Group 1" */
+    void add(Learner member, String name, String header) {
+        if (NO_TEAM.contains(Words.key(name))) {
+            return;
+        }
+        Team team = byName.computeIfAbsent(name.toLowerCase(Locale.ROOT), first -> new Team(name));
+        team.members.add(member);
+        byMember.put(member, team);
+        index.add(name, team);
+        index.add(header + " " + name, team);
+    }
+
+    /** All that the name may mean. */
+    List<Team> named(String name) {
+        return index.find(name);
+    }
+
+    /** The team of that learner, if there is one. */
+    Optional<Team> of(Learner learner) {
+        return Optional.ofNullable(byMember.get(learner));
+    }
+
+    boolean isEmpty() {
+        return byName.isEmpty();
+    }
+}

@@ -1,0 +1,236 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.IsolationOption;
+import gossipkit.grading.cli.Options;
+import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.result.LearnersView;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.instructor.batch.Batch;
+import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.BatchResult;
+import gossipkit.grading.instructor.batch.Course;
+import gossipkit.grading.instructor.batch.GradeQueue;
+import gossipkit.grading.instructor.batch.Graders;
+import gossipkit.grading.instructor.batch.Job;
+import gossipkit.grading.instructor.batch.KeptMistakes;
+import gossipkit.grading.instructor.batch.QueueAddress;
+import gossipkit.grading.instructor.batch.QueuedGraders;
+import gossipkit.grading.instructor.batch.WorkerPool;
+import gossipkit.grading.instructor.classroom.KnownMistakes;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code kit batch}. */
+@Command(
+        name = "batch",
+        description = {
+            "Grade all submissions in a folder.",
+            "A submission is a folder, an archive (zip or tar.gz) or a .java file.",
+            "If interrupted, the next run resumes."
+        },
+        exitCodeListHeading = "Exit status:%n",
+        exitCodeList = {
+            "0:every submission has a grade, or a reason why it has none",
+            "2:wrong usage",
+            "4:the grader itself failed on some submissions: run the command again"
+        })
+final class BatchCommand implements Callable<Integer> {
+
+    private static final String OUT_SUFFIX = "-grades";
+
+    private final Equipment equipment;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "DIR", description = "The folder with the submissions. Each is named after its file.")
+    private Path folder;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Folder for grades.csv, the class report and all reports (default: DIR" + OUT_SUFFIX + ").")
+    private Path out;
+
+    @Mixin
+    private Options.WhichLab lab;
+
+    @Mixin
+    private InstructorOptions.Workers workers;
+
+    @Mixin
+    private Options.AnySeed seedOption;
+
+    @Mixin
+    private IsolationOption isolation;
+
+    @Mixin
+    private Options.Hint hint;
+
+    @Mixin
+    private Options.ShowHidden hidden;
+
+    @Mixin
+    private CourseOptions course;
+
+    @Option(names = "--anonymous", description = "Replace names with numbers in the class report.")
+    private boolean anonymous;
+
+    @Option(
+            names = "--no-mutants",
+            description = "Do not compare submissions with the known mutants. The first comparison takes a while.")
+    private boolean withoutMutants;
+
+    BatchCommand(Equipment equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public Integer call() {
+        Optional<QueueAddress> address = workers.queue();
+        if (address.isPresent() && (workers.isCountGiven() || isolation.insideGrader())) {
+            throw new UsageError("with --queue, kit worker does the grading: give --jobs to kit worker, and"
+                    + " leave out --isolation none");
+        }
+        BatchOrder order = order();
+        // A wrong file is reported before anything slow begins.
+        Course known = course(order);
+        if (address.isPresent()) {
+            return leaveToOthers(address.get(), order, known);
+        }
+        if (!isolation.insideGrader()) {
+            isolation.unsafe().start(equipment.isolated(), true).close();
+        }
+        int count = workers.count();
+        return run((jobs, answers) -> gradeHere(jobs, answers, count), order, known);
+    }
+
+    private BatchOrder order() {
+        return new BatchOrder(
+                lab.one(),
+                folder,
+                out(),
+                seedOption.seed(),
+                BatchWorkerCommand.mode(isolation),
+                hint.steps(),
+                hidden.shown(),
+                anonymous);
+    }
+
+    private void gradeHere(List<Job> jobs, Graders.Answers answers, int count) {
+        try (WorkerPool pool = new WorkerPool(this::worker, count, WorkerPool.LIMIT, this::tellOfInterruption)) {
+            pool.grade(jobs, answers);
+        }
+    }
+
+    private List<String> worker(Path temporary) {
+        return BatchWorkerCommand.commandLine(temporary, BatchWorkerCommand.mode(isolation), isolation.unsafe());
+    }
+
+    private int leaveToOthers(QueueAddress address, BatchOrder order, Course known) {
+        try (GradeQueue open = GradeQueue.open(address, 1)) {
+            return run(
+                    new QueuedGraders(
+                            open, jobs -> tellOfWaiting(jobs, address, order.seed()), this::tellOfInterruption),
+                    order,
+                    known);
+        }
+    }
+
+    private void tellOfWaiting(int jobs, QueueAddress address, Seed seed) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("kit: " + jobs + " submissions wait at " + address + " for grading/kit worker, on any machine"
+                + (seed.hidden() ? " with the same --hidden-seed (" + seed + ")" : ""));
+        err.flush();
+    }
+
+    private int run(Graders graders, BatchOrder order, Course known) {
+        try (ProgressLine submissions = new ProgressLine(spec.commandLine().getErr(), "submissions");
+                ProgressLine mutants = new ProgressLine(spec.commandLine().getErr(), "mutants")) {
+            Batch batch = new Batch(order, known, equipment.grader(order.lab()), () -> mistakes(order, mutants));
+            BatchResult result = batch.run(
+                    graders, progress -> submissions.show(progress.text(submissions.elapsed())), this::notice);
+            submissions.close();
+            mutants.close();
+            show(result, order);
+            return (result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT).code();
+        } catch (Graders.Stopped signalled) {
+            return ExitStatus.FAULT.code();
+        }
+    }
+
+    private Course course(BatchOrder order) {
+        CheckCatalogue checks = equipment.checks().apply(order.lab());
+        Map<String, String> names = new LearnersView(hidden.shown(), true).names(checks);
+        List<String> ids = checks.base().stream()
+                .map(check -> names.getOrDefault(check.id(), check.id()))
+                .toList();
+        return course.course(equipment.kit(), order, ids, this::notice);
+    }
+
+    private KnownMistakes mistakes(BatchOrder order, Progress progress) {
+        if (withoutMutants) {
+            return KnownMistakes.absent("the batch ran with --no-mutants");
+        }
+        KeptMistakes all = new KeptMistakes(
+                () -> KnownMutants.of(order.lab(), equipment.mutants().get()),
+                equipment.outcomes(order.lab()),
+                progress,
+                this::notice);
+        Map<String, String> names =
+                new LearnersView(hidden.shown(), true).names(equipment.checks().apply(order.lab()));
+        return all.known(order.seed(), order.kept()).named(names);
+    }
+
+    private Path out() {
+        if (out != null) {
+            return out;
+        }
+        Path last = folder.toAbsolutePath().normalize().getFileName();
+        if (last == null) {
+            throw new UsageError("there is no folder beside " + folder + ": name a folder for the results with --out");
+        }
+        return folder.resolve("..").resolve(last + OUT_SUFFIX).normalize();
+    }
+
+    private void notice(String text) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("kit: " + text);
+        err.flush();
+    }
+
+    private void tellOfInterruption() {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println();
+        err.println("kit: stopped. All grades so far are saved: run the same command to resume");
+        err.flush();
+    }
+
+    private void show(BatchResult result, BatchOrder order) {
+        PrintWriter screen = spec.commandLine().getOut();
+        screen.print(result.summary(order));
+        screen.flush();
+        if (result.faults() > 0) {
+            spec.commandLine()
+                    .getErr()
+                    .println("kit: the grader itself failed on " + result.faults()
+                            + " submissions: see GRADER_ERROR in grades.csv, and run the command again");
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.IsolationOption;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.instructor.authoring.KitProcess;
+import gossipkit.grading.instructor.batch.BatchWorker;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code kit batch-worker}: one grading process of {@code kit batch}. */
+@Command(name = "batch-worker", hidden = true, description = "Grade what standard input says, for kit batch.")
+final class BatchWorkerCommand implements Callable<Integer> {
+
+    private final Equipment equipment;
+
+    @Parameters(paramLabel = "DIR", description = "For temporary files; deleted at the end.")
+    private Path temporary;
+
+    @Mixin
+    private IsolationOption isolation;
+
+    BatchWorkerCommand(Equipment equipment) {
+        this.equipment = equipment;
+    }
+
+    /**
+     * The command line of such a process.
+     *
+     * @param temporary for its temporary files
+     * @param mode where submissions run
+     * @param unsafe whether they may run where nothing hides the kit from them
+     */
+    static List<String> commandLine(Path temporary, String mode, IsolationOption.Unsafe unsafe) {
+        List<String> flags = List.of(
+                "-Djava.io.tmpdir=" + temporary,
+                "-D" + Grader.DEBUG_PROPERTY + "=" + Boolean.getBoolean(Grader.DEBUG_PROPERTY),
+                "-XX:-UsePerfData",
+                // Standard output is for answers.
+                "-XX:+DisplayVMOutputToStderr");
+        List<String> arguments = new ArrayList<>(List.of("batch-worker", temporary.toString(), "--isolation", mode));
+        if (unsafe.isGiven()) {
+            arguments.add(IsolationOption.Unsafe.NAME);
+        }
+        return KitProcess.command(flags, arguments);
+    }
+
+    /** How a command line says where submissions run. */
+    static String mode(IsolationOption isolation) {
+        return isolation.insideGrader() ? "none" : "process";
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        BatchWorker.clearUpAtExit(temporary);
+        PrintStream answers = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
+        // Whatever else prints does not get between the answers.
+        System.setOut(System.err);
+        worker().serve(System.in, answers);
+        return ExitStatus.OK.code();
+    }
+
+    private BatchWorker worker() {
+        Map<Lab, Grader> made = new HashMap<>();
+        Function<Lab, Grader> graders = lab -> made.computeIfAbsent(lab, equipment::grader);
+        if (isolation.insideGrader()) {
+            return new BatchWorker(equipment.loader(), Isolation.NONE, graders);
+        }
+        try {
+            IsolatedSubjects isolated = isolation.unsafe().start(equipment.isolated(), true);
+            return new BatchWorker(isolated::load, isolated.isolation(), graders);
+        } catch (GraderFault cannotStart) {
+            // Nobody reads what a worker prints: only a report brings the cause, a full disk say, to the user.
+            SubjectLoader failing = sources -> {
+                throw cannotStart;
+            };
+            return new BatchWorker(failing, Isolation.NONE, graders);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.Course;
+import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.classroom.Comments;
+import gossipkit.grading.instructor.classroom.table.Table;
+import gossipkit.grading.instructor.mutation.Samples;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options by which {@code kit batch} learns more of a class than its submissions tell. */
+final class CourseOptions {
+
+    @Mixin
+    private GradebookOptions gradebook;
+
+    @Option(
+            names = "--comments",
+            paramLabel = "FILE",
+            description = "Your comments on shared mistakes, as class.html saves them. They appear in the reports.")
+    private Path comments;
+
+    @Option(
+            names = "--earlier",
+            paramLabel = "DIR",
+            description = "Submissions of an earlier class, to look for similar sources. May be repeated.")
+    private List<Path> earlier = new ArrayList<>();
+
+    /**
+     * @param checks the ids that reports use
+     * @param warnings is told what cannot be compared, and what is doubtful about a file
+     * @throws UsageError if one of the files is wrong
+     */
+    Course course(KitFolder kit, BatchOrder order, Collection<String> checks, Consumer<String> warnings) {
+        Lab lab = order.lab();
+        GradebookOptions.Opened opened = gradebook.open(lab, lab.id(), order.folder(), order.out(), warnings);
+        Comments said =
+                comments == null ? Comments.NONE : Comments.of(Table.read(comments, Comments.LAYOUT, warnings), checks);
+        List<SubjectSources> known = new ArrayList<>(Samples.right(lab, kit));
+        earlier.forEach(folder -> addEarlier(folder, order, known, warnings));
+        return new Course(opened.submissions(), opened.gradebook(), said, known);
+    }
+
+    private static void addEarlier(
+            Path folder, BatchOrder order, List<SubjectSources> known, Consumer<String> warnings) {
+        for (Submission old : Submissions.in(folder, order.out()).all()) {
+            String name = folder.toAbsolutePath().normalize().getFileName() + "/" + old.name();
+            try {
+                known.add(old.read(order.lab()).named(order.anonymous() ? "an earlier submission" : name));
+            } catch (Ungradable why) {
+                warnings.accept(Harmless.line(name + " is not compared: " + why.reason(), Harmless.CHARS_MAX));
+            }
+        }
+    }
+}

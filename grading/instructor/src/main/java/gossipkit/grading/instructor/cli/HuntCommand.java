@@ -1,0 +1,161 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.HiddenSeedOption;
+import gossipkit.grading.cli.IsolationOption;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.Feedback;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.sandbox.IsolatedTests;
+import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.Learner;
+import gossipkit.grading.instructor.classroom.Mark;
+import gossipkit.grading.instructor.classroom.Roster;
+import gossipkit.grading.instructor.exam.Bug;
+import gossipkit.grading.instructor.exam.Hunt;
+import gossipkit.grading.instructor.exam.HuntMarker;
+import gossipkit.grading.instructor.exam.OwnTestsGrader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code kit hunt}. */
+@Command(
+        name = "hunt",
+        description = {
+            "Give each learner a class with another bug, to find, show by a test, and mend.",
+            "With --mark, mark what they have handed in. The lab is " + Labs.FLAGSHIP + "."
+        },
+        exitCodeListHeading = "Exit status:%n",
+        exitCodeList = {"0:done", "2:wrong usage", "4:the grader itself failed"})
+final class HuntCommand implements Callable<Integer> {
+
+    private final Equipment equipment;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "DIR", description = "The folder of the hunt: what learners get, and their marks.")
+    private Path folder;
+
+    @Option(
+            names = "--mark",
+            paramLabel = "SUBMISSIONS",
+            description = "The folder with the submissions, as for kit batch.")
+    private Path submissions;
+
+    @Mixin
+    private GradebookOptions gradebook;
+
+    @Mixin
+    private HiddenSeedOption secret;
+
+    @Mixin
+    private IsolationOption.Unsafe unsafe;
+
+    HuntCommand(Equipment equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public Integer call() {
+        gradebook.requireRoster();
+        Seed seed = secret.seed()
+                .orElseThrow(() -> new UsageError(
+                        "a hunt needs --hidden-seed FILE. Make one: (umask 077; grading/kit hidden-seed > seed.txt)"));
+        Hunt hunt = new Hunt(folder, Labs.flagship(), equipment.subjects().mutants());
+        return (submissions == null ? deal(hunt, gradebook.roster(this::warn), seed) : mark(hunt, seed)).code();
+    }
+
+    private ExitStatus deal(Hunt hunt, Roster roster, Seed seed) {
+        List<Bug> bugs = Bug.all(equipment.kit(), Labs.flagship());
+        int now = hunt.deal(roster, bugs, seed.value());
+        say("learners: " + roster.learners().size() + ", new in this hunt: " + now + ", different bugs in the kit: "
+                + bugs.size());
+        say("for learners: " + hunt.learners() + ", a folder for each");
+        say("who has which bug, only for you: " + hunt.key());
+        return ExitStatus.OK;
+    }
+
+    private ExitStatus mark(Hunt hunt, Seed seed) {
+        if (Files.notExists(hunt.key())) {
+            throw new UsageError("there is no hunt in " + folder + ": run this command without --mark first");
+        }
+        GradebookOptions.Opened opened = gradebook.open(Labs.flagship(), "hunt", submissions, folder, this::warn);
+        Submissions handedIn = opened.submissions();
+        Gradebook marks = opened.gradebook();
+        say(handedIn.naming());
+        ExitStatus status = ExitStatus.OK;
+        try (IsolatedSubjects subjects = unsafe.start(equipment.isolated(), true);
+                IsolatedTests tests = IsolatedTests.start()) {
+            unsafe.check(tests.box(), true);
+            HuntMarker marker = new HuntMarker(
+                    equipment.outcomes(Labs.flagship()),
+                    new OwnTestsGrader(equipment.kit()),
+                    subjects,
+                    tests,
+                    seed.value());
+            for (Submission one : handedIn.all()) {
+                try {
+                    mark(one, hunt, marker, marks);
+                } catch (GraderFault fault) {
+                    say(one.name() + ": the grader itself failed: " + fault.getMessage());
+                    marks.withhold(one.name(), "the grader itself failed: run the command again");
+                    status = ExitStatus.FAULT;
+                }
+            }
+        }
+        marks.write(new OutputFolder(folder));
+        marks.summary(folder).lines().forEach(this::say);
+        return status;
+    }
+
+    private void mark(Submission submission, Hunt hunt, HuntMarker marker, Gradebook marks) {
+        String name = submission.name();
+        List<Learner> authors = marks.authorsOf(name);
+        if (authors.isEmpty()) {
+            return;
+        }
+        Optional<Bug> bug = hunt.bugOf(authors.get(0));
+        if (authors.size() > 1) {
+            marks.withhold(name, name + " is the work of a team, but in a hunt each learner has a bug of their own");
+        } else if (bug.isEmpty()) {
+            marks.withhold(name, "got no bug in this hunt: use the same roster as at its beginning");
+        } else {
+            try {
+                Mark mark = marker.mark(submission, bug.get(), new Feedback(marks.adjustmentsOf(name), List.of()));
+                marks.enter(name, adjustments -> mark);
+                say(name + ": " + mark.points() + ", " + mark.remark());
+            } catch (Ungradable why) {
+                marks.withhold(name, "no score: " + why.reason());
+            }
+        }
+    }
+
+    private void warn(String text) {
+        spec.commandLine().getErr().println("kit: " + text);
+        spec.commandLine().getErr().flush();
+    }
+
+    private void say(String line) {
+        spec.commandLine().getOut().println(Harmless.line(line, Harmless.CHARS_MAX));
+        spec.commandLine().getOut().flush();
+    }
+}

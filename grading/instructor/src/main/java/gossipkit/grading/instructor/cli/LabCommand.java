@@ -1,0 +1,55 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.authoring.NewLab;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code kit lab new}. */
+@Command(
+        name = "lab",
+        description = "Write a new lab: kit lab new NAME.",
+        exitCodeListHeading = "Exit status:%n",
+        exitCodeList = {"0:written", "2:wrong usage", "4:the grader itself failed"})
+final class LabCommand implements Callable<Integer> {
+
+    private final Equipment equipment;
+
+    @Spec
+    private CommandSpec spec;
+
+    LabCommand(Equipment equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public Integer call() {
+        throw new UsageError("what about a lab? grading/kit lab new NAME writes one");
+    }
+
+    @Command(
+            name = "new",
+            description = {
+                "Write a complete tiny lab: two methods, two items, three checks, a reference, a variant, two mutants"
+                        + " and instructions.",
+                "All tests pass. Then change one thing at a time: tests/WRITING-A-LAB.md leads the way."
+            })
+    int write(@Parameters(paramLabel = "NAME", description = "One word of small letters.") String name) {
+        KitFolder kit = equipment.kit();
+        if (kit.isLearners()) {
+            throw new UsageError("this kit has no solution, so it cannot hold a new lab");
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        new NewLab(kit.root(), name).write().keySet().forEach(out::println);
+        out.println("\nNext: grading/kit verify --lab " + name + ", and then tests/WRITING-A-LAB.md");
+        out.flush();
+        return ExitStatus.OK.code();
+    }
+}

@@ -1,0 +1,140 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.Options;
+import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.cli.Terminal;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.instructor.mutation.KillMatrix;
+import gossipkit.grading.instructor.mutation.MatrixJson;
+import gossipkit.grading.instructor.mutation.MatrixText;
+import gossipkit.grading.report.text.Paint;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code kit mutants}. */
+@Command(
+        name = "mutants",
+        description = {
+            "Run all checks on each known mistake (mutant).",
+            "Or, with --new or --refresh, write mutants: see grading/INSTRUCTORS.md."
+        },
+        exitCodeListHeading = "Exit status:%n",
+        exitCodeList = {
+            "0:each mutant is killed by the item that it declares, and the reference passes",
+            "1:a mutant survives that item, or the reference fails; with --refresh, a diff no longer fits",
+            "2:wrong usage",
+            "4:the grader itself failed"
+        })
+final class MutantsCommand implements Callable<Integer> {
+
+    private final Equipment equipment;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--only", paramLabel = "ID", split = ",", description = "Only these mutants.")
+    private List<String> only = List.of();
+
+    @Mixin
+    private Options.WhichLab lab;
+
+    @Mixin
+    private InstructorOptions.Seeds seeds;
+
+    @Option(names = "--out", paramLabel = "DIR", description = "Write mutants.json and mutants.txt there.")
+    private Path out;
+
+    @Option(names = "--json", description = "Print only mutants.json.")
+    private boolean json;
+
+    @Option(
+            names = "--new",
+            paramLabel = "ID",
+            description = "Start a new mutant in mutants/drafts/ID. Run it again to write its diff.")
+    private String newId;
+
+    @Option(
+            names = "--refresh",
+            description = "Update all diffs after a change of the reference, and add new mutants to kills.txt.")
+    private boolean refresh;
+
+    MutantsCommand(Equipment equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public Integer call() {
+        seeds.requireOne();
+        if (newId != null) {
+            return desk(lab.one()).openOrWrite(newId).code();
+        }
+        Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
+        List<KnownMutant> mutants = chosen(equipment.mutants().get());
+        boolean asDeclared = true;
+        for (Lab one : lab.all()) {
+            List<KnownMutant> ofLab = KnownMutants.of(one, mutants);
+            if (refresh) {
+                asDeclared &= refresh(one, equipment.mutants().get()) == ExitStatus.OK;
+            } else if (!ofLab.isEmpty()) {
+                KillMatrix matrix = run(one, ofLab);
+                folder.ifPresent(files -> write(files, one, matrix));
+                show(matrix);
+                asDeclared &= matrix.isAsDeclared();
+            }
+        }
+        return (asDeclared ? ExitStatus.OK : ExitStatus.BELOW).code();
+    }
+
+    /** The files of the flagship have no lab in their names. */
+    private static void write(OutputFolder files, Lab one, KillMatrix matrix) {
+        String name = one.equals(Labs.flagship()) ? "mutants" : "mutants-" + one;
+        files.write(name + ".json", MatrixJson.of(matrix));
+        files.write(name + ".txt", MatrixText.of(matrix, Paint.PLAIN));
+    }
+
+    private MutantDesk desk(Lab one) {
+        return new MutantDesk(spec.commandLine().getOut(), equipment.kit(), one);
+    }
+
+    private ExitStatus refresh(Lab one, List<KnownMutant> mutants) {
+        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "new mutants")) {
+            return desk(one).refresh(mutants, seeds.run(equipment, one), progress);
+        }
+    }
+
+    private List<KnownMutant> chosen(List<KnownMutant> all) {
+        List<String> ids = all.stream().map(KnownMutant::id).toList();
+        only.stream().filter(id -> !ids.contains(id)).findFirst().ifPresent(id -> {
+            throw new UsageError("no mutant \"" + id + "\"; choose from " + String.join(", ", ids));
+        });
+        return all.stream()
+                .filter(mutant -> only.isEmpty() || only.contains(mutant.id()))
+                .toList();
+    }
+
+    private KillMatrix run(Lab one, List<KnownMutant> mutants) {
+        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "mutants")) {
+            return seeds.run(equipment, one).run(mutants, progress);
+        }
+    }
+
+    private void show(KillMatrix matrix) {
+        Paint paint = Terminal.paint(spec);
+        spec.commandLine().getOut().print(json ? MatrixJson.of(matrix) : MatrixText.of(matrix, paint));
+        spec.commandLine().getOut().flush();
+    }
+}

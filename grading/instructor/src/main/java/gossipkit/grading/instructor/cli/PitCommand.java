@@ -1,0 +1,55 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.mutation.PitFindings;
+import gossipkit.grading.instructor.mutation.PitLookup;
+import gossipkit.grading.instructor.mutation.ResultCache;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code kit pit}: the last step of {@code mvn -Pmutation verify}, which has mutated the references by then. */
+@Command(name = "pit", hidden = true, description = "Run PIT where there are no current results, for kit report.")
+final class PitCommand implements Callable<Integer> {
+
+    private final Equipment equipment;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--lab", defaultValue = "*", paramLabel = "LAB", description = "The lab, or * for all.")
+    private String lab;
+
+    PitCommand(Equipment equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public Integer call() {
+        KitFolder kit = equipment.kit();
+        PrintWriter err = spec.commandLine().getErr();
+        PrintWriter out = spec.commandLine().getOut();
+        PitLookup pit = new PitLookup(kit, ResultCache.of(kit), List.of(), err::println);
+        for (Lab one : lab.equals("*") ? Labs.all() : List.of(Labs.of(lab))) {
+            CheckCatalogue checks = equipment.checks().apply(one);
+            try (ProgressLine progress = new ProgressLine(err, one.id())) {
+                pit.update(checks, progress::show);
+            }
+            PitFindings found = pit.find(checks);
+            out.println(one + ": PIT on the reference " + found.reference().text() + ", on the variants "
+                    + found.variantsText());
+            out.flush();
+        }
+        return ExitStatus.OK.code();
+    }
+}

@@ -1,0 +1,158 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.mutation.InstructorFolder;
+import gossipkit.grading.instructor.mutation.InstructorReport;
+import gossipkit.grading.instructor.mutation.LabReports;
+import gossipkit.grading.instructor.mutation.MinimumScore;
+import gossipkit.grading.instructor.mutation.PitLookup;
+import gossipkit.grading.instructor.mutation.ResultCache;
+import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code kit report}. */
+@Command(
+        name = "report",
+        description = {
+            "Report how good the checks of each lab are: which check catches which mutant, what survives and why.",
+            "A lab that has not changed is not graded or mutated again."
+        },
+        exitCodeListHeading = "Exit status:%n",
+        exitCodeList = {
+            "0:written",
+            "1:written, but a lab does not reach --min-score",
+            "2:wrong usage",
+            "4:the grader itself failed"
+        })
+final class ReportCommand implements Callable<Integer> {
+
+    private final Equipment equipment;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            required = true,
+            description = "Folder for the report. If it has an older report, the new one lists the changes.")
+    private Path out;
+
+    @Option(names = "--lab", paramLabel = "LAB", split = ",", description = "Only these labs (default: all).")
+    private List<String> labNames = List.of();
+
+    @Mixin
+    private InstructorOptions.Seeds seeds;
+
+    @Option(
+            names = "--with-pit",
+            description = "First run PIT on each reference and correct variant that has no current results.")
+    private boolean withPit;
+
+    @Option(
+            names = "--pit",
+            paramLabel = "FILE",
+            description = "PIT's mutations.xml for the references of any labs; can be repeated (default: the results of"
+                    + " the last --with-pit or mvn -Pmutation verify).")
+    private List<Path> pitFiles = List.of();
+
+    @Option(
+            names = "--min-score",
+            paramLabel = "P",
+            description = "End with status 1 if a score of a lab is below P percent, if PIT has not run on its"
+                    + " reference, or if results are stale.")
+    private BigDecimal minScore;
+
+    ReportCommand(Equipment equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public Integer call() {
+        // Whatever is wrong with an option or a file is said before anybody has to wait.
+        seeds.requireOne();
+        Optional<MinimumScore> minimum = Optional.ofNullable(minScore).map(MinimumScore::new);
+        List<Lab> labs = labs();
+        KitFolder kit = equipment.kit();
+        ResultCache cache = ResultCache.of(kit);
+        LabReports labReports = new LabReports(kit, cache);
+        PitLookup pit = new PitLookup(kit, cache, pitFiles, spec.commandLine().getErr()::println);
+        InstructorFolder folder = new InstructorFolder(out);
+
+        List<InstructorReport> reports = new ArrayList<>();
+        for (Lab lab : labs) {
+            InstructorReport report =
+                    report(lab, labReports, pit, lab + " (lab " + (reports.size() + 1) + " of " + labs.size() + ")");
+            show(report);
+            reports.add(report);
+        }
+        folder.write(reports);
+        List<String> shortfalls = minimum.stream()
+                .flatMap(score -> reports.stream().flatMap(report -> score.shortfalls(report).stream()))
+                .toList();
+        showEnd(reports, shortfalls);
+        return (shortfalls.isEmpty() ? ExitStatus.OK : ExitStatus.BELOW).code();
+    }
+
+    private List<Lab> labs() {
+        List<Lab> named = labNames.stream().map(Labs::of).toList();
+        return Labs.all().stream()
+                .filter(lab -> named.isEmpty() || named.contains(lab))
+                .toList();
+    }
+
+    private InstructorReport report(Lab lab, LabReports labReports, PitLookup pit, String heading) {
+        CheckCatalogue checks = equipment.checks().apply(lab);
+        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), heading)) {
+            if (withPit) {
+                pit.update(checks, progress::show);
+            }
+            return labReports.of(
+                    lab,
+                    seeds.run(equipment, lab),
+                    pit.find(checks),
+                    (done, total) -> progress.show("known mutants, " + (done - 1) + " of " + (total - 1)));
+        }
+    }
+
+    private void show(InstructorReport report) {
+        PrintWriter screen = spec.commandLine().getOut();
+        screen.println(report.lab());
+        screen.println("  known mutants killed: " + report.score());
+        screen.println("  PIT on the reference: " + report.pit().reference().text());
+        screen.println("  PIT on the variants:  " + report.pit().variantsText());
+        screen.flush();
+    }
+
+    private void showEnd(List<InstructorReport> reports, List<String> shortfalls) {
+        PrintWriter screen = spec.commandLine().getOut();
+        if (reports.stream().anyMatch(report -> report.pit().isStale())) {
+            screen.println("stale: the code or the checks have changed since PIT ran.");
+        }
+        if (!reports.stream().allMatch(report -> report.pit().isComplete())) {
+            screen.println("To run PIT, add --with-pit.");
+        }
+        screen.println("report: " + out.resolve(reports.size() == 1 ? "report.html" : InstructorFolder.INDEX));
+        if (minScore != null) {
+            screen.println(shortfalls.isEmpty() ? "--min-score is reached." : "--min-score is not reached:");
+            shortfalls.forEach(reason -> screen.println("  " + reason));
+        }
+        screen.flush();
+    }
+}

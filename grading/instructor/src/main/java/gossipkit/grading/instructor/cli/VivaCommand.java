@@ -1,0 +1,176 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.IsolationOption;
+import gossipkit.grading.cli.Options;
+import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.submission.SubjectFinder;
+import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.exam.Examiner;
+import gossipkit.grading.instructor.exam.Reply;
+import gossipkit.grading.instructor.exam.Viva;
+import gossipkit.grading.instructor.exam.VivaMarks;
+import gossipkit.grading.instructor.exam.VivaText;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code kit viva}. */
+@Command(
+        name = "viva",
+        description = {
+            "Make five questions on what a submission does, and where: does its author understand it?",
+            "Prints them with the answers, for an oral exam."
+        },
+        exitCodeListHeading = "Exit status:%n",
+        exitCodeList = {
+            "0:done; with --answers: all have passed",
+            "1:with --answers: not all have passed",
+            "2:wrong usage",
+            "3:a submission cannot be run, or too little of it works",
+            "4:the grader itself failed"
+        })
+final class VivaCommand implements Callable<Integer> {
+
+    private final Equipment equipment;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "SUBMISSION", description = "As for kit grade. With --class: a folder, as for kit batch.")
+    private String subject;
+
+    @Option(names = "--class", description = "Examine all submissions in the folder.")
+    private boolean wholeClass;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Write the questions for learners, and your copies with the answers, there.")
+    private Path out;
+
+    @Option(
+            names = "--answers",
+            paramLabel = "PATH",
+            description = "Mark the answers in this file or folder. Use the same seed as for the questions.")
+    private Path answers;
+
+    @Mixin
+    private Options.WhichLab lab;
+
+    @Mixin
+    private Options.AnySeed seed;
+
+    @Mixin
+    private IsolationOption.Unsafe unsafe;
+
+    private final Map<String, Viva> byFolder = new LinkedHashMap<>();
+    private final List<Gradebook.Problem> without = new ArrayList<>();
+
+    VivaCommand(Equipment equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public Integer call() {
+        if (wholeClass && out == null) {
+            throw new UsageError("--class needs --out: a folder for the questions and marks");
+        }
+        Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
+        Optional<Set<Reply>> replies =
+                Optional.ofNullable(answers).map(place -> Reply.allIn(place, why -> warn("skipped: " + why)));
+        examine(seed.seed().value());
+        ExitStatus status = replies.isPresent() ? mark(replies.get(), folder) : ask();
+        spec.commandLine().getOut().flush();
+        return status.code();
+    }
+
+    private void examine(long number) {
+        List<Submission> all = wholeClass ? ofClass() : List.of(Submissions.single(subject));
+        Optional<Subject> named = wholeClass || lab.isGiven() && !isOfKit()
+                ? Optional.empty()
+                : Optional.of(equipment.subjects().parse(subject));
+        Lab asked = named.map(Subject::lab).orElseGet(lab::one);
+        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "submissions");
+                IsolatedSubjects isolated = unsafe.start(equipment.isolated(), !isOfKit())) {
+            Examiner examiner = new Examiner(asked, equipment.mutants().get(), isolated);
+            for (Submission one : all) {
+                progress.ended(all.indexOf(one), all.size());
+                try {
+                    byFolder.put(
+                            one.folder(),
+                            examiner.examine(isOfKit() ? named.orElseThrow().sources() : one.read(asked), number));
+                } catch (Ungradable why) {
+                    without.add(new Gradebook.Problem(
+                            one.name(), why.reason().lines().findFirst().orElse("")));
+                }
+            }
+        }
+    }
+
+    private List<Submission> ofClass() {
+        Submissions found = Submissions.in(Path.of(subject), out);
+        spec.commandLine().getOut().println(found.naming());
+        return found.all();
+    }
+
+    private boolean isOfKit() {
+        return !wholeClass && SubjectFinder.isOfKit(subject);
+    }
+
+    private ExitStatus ask() {
+        PrintWriter screen = spec.commandLine().getOut();
+        if (out == null) {
+            byFolder.values().forEach(viva -> screen.print(VivaText.forExaminer(viva)));
+        } else if (!byFolder.isEmpty()) {
+            byFolder.forEach(this::write);
+            screen.println("vivas: " + byFolder.size());
+            screen.println("for learners: " + out.resolve("learners") + ", a folder for each");
+            screen.println("with the answers, only for you: " + out.resolve("private"));
+        }
+        without.forEach(problem -> warn("no viva for " + problem));
+        return without.isEmpty() ? ExitStatus.OK : ExitStatus.UNGRADABLE;
+    }
+
+    private void write(String folder, Viva viva) {
+        OutputFolder own = new OutputFolder(out.resolve("learners").resolve(folder));
+        own.write("viva.html", viva.html());
+        own.write("viva.txt", VivaText.forLearner(viva));
+        new OutputFolder(OutputFolder.closed(out.resolve("private")))
+                .write(folder + ".txt", VivaText.forExaminer(viva));
+    }
+
+    private ExitStatus mark(Set<Reply> replies, Optional<OutputFolder> folder) {
+        VivaMarks marks = new VivaMarks(replies);
+        byFolder.values().forEach(marks::add);
+        without.forEach(problem -> marks.addWithoutMark(problem.name(), "no viva: " + problem.reason()));
+        folder.ifPresent(files -> files.write("viva.csv", marks.csv()));
+        spec.commandLine().getOut().print(marks.text());
+        return marks.allPassed() ? ExitStatus.OK : ExitStatus.BELOW;
+    }
+
+    private void warn(String line) {
+        spec.commandLine().getErr().println("kit: " + line);
+    }
+}

@@ -1,0 +1,88 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.HiddenSeedOption;
+import gossipkit.grading.cli.IsolationOption;
+import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.instructor.batch.GradeQueue;
+import gossipkit.grading.instructor.batch.QueueAddress;
+import gossipkit.grading.instructor.batch.QueueWorker;
+import gossipkit.grading.instructor.batch.WorkerPool;
+import java.io.PrintWriter;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code kit worker}. */
+@Command(
+        name = "worker",
+        description = {
+            "Grade the submissions that kit batch --queue puts into a database. Run one worker on each machine.",
+            "All machines need the same version of the kit. A worker runs until you stop it.",
+            "Another worker then grades what it has not finished."
+        },
+        exitCodeListHeading = "Exit status:%n",
+        exitCodeList = {"2:wrong usage, or there is no such database", "130, 143:stopped"})
+final class WorkerCommand implements Callable<Integer> {
+
+    /** For the scheduler itself: it looks for work, says that it is alive, and looks for those that are not. */
+    private static final int CONNECTIONS_BESIDE = 3;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private InstructorOptions.Workers workers;
+
+    @Mixin
+    private HiddenSeedOption hiddenSeed;
+
+    @Mixin
+    private IsolationOption.Unsafe unsafe;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        QueueAddress address = workers.queue().orElseThrow(() -> new UsageError("--queue JDBC-URL is missing"));
+        Optional<Seed> hidden = hiddenSeed.seed();
+        unsafe.start(IsolatedSubjects::start, true).close();
+        AtomicInteger graded = new AtomicInteger();
+        PrintWriter err = spec.commandLine().getErr();
+        try (GradeQueue open = GradeQueue.open(address, workers.count() + CONNECTIONS_BESIDE);
+                ProgressLine progress = new ProgressLine(err, "graded");
+                WorkerPool pool = new WorkerPool(
+                        folder -> BatchWorkerCommand.commandLine(folder, "process", unsafe),
+                        workers.count(),
+                        WorkerPool.LIMIT,
+                        () -> tellOfEnd(graded.get()));
+                QueueWorker worker = new QueueWorker(
+                        open,
+                        pool,
+                        hidden,
+                        report -> progress.show("" + graded.incrementAndGet()),
+                        notice -> err.println("kit: " + notice))) {
+            err.println("kit: waiting for submissions at " + address + ", parallel graders: " + workers.count()
+                    + "; stop with Ctrl-C");
+            err.println("kit: it grades batches with public seeds"
+                    + hidden.map(seed -> " and with the seed " + seed)
+                            .orElse("; batches with a hidden seed need --hidden-seed"));
+            err.flush();
+            new CountDownLatch(1).await();
+            return ExitStatus.OK.code();
+        }
+    }
+
+    private void tellOfEnd(int graded) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println();
+        err.println("kit: stopped after " + graded + " grades");
+        err.flush();
+    }
+}

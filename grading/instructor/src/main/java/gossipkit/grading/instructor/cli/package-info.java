@@ -1,0 +1,2 @@
+/** The commands that instructors run. */
+package gossipkit.grading.instructor.cli;

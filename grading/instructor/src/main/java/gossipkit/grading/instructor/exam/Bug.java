@@ -1,0 +1,79 @@
+package gossipkit.grading.instructor.exam;
+
+import com.github.javaparser.JavaParser;
+import com.github.javaparser.ParserConfiguration;
+import com.github.javaparser.ast.body.MethodDeclaration;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.lab.CardNode;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * A right variant with one known mistake in it.
+ *
+ * @param mutant which mistake
+ * @param source the text of the lab's class
+ */
+public record Bug(KnownMutant mutant, String source) {
+
+    /**
+     * All that a kit has for a lab.
+     *
+     * @throws UsageError if one names no mutant, or does not fit the variant
+     */
+    public static List<Bug> all(KitFolder kit, Lab lab) {
+        CardNode file = CardNode.read(kit.bugs(lab).toString(), TextFile.read(kit.bugs(lab)));
+        String variant = TextFile.read(kit.variants(lab)
+                        .resolve(file.get("variant").text())
+                        .resolve(lab.exercise().file()))
+                .replace("\r\n", "\n")
+                .replaceFirst(
+                        "A right implementation .*",
+                        "This class has one bug. These choices are unusual, but the rules allow them:");
+        KnownMutants mutants = new KnownMutants(kit);
+        return file.get("bugs").entries().entrySet().stream()
+                .map(bug -> new Bug(mutants.known(bug.getKey()), planted(bug.getValue(), variant)))
+                .toList();
+    }
+
+    private static String planted(CardNode bug, String variant) {
+        String right = bug.get("right").text();
+        if (!variant.contains(right) || variant.indexOf(right) != variant.lastIndexOf(right)) {
+            throw bug.wrong("must name a text that occurs exactly once in the variant");
+        }
+        return variant.replace(right, bug.get("wrong").text());
+    }
+
+    /** The source with its private methods in another order, so that a diff of two learners' files shows no bug. */
+    String rearranged(long seed) {
+        List<String> lines = new ArrayList<>(source.lines().toList());
+        List<String> methods = new ArrayList<>();
+        ParserConfiguration anyJava = new ParserConfiguration().setLanguageLevel(ParserConfiguration.LanguageLevel.RAW);
+        for (MethodDeclaration method : new JavaParser(anyJava)
+                .parse(source)
+                .getResult()
+                .orElseThrow()
+                .getType(0)
+                .getMethods()) {
+            if (method.isPrivate()) {
+                int first = method.getComment()
+                        .flatMap(comment -> comment.getBegin())
+                        .or(method::getBegin)
+                        .orElseThrow()
+                        .line;
+                List<String> own = lines.subList(first - 1, method.getEnd().orElseThrow().line);
+                methods.add(String.join("\n", own));
+                Collections.fill(own, "");
+            }
+        }
+        Collections.shuffle(methods, new Random(seed));
+        lines.add(lines.lastIndexOf("}"), String.join("\n\n", methods));
+        return String.join("\n", lines).replaceAll("\n{3,}", "\n\n") + "\n";
+    }
+}

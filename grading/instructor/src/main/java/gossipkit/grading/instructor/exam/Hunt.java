@@ -1,0 +1,139 @@
+package gossipkit.grading.instructor.exam;
+
+import gossipkit.grading.core.base.CsvLine;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.instructor.batch.FolderNames;
+import gossipkit.grading.instructor.classroom.Learner;
+import gossipkit.grading.instructor.classroom.Roster;
+import gossipkit.grading.instructor.classroom.table.Table;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The folder of a hunt: what each learner was given, and which bug is in it. */
+public final class Hunt {
+
+    /** The file in which learners show their bug. */
+    static final String TEST = "HuntTest.java";
+
+    private static final String KEY = "bugs.csv";
+
+    private final Path folder;
+    private final Lab lab;
+    private final SortedMap<String, Dealt> dealt = new TreeMap<>();
+
+    private record Dealt(String folder, KnownMutant mutant) {}
+
+    /**
+     * Opens one, or begins a new one.
+     *
+     * @throws UsageError if its list of bugs is damaged
+     */
+    public Hunt(Path folder, Lab lab, KnownMutants mutants) {
+        this.folder = folder;
+        this.lab = lab;
+        if (Files.exists(key())) {
+            Table.cellsOf(key(), "learner", "folder", "bug")
+                    .forEach(row -> dealt.put(row.get(0), new Dealt(row.get(1), mutants.known(row.get(2)))));
+        }
+    }
+
+    /** The file that says who has which bug. */
+    public Path key() {
+        return folder.resolve("private").resolve(KEY);
+    }
+
+    /** Where each learner has a folder. */
+    public Path learners() {
+        return folder.resolve("learners");
+    }
+
+    /**
+     * Gives a bug to each learner who has none yet. No bug is used twice before all are used once.
+     *
+     * @return how many got one
+     * @throws UsageError if two learners cannot be told apart, or the folder cannot be written
+     */
+    public int deal(Roster roster, List<Bug> bugs, long secret) {
+        List<String> names = new ArrayList<>(
+                roster.learners().stream().map(this::nameOf).sorted().toList());
+        names.stream()
+                .filter(name -> Collections.frequency(names, name) > 1)
+                .findFirst()
+                .ifPresent(twice -> {
+                    throw new UsageError(
+                            "the roster has several learners called " + twice + ": add something to their names");
+                });
+        names.removeAll(dealt.keySet());
+        names.forEach(name -> deal(name, bugs, secret));
+        StringBuilder table = new StringBuilder(CsvLine.of("learner", "folder", "bug", "rule", "title"));
+        dealt.forEach((name, one) ->
+                table.append(CsvLine.of(name, one.folder, one.mutant.id(), one.mutant.rule(), one.mutant.title())));
+        new OutputFolder(OutputFolder.closed(key().getParent())).write(KEY, table.toString());
+        return names.size();
+    }
+
+    private void deal(String name, List<Bug> bugs, long secret) {
+        List<KnownMutant> used = dealt.values().stream().map(Dealt::mutant).toList();
+        Bug bug = Collections.min(
+                bugs,
+                Comparator.comparing((Bug one) -> Collections.frequency(used, one.mutant()))
+                        .thenComparing(one -> draw(secret, name, one.mutant().id())));
+        String own =
+                FolderNames.beside(dealt.values().stream().map(Dealt::folder).toList(), name);
+        OutputFolder files = new OutputFolder(learners().resolve(own));
+        files.write(lab.exercise().file(), bug.rearranged(draw(secret, name, "order")));
+        files.write(TEST, Resource.text(Hunt.class, TEST));
+        files.write("HUNT.md", Resource.text(Hunt.class, "HUNT.md"));
+        dealt.put(name, new Dealt(own, bug.mutant()));
+    }
+
+    private static long draw(long secret, String name, String purpose) {
+        return new Sha256()
+                .addPart("hunt " + secret)
+                .addPart(name)
+                .addPart(purpose)
+                .number();
+    }
+
+    /** What that learner was given, if anything. */
+    public Optional<Bug> bugOf(Learner learner) {
+        return Optional.ofNullable(dealt.get(nameOf(learner)))
+                .map(one -> new Bug(
+                        one.mutant,
+                        TextFile.read(learners()
+                                .resolve(one.folder)
+                                .resolve(lab.exercise().file()))));
+    }
+
+    /**
+     * The name in the list of bugs. A list from an earlier release may have a learner under an id, if that release did
+     * not know the roster's column of names, and has question marks for joiners.
+     */
+    private String nameOf(Learner learner) {
+        String name = CsvLine.text(learner.toString());
+        Stream<String> earlier = Stream.concat(
+                Stream.of(name.replaceAll("[\u200c\u200d]", "?")),
+                learner.ids().stream()
+                        .flatMap(id -> Stream.of(id, learner.name() + "_" + id))
+                        .map(CsvLine::text));
+        return Stream.concat(Stream.of(name), earlier)
+                .filter(dealt::containsKey)
+                .findFirst()
+                .orElse(name);
+    }
+}

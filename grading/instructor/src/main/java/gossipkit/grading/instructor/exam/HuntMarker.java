@@ -1,0 +1,122 @@
+package gossipkit.grading.instructor.exam;
+
+import gossipkit.grading.core.base.FileSelection;
+import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.Feedback;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.LearnersView;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.sandbox.IsolatedTests;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.classroom.AlikeSources;
+import gossipkit.grading.instructor.classroom.Fingerprinting;
+import gossipkit.grading.instructor.classroom.Mark;
+import gossipkit.grading.instructor.exam.OwnTestsReport.OwnTest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Marks what learners hand in: half of the points for showing the bug, half for mending it.
+ *
+ * @param grader of the lab; need not explain failures
+ * @param subjects where mended classes run
+ * @param isolated where tests run
+ */
+public record HuntMarker(
+        Grader grader, OwnTestsGrader tests, IsolatedSubjects subjects, IsolatedTests isolated, long seed) {
+
+    private static final Points HALF = Points.of(50);
+
+    /**
+     * @throws Ungradable if there is no mark, since the submission cannot be opened or is ambiguous
+     * @throws GraderFault if the grader itself fails
+     */
+    public Mark mark(Submission submission, Bug bug, Feedback feedback) throws Ungradable {
+        Optional<String> notShown = whyNotShown(submission, bug);
+        Optional<String> notMended;
+        String graded = "";
+        try {
+            SubjectSources mended =
+                    submission.readChanged(grader.lab(), bug.source()).base();
+            graded = mended.selection()
+                    .map(FileSelection::graded)
+                    .filter(path -> !path.equals(grader.lab().exercise().file()))
+                    .map("; graded file: "::concat)
+                    .orElse("");
+            notMended = whyNotMended(mended, bug);
+        } catch (Ungradable why) {
+            notMended = reason(why);
+        }
+        Points score = (notShown.isEmpty() ? HALF : Points.ZERO).plus(notMended.isEmpty() ? HALF : Points.ZERO);
+        String reason = notShown.map("not shown: "::concat).orElse("shown") + "; "
+                + notMended.map("not mended: "::concat).orElse("mended") + graded;
+        return Mark.of(score, reason, feedback, grader.lab().passMark());
+    }
+
+    private Optional<String> whyNotShown(Submission submission, Bug bug) throws Ungradable {
+        Lab lab = grader.lab();
+        SubjectSources given = new SubjectSources(
+                "the class that you got",
+                lab,
+                new TreeMap<>(Map.of(lab.exercise().file(), bug.source())));
+        try {
+            // Tests can print what they are tried with: that must not lead back to a hidden seed.
+            long ofTests = new Sha256().add(seed + " tests of a hunt").number();
+            SubjectSources own = submission.read(lab, Hunt.TEST, Resource.text(Hunt.class, Hunt.TEST));
+            List<OwnTest> all = tests.tryOn(own, given, bug.mutant(), ofTests, isolated);
+            if (all.stream().anyMatch(test -> !test.kills().isEmpty())) {
+                return Optional.empty();
+            }
+            return all.stream()
+                    .flatMap(test -> test.fault().map(fault -> test.name() + " " + fault.text()).stream())
+                    .findFirst()
+                    .or(() -> Optional.of("no test fails each time on " + given.name()));
+        } catch (Ungradable why) {
+            return reason(why);
+        }
+    }
+
+    private Optional<String> whyNotMended(SubjectSources mended, Bug bug) throws Ungradable {
+        String file = grader.lab().exercise().file();
+        Fingerprinting prints = new Fingerprinting(List.of());
+        // Else the published solution would mend every bug.
+        if (prints.of(List.of(mended.files().get(file))).percentOfBoth(prints.of(List.of(bug.source())))
+                < AlikeSources.PERCENT_MIN) {
+            return Optional.of(file + " is not the class that you got");
+        }
+        return whyNotFull(mended);
+    }
+
+    private Optional<String> whyNotFull(SubjectSources mended) throws Ungradable {
+        try (LoadedSubject loaded = subjects.load(mended)) {
+            GradeReport report = new LearnersView(false, false).of(grader.grade(loaded, seed, Optional.empty()));
+            if (report.verdict() != Verdict.GRADED) {
+                throw new Ungradable(
+                        report.verdict(), mended.name(), report.reason().orElseThrow());
+            }
+            return report.failures().stream()
+                    .findFirst()
+                    .map(check -> "it gets " + report.score() + ", and fails " + check.id());
+        }
+    }
+
+    private static Optional<String> reason(Ungradable why) throws Ungradable {
+        if (why.verdict() == Verdict.GRADER_ERROR) {
+            throw why.asFault();
+        }
+        if (!why.verdict().hasScore()) {
+            throw why;
+        }
+        return Optional.of(why.reason().lines().findFirst().orElse(why.verdict().name()));
+    }
+}

@@ -1,0 +1,46 @@
+package gossipkit.grading.instructor.mutation;
+
+import java.util.List;
+
+/** The {@code report.md} at the top: a table of all labs, one lab in full, and the others folded. */
+final class CourseMarkdown {
+
+    private CourseMarkdown() {}
+
+    static String of(List<InstructorReport> reports, InstructorReport main) {
+        if (reports.size() == 1) {
+            return InstructorMarkdown.of(main);
+        }
+        StringBuilder text = new StringBuilder("""
+                # How good the checks are
+
+                | lab | known mutants killed | PIT, reference | PIT, variants | open survivors | rules without a check \
+                | since the last report |
+                |---|---|---|---|---|---|---|
+                """);
+        reports.forEach(report -> text.append(row(report)));
+        text.append('\n').append(InstructorMarkdown.of(main));
+        for (InstructorReport report : reports) {
+            if (!report.lab().equals(main.lab())) {
+                text.append("\n<details><summary>")
+                        .append(report.lab())
+                        .append("</summary>\n\n")
+                        .append(InstructorMarkdown.of(report))
+                        .append("\n</details>\n");
+            }
+        }
+        return text.toString();
+    }
+
+    private static String row(InstructorReport report) {
+        List<String> cells = List.of(
+                report.lab().id(),
+                report.score().toString(),
+                report.pit().reference().text(),
+                report.pit().variantsText(),
+                report.openSurvivorsText(),
+                report.unguardedText(),
+                report.changesText());
+        return "| " + String.join(" | ", cells) + " |\n";
+    }
+}

@@ -1,0 +1,36 @@
+package gossipkit.grading.instructor.mutation;
+
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.report.html.Asset;
+import gossipkit.grading.report.html.Page;
+import gossipkit.grading.report.html.Templates;
+
+/**
+ * {@code mutation-report.html}: the report that all tools for mutation tests share, by mutation-testing-elements, on
+ * one page.
+ */
+final class ElementsPage {
+
+    private static final String LIBRARY = "/elements/mutation-test-elements.js";
+
+    private ElementsPage() {}
+
+    /**
+     * The page.
+     *
+     * @param json {@code mutation-report.json}
+     * @throws gossipkit.grading.core.base.GraderFault if the library is not on the class path
+     */
+    static String of(Lab lab, String json) {
+        // In JSON a < can only be in a string; what the sources say must not end the script.
+        String data = json.replace("<", "\\u003c");
+        String script = "\n" + Asset.text(LIBRARY).replace("</script", "<\\/script")
+                + "\ndocument.querySelector('mutation-test-report-app').setAttribute('title-postfix', '" + lab
+                + " - Gossip Kit');"
+                + "\ndocument.querySelector('mutation-test-report-app').report = " + data + ";\n";
+        Page page = Page.of("Mutation report of " + lab + " - Gossip Kit")
+                .withStyle("body { overflow-wrap: normal; }")
+                .withScript(script);
+        return Templates.fill("instructor/elements.jte", page);
+    }
+}

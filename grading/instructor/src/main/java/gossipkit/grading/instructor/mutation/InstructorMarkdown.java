@@ -1,0 +1,104 @@
+package gossipkit.grading.instructor.mutation;
+
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Points;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** {@code report.md}: what counts of the report, for the summary of a job. */
+public final class InstructorMarkdown {
+
+    /** GitHub drops a summary of more than 1 MiB. */
+    private static final int LIST_LINES_MAX = 30;
+
+    private InstructorMarkdown() {}
+
+    /** The whole text. */
+    public static String of(InstructorReport report) {
+        GradeReport reference = report.matrix().reference();
+        return "# How good the checks are: " + report.lab() + "\n\n"
+                + "Gossip Kit " + reference.kit() + ", " + report.seedText()
+                + ". The reference has " + reference.score() + " of " + Points.of(reference.maxScore())
+                + " points, bonus " + reference.bonus() + " of " + reference.bonusMax() + ".\n\n"
+                + scores(report)
+                + survivors(report)
+                + changes(report)
+                + rules(report)
+                + checks(report);
+    }
+
+    private static String scores(InstructorReport report) {
+        return "| mutation score | killed / all that could be |\n|---|---|\n"
+                + "| known mutants | " + report.score() + " |\n"
+                + "| PIT on the reference | " + score(report.pit().reference()) + " |\n"
+                + (report.pit().variants().isEmpty()
+                        ? ""
+                        : "| PIT on the variants | " + score(report.pit().ofVariants()) + " |\n")
+                + "\n";
+    }
+
+    private static String score(PitOutcome outcome) {
+        return outcome.results()
+                .map(pit -> pit.score() + ", without " + pit.proven() + " that are proven equivalent")
+                .orElse(outcome.text() + ": add `--with-pit`, or run `mvn -Pmutation verify`");
+    }
+
+    private static String survivors(InstructorReport report) {
+        List<String> open = report.survivors().stream()
+                .map(result -> "`mutant:" + result.mutant().id() + "`: "
+                        + result.mutant().title() + " (" + result.status() + ")")
+                .collect(Collectors.toList());
+        for (PitOutcome outcome : report.pit().all()) {
+            String where = outcome.equals(report.pit().reference()) ? "PIT" : "PIT, " + outcome.name();
+            outcome.results().stream()
+                    .flatMap(pit -> pit.survivors().stream())
+                    .filter(PitMutation::isOpen)
+                    .forEach(mutation -> open.add(where + ": `" + mutation.key().replace("`", "'") + "`"));
+        }
+        String none = report.pit().isComplete()
+                ? "None that is not proven equivalent.\n"
+                : "None is known, but PIT's results are " + (report.pit().isStale() ? "stale" : "missing") + ".\n";
+        return "## Survivors\n\n" + (open.isEmpty() ? none : list(open)) + "\n";
+    }
+
+    private static String changes(InstructorReport report) {
+        return "## Since the last report\n\n"
+                + report.changes()
+                        .map(changes -> changes.isEmpty() ? "Nothing has changed.\n" : list(changes))
+                        .orElse("This is the first one here.\n")
+                + "\n";
+    }
+
+    private static String list(List<String> entries) {
+        int more = entries.size() - LIST_LINES_MAX;
+        return entries.stream()
+                        .limit(LIST_LINES_MAX)
+                        .map(entry -> "- " + entry + "\n")
+                        .collect(Collectors.joining())
+                + (more > 0 ? "- and " + more + " more, in the lab's `report.html`\n" : "");
+    }
+
+    private static String rules(InstructorReport report) {
+        List<String> unguarded = report.unguarded();
+        return "## Rules\n\n"
+                + (unguarded.isEmpty()
+                        ? "Each of the "
+                                + report.matrix().reference().lab().rules().size() + " rules has a check.\n"
+                        : "**Without a check: " + String.join(", ", unguarded) + "**\n")
+                + "\n";
+    }
+
+    private static String checks(InstructorReport report) {
+        return report.matrix().checks().stream()
+                .map(InstructorMarkdown::row)
+                .collect(Collectors.joining(
+                        "", "## Checks\n\n| check | rules | kills | alone |\n|---|---|---|---|\n", ""));
+    }
+
+    private static String row(CheckKills check) {
+        String rules = check.rules().stream().map(Rule::id).collect(Collectors.joining(", "));
+        return "| " + check.check() + " | " + rules + " | " + check.kills().size() + " | "
+                + String.join(", ", check.alone()) + " |\n";
+    }
+}

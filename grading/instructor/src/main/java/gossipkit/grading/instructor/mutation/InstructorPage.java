@@ -1,0 +1,36 @@
+package gossipkit.grading.instructor.mutation;
+
+import gossipkit.grading.report.html.Asset;
+import gossipkit.grading.report.html.Page;
+import gossipkit.grading.report.html.Templates;
+import java.util.List;
+
+/**
+ * {@code report.html}: what {@code mutation-report.html} beside it does not show.
+ *
+ * @param report what is shown
+ * @param checks what each check is good for
+ * @param index the link to the page of all labs
+ */
+public record InstructorPage(InstructorReport report, List<CheckKills> checks, String index) {
+
+    /** The whole page. */
+    public static String of(InstructorReport report, String index) {
+        return Templates.fill(
+                "instructor/report.jte",
+                new InstructorPage(report, report.matrix().checks(), index));
+    }
+
+    /** For the layout. */
+    public Page page() {
+        return Page.of("How good the checks of " + report.lab() + " are - Gossip Kit")
+                .withStyle(Asset.text("sortable.css") + Asset.text("instructor.css"))
+                .withScript(Asset.text("sortable.js") + Asset.text("instructor.js"));
+    }
+
+    /** Where the other page shows what a mutant changes. */
+    public String link(MutantResult result) {
+        return "mutation-report.html#mutant/"
+                + report.differences().get(result.mutant().id()).file();
+    }
+}

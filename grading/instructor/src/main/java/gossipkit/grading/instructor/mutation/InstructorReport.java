@@ -1,0 +1,115 @@
+package gossipkit.grading.instructor.mutation;
+
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * How good the checks of one lab are.
+ *
+ * @param matrix the known mutants against the checks
+ * @param differences what each known mutant changes in the reference, by its id
+ * @param pit what PIT found
+ * @param sources the text of the reference's files, by name
+ * @param changes what is otherwise than in the last report; empty if this is the first
+ */
+public record InstructorReport(
+        KillMatrix matrix,
+        Map<String, Difference> differences,
+        PitFindings pit,
+        SortedMap<String, String> sources,
+        Optional<List<String>> changes) {
+
+    /**
+     * The report, not yet compared with an earlier one.
+     *
+     * @param mutants makes the mutants' sources
+     * @throws Ungradable if a mutant cannot be made
+     */
+    public static InstructorReport of(
+            KillMatrix matrix, PitFindings pit, SubjectSources reference, KnownMutants mutants) throws Ungradable {
+        Map<String, Difference> differences = new TreeMap<>();
+        for (MutantResult result : matrix.mutants()) {
+            String id = result.mutant().id();
+            differences.put(
+                    id,
+                    Difference.of(
+                            reference.files(), mutants.sources(result.mutant()).files()));
+        }
+        return new InstructorReport(matrix, differences, pit, reference.files(), Optional.empty());
+    }
+
+    /** Whose checks they are. */
+    public Lab lab() {
+        return matrix.reference().lab();
+    }
+
+    /** The seeds of the matrix, in words. */
+    public String seedText() {
+        return "seed " + matrix.seed() + (matrix.seeds() == 1 ? "" : " and following, " + matrix.seeds() + " seeds");
+    }
+
+    /** The share of the known mutants that is killed. */
+    public Score score() {
+        return new Score((int) matrix.killed(), matrix.mutants().size());
+    }
+
+    /** The known mutants that no check caught. */
+    public List<MutantResult> survivors() {
+        return matrix.mutants().stream()
+                .filter(result -> result.status() != MutantResult.Status.KILLED)
+                .toList();
+    }
+
+    /** The ids of the rules that no check checks. */
+    public List<String> unguarded() {
+        Set<Rule> guarded = matrix.checks().stream()
+                .flatMap(check -> check.rules().stream())
+                .collect(Collectors.toSet());
+        return matrix.reference().lab().rules().stream()
+                .filter(rule -> !guarded.contains(rule))
+                .map(Rule::id)
+                .toList();
+    }
+
+    /** The same as a list in words. */
+    public String unguardedText() {
+        return unguarded().isEmpty() ? "none" : String.join(", ", unguarded());
+    }
+
+    /** How many known mutants and mutations survive without a proof. */
+    public long openSurvivors() {
+        return survivors().size() + pit.openSurvivors();
+    }
+
+    /** The same in words, which say so if PIT may find more. */
+    public String openSurvivorsText() {
+        return openSurvivors() + (pit.isComplete() ? "" : " known");
+    }
+
+    /** How much has changed since the last report. */
+    public String changesText() {
+        return changes.map(found -> switch (found.size()) {
+                    case 0 -> "no change";
+                    case 1 -> "1 change";
+                    default -> found.size() + " changes";
+                })
+                .orElse("first report");
+    }
+
+    /** The same, compared with an earlier one. */
+    InstructorReport since(Optional<Snapshot> last) {
+        Snapshot now = Snapshot.of(this);
+        return new InstructorReport(
+                matrix, differences, pit, sources, last.map(before -> Changes.between(before, now)));
+    }
+}

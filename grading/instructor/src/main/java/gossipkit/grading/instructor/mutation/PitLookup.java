@@ -1,0 +1,140 @@
+package gossipkit.grading.instructor.mutation;
+
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Finds PIT's results for a lab: in files that the user names, in the cache, or in the file of Maven's last run. Results
+ * in the cache are current if the code has the same fingerprint. A file of PIT has none, so its time decides.
+ */
+public final class PitLookup {
+
+    private static final String OF_MAVEN = "solution/target/pit-reports/mutations.xml";
+
+    private final KitFolder kit;
+    private final ResultCache cache;
+    private final List<PitXml> named = new ArrayList<>();
+    private final Optional<PitXml> ofMaven;
+
+    /**
+     * @param files results of PIT for the references of any labs
+     * @param warnings told if Maven's file is passed over
+     * @throws UsageError if a named file cannot be read, or is about no lab
+     */
+    public PitLookup(KitFolder kit, ResultCache cache, List<Path> files, Consumer<String> warnings) {
+        this.kit = kit;
+        this.cache = cache;
+        for (Path file : files) {
+            PitXml xml = PitXml.read(file);
+            if (Labs.all().stream().noneMatch(xml::covers)) {
+                throw new UsageError(file + " has no mutation in a package gossipkit.solution.LAB of this kit:"
+                        + " make it with mvn -Pmutation verify");
+            }
+            named.add(xml);
+        }
+        named.sort(Comparator.comparing(PitXml::written).reversed());
+        ofMaven = readIfComplete(kit.root().resolve(OF_MAVEN), warnings);
+    }
+
+    /** An interrupted build leaves half a file, which must not stand in the way of a new run. */
+    private static Optional<PitXml> readIfComplete(Path file, Consumer<String> warnings) {
+        try {
+            return Optional.of(file).filter(Files::exists).map(PitXml::read);
+        } catch (UsageError e) {
+            warnings.accept("ignored: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** The results that there are. */
+    public PitFindings find(CheckCatalogue checks) {
+        Lab lab = checks.lab();
+        String code = new LabCode(kit, lab).fingerprint();
+        return new PitFindings(
+                outcome(PitTarget.reference(lab, kit), code, checks),
+                PitTarget.variants(lab, kit).stream()
+                        .map(variant -> outcome(variant, code, checks))
+                        .toList());
+    }
+
+    /**
+     * Runs PIT on each implementation of the lab that has no current results.
+     *
+     * @param progress told what is being done
+     */
+    public void update(CheckCatalogue checks, Consumer<String> progress) {
+        Lab lab = checks.lab();
+        String code = new LabCode(kit, lab).fingerprint();
+        List<PitTarget> targets = new ArrayList<>(List.of(PitTarget.reference(lab, kit)));
+        targets.addAll(PitTarget.variants(lab, kit));
+        Path log = cache.folder().resolve("pit.log");
+        for (PitTarget target : targets) {
+            if (cached(target, code).isEmpty() && namedFile(target, checks).isEmpty()) {
+                String doing =
+                        "PIT %d of %d, %s, ".formatted(targets.indexOf(target) + 1, targets.size(), target.name());
+                PitResults results = mavensFile(target, checks)
+                        .orElseGet(() -> PitProcess.run(
+                                target, checks, log, seconds -> progress.accept(doing + seconds + " s")));
+                cache.write(lab, target.name(), fingerprint(target, code), results);
+            }
+        }
+    }
+
+    private PitOutcome outcome(PitTarget target, String code, CheckCatalogue checks) {
+        boolean isNamed = about(target, named).isPresent();
+        Optional<PitResults> results =
+                isNamed ? namedFile(target, checks) : cached(target, code).or(() -> mavensFile(target, checks));
+        boolean hasRun = isNamed
+                || Files.exists(cache.file(target.lab(), target.name()))
+                || about(target, ofMaven.stream().toList()).isPresent();
+        return results.map(found -> PitResults.of(found.mutations(), EquivalentMutations.read(target.proofs())))
+                .map(found -> PitOutcome.current(target.name(), found))
+                .orElse(PitOutcome.missing(target.name(), hasRun));
+    }
+
+    private Optional<PitResults> cached(PitTarget target, String code) {
+        return cache.read(target.lab(), target.name(), fingerprint(target, code), PitResults.class);
+    }
+
+    private Optional<PitResults> namedFile(PitTarget target, CheckCatalogue checks) {
+        return about(target, named).flatMap(xml -> ifCurrent(xml, target, checks));
+    }
+
+    /** If the cache was written later, it knows better: a restored source may have an old time. */
+    private Optional<PitResults> mavensFile(PitTarget target, CheckCatalogue checks) {
+        long cachedMillis = cache.file(target.lab(), target.name()).toFile().lastModified();
+        return about(target, ofMaven.stream().toList())
+                .filter(xml -> xml.written().toMillis() > cachedMillis)
+                .flatMap(xml -> ifCurrent(xml, target, checks));
+    }
+
+    private static Optional<PitXml> about(PitTarget target, List<PitXml> files) {
+        return files.stream()
+                .filter(xml -> target.isReference() && xml.covers(target.lab()))
+                .findFirst();
+    }
+
+    private Optional<PitResults> ifCurrent(PitXml xml, PitTarget target, CheckCatalogue checks) {
+        return new LabCode(kit, target.lab()).changedAfter(xml.written())
+                ? Optional.empty()
+                : xml.results(
+                        PitXml.referencePackage(target.lab()), target.sources().files(), checks.checks());
+    }
+
+    private static String fingerprint(PitTarget target, String code) {
+        Sha256 hash = new Sha256().addPart(code).addPart(PitProcess.SETTINGS.toString());
+        target.sources().files().forEach((name, text) -> hash.addPart(name).addPart(text));
+        return hash.hex();
+    }
+}

@@ -1,0 +1,62 @@
+package gossipkit.grading.instructor.mutation;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Implementations of a lab that were written to try its checks on. */
+public final class Samples {
+
+    /** The trivial one that must earn nothing at all. */
+    private static final String EMPTIEST = "do-nothing";
+
+    private Samples() {}
+
+    /** Those that take no effort, and so must earn next to nothing; the emptiest first. */
+    public static List<SubjectSources> trivial(Lab lab, KitFolder kit, Subjects subjects) {
+        return in(kit.trivial(lab), subjects).stream()
+                .sorted(Comparator.comparing(sources -> !sources.name().equals(EMPTIEST)))
+                .toList();
+    }
+
+    /** Right ones, as unlike the reference as the rules permit. */
+    public static List<SubjectSources> variants(Lab lab, KitFolder kit, Subjects subjects) {
+        return in(kit.variants(lab), subjects);
+    }
+
+    /** The reference and its variants, named for a reader. */
+    public static List<SubjectSources> right(Lab lab, KitFolder kit) {
+        Subjects subjects = new Subjects(kit);
+        try {
+            return Stream.concat(
+                            Stream.of(subjects.find(kit.solution(lab)).named("the reference")),
+                            variants(lab, kit, subjects).stream()
+                                    .map(variant -> variant.named("the variant " + variant.name())))
+                    .toList();
+        } catch (Ungradable why) {
+            throw why.asFault();
+        }
+    }
+
+    private static List<SubjectSources> in(Path samples, Subjects subjects) {
+        List<SubjectSources> found = new ArrayList<>();
+        try (Stream<Path> folders = Files.list(samples)) {
+            for (Path folder : folders.filter(Files::isDirectory).sorted().toList()) {
+                found.add(subjects.find(folder));
+            }
+        } catch (IOException | Ungradable e) {
+            throw new GraderFault("the samples in " + samples + " cannot be read: " + e.getMessage(), e);
+        }
+        return found;
+    }
+}

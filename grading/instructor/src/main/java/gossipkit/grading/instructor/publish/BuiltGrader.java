@@ -1,0 +1,245 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.cli.Kit;
+import gossipkit.grading.cluster.simulation.ClusterRunner;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.remote.host.Host;
+import gossipkit.grading.report.text.TextReport;
+import gossipkit.net.Bytes;
+import gossipkit.tests.Check;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.jar.Attributes;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * The learners' part of the grader, built, with all that it runs with: a folder of jars that is a Maven repository too.
+ * So nobody who grades has to build it, and the tests of the tasks find it.
+ */
+public final class BuiltGrader {
+
+    /** What {@code java -jar} is given: it only names the others. */
+    private static final String LAUNCHER = "kit.jar";
+
+    private static final String GROUP = "gossipkit";
+    /** The modules of the kit that are in it, each by one of its classes. */
+    private static final Map<String, Class<?>> MODULES = new TreeMap<>(Map.of(
+            "gossipkit-exercise", Bytes.class,
+            "gossipkit-tests", Check.class,
+            "gossipkit-remote", Host.class,
+            "gossipkit-core", Lab.class,
+            "gossipkit-report", TextReport.class,
+            "gossipkit-cluster", ClusterRunner.class,
+            "gossipkit-learners", Kit.class));
+    /** Entries carry one time, so that the same classes always give the same jar. */
+    private static final LocalDateTime TIME = LocalDateTime.of(2026, 1, 1, 0, 0);
+
+    private final SortedMap<String, SortedMap<String, byte[]>> modules = new TreeMap<>();
+    private final SortedMap<String, byte[]> libraries;
+    private final String version;
+
+    private BuiltGrader(Path kit, Predicate<String> belongs) throws IOException {
+        for (Map.Entry<String, Class<?>> module : MODULES.entrySet()) {
+            modules.put(module.getKey(), entries(module.getValue(), belongs));
+        }
+        libraries = contents(kit.resolve("grading/learners/target/libraries"), path -> path.endsWith(".jar"));
+        // Maven keeps what it has once fetched: other classes need another version.
+        version = KitVersion.text() + "-" + hash().substring(0, 8);
+    }
+
+    /**
+     * For learners.
+     *
+     * @param kit its root
+     * @param labs those whose classes are graded with it
+     */
+    public static BuiltGrader forLearners(Path kit, Collection<Lab> labs) throws IOException {
+        return new BuiltGrader(
+                kit, path -> isOfGrader(path) && !isCardOfAnother(path, labs) && !Contents.isHidden(path));
+    }
+
+    /**
+     * With the hidden checks: not for learners. It knows one lab, so that the class of another earns nothing.
+     *
+     * @param kit its root
+     */
+    public static BuiltGrader withHiddenChecks(Path kit, Lab lab) throws IOException {
+        return new BuiltGrader(kit, path -> isOfGrader(path) && !isCardOfAnother(path, List.of(lab)));
+    }
+
+    /** The version that the build asks for. */
+    String version() {
+        return version;
+    }
+
+    /** Everything in the jars that the kit itself brings, by module and path. */
+    SortedMap<String, byte[]> classes() {
+        SortedMap<String, byte[]> all = new TreeMap<>();
+        modules.forEach(
+                (module, entries) -> entries.forEach((path, content) -> all.put(module + ".jar/" + path, content)));
+        return all;
+    }
+
+    /** All files of the folder. */
+    SortedMap<String, byte[]> files() throws IOException {
+        SortedMap<String, byte[]> files = new TreeMap<>(libraries);
+        for (Map.Entry<String, SortedMap<String, byte[]>> module : modules.entrySet()) {
+            String path = GROUP + "/" + module.getKey() + "/" + version + "/" + module.getKey() + "-" + version;
+            files.put(path + ".jar", jar(module.getValue()));
+            files.put(path + ".pom", pom(module.getKey()).getBytes(StandardCharsets.UTF_8));
+        }
+        files.put(LAUNCHER, launcher(files.keySet()));
+        return files;
+    }
+
+    /** The jars alone. A zip of them is a third smaller than one of compressed jars, and platforms limit its size. */
+    public SortedMap<String, byte[]> uncompressedJars() throws IOException {
+        SortedMap<String, byte[]> jars = files();
+        jars.keySet().removeIf(path -> !path.endsWith(".jar"));
+        for (Map.Entry<String, byte[]> library : libraries.entrySet()) {
+            jars.put(library.getKey(), jar(unpacked(library.getValue())));
+        }
+        return jars;
+    }
+
+    private static SortedMap<String, byte[]> unpacked(byte[] jar) throws IOException {
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(jar))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                entries.put(entry.getName(), zip.readAllBytes());
+            }
+        }
+        return entries;
+    }
+
+    /** Not the starters, which are the learners' own. */
+    private static boolean isOfGrader(String path) {
+        return !path.startsWith("gossipkit/exercise/")
+                && !path.startsWith("META-INF/maven/")
+                && !path.equals("META-INF/MANIFEST.MF");
+    }
+
+    private static boolean isCardOfAnother(String path, Collection<Lab> labs) {
+        return path.matches("gossipkit/tests/[a-z]+/lab\\.yaml")
+                && labs.stream().noneMatch(lab -> path.contains("/" + lab + "/"));
+    }
+
+    private static SortedMap<String, byte[]> entries(Class<?> one, Predicate<String> belongs) throws IOException {
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        CodeSources.read(CodeSources.of(one), root -> entries.putAll(contents(root, belongs)));
+        return entries;
+    }
+
+    private static SortedMap<String, byte[]> contents(Path folder, Predicate<String> belongs) throws IOException {
+        SortedMap<String, byte[]> contents = new TreeMap<>();
+        for (Map.Entry<String, Path> file : CodeSources.filesIn(folder).entrySet()) {
+            if (belongs.test(file.getKey())) {
+                contents.put(file.getKey(), Files.readAllBytes(file.getValue()));
+            }
+        }
+        return contents;
+    }
+
+    private String hash() {
+        Sha256 hash = new Sha256();
+        classes().forEach((path, content) -> hash.addPart(path).addPart(content));
+        libraries.keySet().forEach(hash::addPart);
+        return hash.hex();
+    }
+
+    /** Not compressed: another Java may do that otherwise, and would give another jar. */
+    private static byte[] jar(SortedMap<String, byte[]> entries) throws IOException {
+        ByteArrayOutputStream jar = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(jar)) {
+            zip.setLevel(Deflater.NO_COMPRESSION);
+            for (Map.Entry<String, byte[]> file : withFolders(entries).entrySet()) {
+                ZipEntry entry = new ZipEntry(file.getKey());
+                entry.setTimeLocal(TIME);
+                zip.putNextEntry(entry);
+                zip.write(file.getValue());
+            }
+        }
+        return jar.toByteArray();
+    }
+
+    /** Whoever looks for classes in a package finds none if its folder is not in the jar. */
+    private static SortedMap<String, byte[]> withFolders(SortedMap<String, byte[]> entries) {
+        SortedMap<String, byte[]> all = new TreeMap<>(entries);
+        for (String path : entries.keySet()) {
+            for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
+                all.put(path.substring(0, slash + 1), new byte[0]);
+            }
+        }
+        return all;
+    }
+
+    /** The learners' module needs the others and all libraries; those need nothing of which it does not know. */
+    private String pom(String module) {
+        List<String> needed = new ArrayList<>();
+        if (module.equals("gossipkit-learners")) {
+            MODULES.keySet().stream()
+                    .filter(other -> !other.equals(module))
+                    .map(other -> dependency(GROUP, other, version))
+                    .forEach(needed::add);
+            libraries.keySet().forEach(jar -> needed.add(dependency(jar)));
+        }
+        return """
+                <project xmlns="http://maven.apache.org/POM/4.0.0">
+                  <modelVersion>4.0.0</modelVersion>
+                  <groupId>%s</groupId>
+                  <artifactId>%s</artifactId>
+                  <version>%s</version>
+                  <dependencies>
+                %s  </dependencies>
+                </project>
+                """.formatted(GROUP, module, version, String.join("", needed));
+    }
+
+    /** In a Maven repository, the path of a jar says what it is called: group, artifact and version. */
+    private static String dependency(String jar) {
+        String[] parts = jar.split("/");
+        int last = parts.length - 1;
+        String group = Stream.of(parts).limit(last - 2).collect(Collectors.joining("."));
+        return dependency(group, parts[last - 2], parts[last - 1]);
+    }
+
+    private static String dependency(String group, String artifact, String version) {
+        return "    <dependency><groupId>" + group + "</groupId><artifactId>" + artifact + "</artifactId><version>"
+                + version + "</version></dependency>\n";
+    }
+
+    private static byte[] launcher(Collection<String> files) throws IOException {
+        Manifest manifest = new Manifest();
+        Attributes attributes = manifest.getMainAttributes();
+        attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        attributes.put(Attributes.Name.MAIN_CLASS, Kit.class.getName());
+        attributes.put(
+                Attributes.Name.CLASS_PATH,
+                files.stream().filter(file -> file.endsWith(".jar")).collect(Collectors.joining(" ")));
+        attributes.putValue("Enable-Native-Access", "ALL-UNNAMED");
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        manifest.write(text);
+        return jar(new TreeMap<>(Map.of("META-INF/MANIFEST.MF", text.toByteArray())));
+    }
+}

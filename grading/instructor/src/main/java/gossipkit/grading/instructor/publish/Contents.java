@@ -1,0 +1,124 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What goes to learners: the files that are named here, and no others. Of the grader they get the source of the checks,
+ * to read, and everything else built.
+ */
+final class Contents {
+
+    private static final List<String> FILES = List.of(
+            ".gitattributes",
+            ".gitignore",
+            ".mvn/jvm.config",
+            "LICENSE",
+            "pom.xml",
+            "exercise/ALLOWED.md",
+            "grading/kit",
+            "grading/kit.cmd");
+    /** Of each lab, by its name. */
+    private static final List<String> FOLDERS = List.of(
+            "exercise/%s",
+            "exercise/src/main/java/gossipkit/exercise/%s",
+            "exercise/src/main/java/gossipkit/%s",
+            "tests/src/main/java/gossipkit/tests/%s");
+    /** What labs share. */
+    private static final String VOCABULARY = "exercise/src/main/java/gossipkit/net";
+    /** What lies here is laid over the rest. */
+    private static final String OVERLAY = "grading/src/handout";
+
+    private static final String JARS = "grading/jars/";
+
+    private final SortedMap<String, byte[]> files = new TreeMap<>();
+    private final BuiltGrader grader;
+
+    /**
+     * Those of a kit.
+     *
+     * @param kit its root
+     * @param labs what is handed out
+     */
+    Contents(Path kit, Collection<Lab> labs) throws IOException {
+        grader = BuiltGrader.forLearners(kit, labs);
+        for (String file : FILES) {
+            add(kit, kit.resolve(file));
+        }
+        addAll(kit, kit.resolve(VOCABULARY));
+        for (Lab lab : labs) {
+            for (String folder : FOLDERS) {
+                addAll(kit, kit.resolve(folder.formatted(lab)));
+            }
+            TaskTests.of(lab).forEach(this::add);
+        }
+        files.keySet().removeIf(Contents::isHidden);
+        Path overlay = kit.resolve(OVERLAY);
+        addAll(overlay, overlay);
+        // In the kit's own build, its modules have its own version; here, that of the jars.
+        add("pom.xml", text("pom.xml").replace("${project.version}", grader.version()));
+        add("README.md", Overview.fill(text("README.md"), labs, files));
+    }
+
+    /** @throws UsageError if this kit was handed out itself */
+    static void requireIn(Path kit) {
+        Path overlay = kit.resolve(OVERLAY);
+        if (!Files.isDirectory(overlay)) {
+            throw new UsageError("this kit has no files for a handout: there is no folder " + overlay);
+        }
+    }
+
+    /** Whether that source or class stays with the instructor: hidden checks, and the scenes of a viva. */
+    static boolean isHidden(String path) {
+        return path.matches("(.*/)?gossipkit/tests/[a-z]+/(hidden|viva)/.*");
+    }
+
+    /** The content of each file, by its path in the handout with {@code /} between its parts. */
+    SortedMap<String, byte[]> files() throws IOException {
+        SortedMap<String, byte[]> all = new TreeMap<>(files);
+        grader.files().forEach((path, content) -> all.put(JARS + path, content));
+        return all;
+    }
+
+    /** All that could tell a secret: those files, and what is in the kit's own jars. */
+    SortedMap<String, byte[]> readable() {
+        SortedMap<String, byte[]> all = new TreeMap<>(files);
+        grader.classes().forEach((path, content) -> all.put(JARS + path, content));
+        return all;
+    }
+
+    private void addAll(Path root, Path folder) throws IOException {
+        try (Stream<Path> found = Files.walk(folder)) {
+            for (Path file : found.filter(Files::isRegularFile).toList()) {
+                add(root, file);
+            }
+        }
+    }
+
+    private void add(Path root, Path file) throws IOException {
+        String path = root.relativize(file).toString().replace('\\', '/');
+        byte[] content = Files.readAllBytes(file);
+        if (path.endsWith(".md") || path.endsWith(".xml")) {
+            add(path, Cuts.cut(path, new String(content, StandardCharsets.UTF_8)));
+        } else {
+            files.put(path, content);
+        }
+    }
+
+    private void add(String path, String text) {
+        files.put(path, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String text(String path) {
+        return new String(files.get(path), StandardCharsets.UTF_8);
+    }
+}

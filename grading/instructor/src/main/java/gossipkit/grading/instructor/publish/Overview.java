@@ -1,0 +1,63 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.lab.Lab;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the first page of a handout says of the labs in it. */
+final class Overview {
+
+    private Overview() {}
+
+    /**
+     * The page, with what is said of the labs in place of the names in braces.
+     *
+     * @param page the text for all labs
+     * @param files those of the handout, by path
+     */
+    static String fill(String page, Collection<Lab> labs, SortedMap<String, byte[]> files) {
+        Lab first = labs.iterator().next();
+        String text = page;
+        for (Map.Entry<String, String> part : Map.of(
+                        "{class}", first.exercise().className(),
+                        "{item}", first.exercise().items().get(0).id(),
+                        "{test}", TaskTests.nameOf(first.exercise().items().get(0)),
+                        "{labs}", labs.stream().map(Overview::row).collect(Collectors.joining("\n")),
+                        "{documents}",
+                                labs.stream()
+                                        .flatMap(lab -> documents(lab, files))
+                                        .collect(Collectors.joining("\n")))
+                .entrySet()) {
+            text = text.replace(part.getKey(), part.getValue());
+        }
+        return text;
+    }
+
+    private static String row(Lab lab) {
+        String file = lab.exercise().file();
+        return "| `%s` | [%s](exercise/%1$s/README.md) | [`%s`](exercise/src/main/java/gossipkit/exercise/%1$s/%3$s) | %d to %d |"
+                .formatted(
+                        lab, lab.title(), file, lab.hours().pass(), lab.hours().all());
+    }
+
+    /** Each document of the lab, called by its own heading. */
+    private static Stream<String> documents(Lab lab, SortedMap<String, byte[]> files) {
+        String folder = "exercise/" + lab + "/";
+        return files.keySet().stream()
+                .filter(path -> path.startsWith(folder) && path.endsWith(".md"))
+                .map(path -> "| [`%s`](%1$s) | %s |"
+                        .formatted(path, heading(new String(files.get(path), StandardCharsets.UTF_8))));
+    }
+
+    private static String heading(String document) {
+        return document.lines()
+                .filter(line -> line.startsWith("# "))
+                .map(line -> line.substring(2))
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,110 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Where a course can let the kit grade. */
+public enum Platform {
+    /** An autograder, to be uploaded. */
+    GRADESCOPE(
+            List.of(),
+            new RuntimeZip(
+                    "autograder.zip",
+                    "kit",
+                    List.of(
+                            new Placed("gradescope/setup.sh", "setup.sh"),
+                            new Placed("gradescope/run_autograder", "run_autograder")))),
+    /** The bundle of an assignment. Anybody can fetch it, so it has only what learners have anyway. */
+    CLASSROOM50(
+            List.of(
+                    new Placed("classroom50/autograder.py", "autograder.py"),
+                    new Placed("classroom50/runtime.json", "runtime.json")),
+            new RuntimeZip("gossip-kit.zip", "gossip-kit", List.of())),
+
+    /** A workflow for learners' repositories, with the report as the summary of its job. */
+    GITHUB(List.of(new Placed("github/grade.yml", ".github/workflows/grade.yml"))),
+    /** A pipeline for learners' repositories. */
+    GITLAB(List.of(new Placed("gitlab/gitlab-ci.yml", ".gitlab-ci.yml"))),
+    /** Two scripts for Moodle's Virtual Programming Lab, and the kit for its jail server. */
+    VPL(
+            List.of(new Placed("vpl/vpl_run.sh", "vpl_run.sh"), new Placed("vpl/vpl_evaluate.sh", "vpl_evaluate.sh")),
+            new RuntimeZip("gossip-kit.zip", "gossip-kit", List.of())),
+    /** The kit with one script, for whatever can start a program. */
+    SHELL(List.of(), new RuntimeZip("gossip-kit.zip", "gossip-kit", List.of()));
+
+    private final List<Placed> files;
+    private final Optional<RuntimeZip> zip;
+
+    Platform(List<Placed> files) {
+        this.files = files;
+        this.zip = Optional.empty();
+    }
+
+    Platform(List<Placed> files, RuntimeZip zip) {
+        this.files = files;
+        this.zip = Optional.of(zip);
+    }
+
+    /** As it is written on the command line. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The platform with that id. */
+    public static Optional<Platform> of(String id) {
+        return Arrays.stream(values()).filter(one -> one.id().equals(id)).findFirst();
+    }
+
+    /** The ids of all, for people. */
+    public static String ids() {
+        return Arrays.stream(values()).map(Platform::id).collect(Collectors.joining(", "));
+    }
+
+    /** Whether the kit lies where neither learners nor their submissions can read it. VPL runs both as one user. */
+    public boolean keepsSecrets() {
+        return this == GRADESCOPE || this == SHELL;
+    }
+
+    /**
+     * Writes what it needs into a folder.
+     *
+     * @param lab what is graded there
+     * @param hiddenSeed the secret to grade with, for a platform that keeps secrets
+     * @return the files, as paths from there
+     * @throws gossipkit.grading.core.base.UsageError if that folder cannot be written to
+     */
+    public List<String> write(KitFolder kit, Path out, Lab lab, Optional<String> hiddenSeed) {
+        writeFiles(kit, out, lab);
+        zip.ifPresent(one -> new OutputFolder(out)
+                .write(one.name(), file -> one.write(file, grader(kit.root(), lab), lab, hiddenSeed)));
+        return Stream.concat(files.stream().map(Placed::path), zip.map(RuntimeZip::name).stream())
+                .toList();
+    }
+
+    /** Writes all but the zip. */
+    public void writeFiles(KitFolder kit, Path out, Lab lab) {
+        for (Placed placed : files) {
+            Path file = out.resolve(placed.path());
+            String text = placed.text(lab);
+            OutputFolder.writeFile(file, text);
+            if (Placed.isScript(text)) {
+                file.toFile().setExecutable(true, false);
+            }
+        }
+    }
+
+    private BuiltGrader grader(Path kit, Lab lab) throws IOException {
+        return this == CLASSROOM50
+                ? BuiltGrader.forLearners(kit, List.of(lab))
+                : BuiltGrader.withHiddenChecks(kit, lab);
+    }
+}

@@ -1,0 +1,52 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A test class for each task of a lab, so that Maven and editors can run its checks. */
+final class TaskTests {
+
+    private static final String CLASS = """
+            package gossipkit.exercise.%1$s;
+
+            import gossipkit.grading.junit.ItemTests;
+            import java.util.stream.Stream;
+            import org.junit.jupiter.api.DisplayName;
+            import org.junit.jupiter.api.DynamicTest;
+            import org.junit.jupiter.api.TestFactory;
+
+            @DisplayName("Task %2$d: %3$s")
+            class %4$s {
+
+                @TestFactory
+                Stream<DynamicTest> checks() {
+                    return ItemTests.of("%1$s", "%5$s");
+                }
+            }
+            """;
+
+    private TaskTests() {}
+
+    /** The text of each, by its path in the handout. */
+    static SortedMap<String, String> of(Lab lab) {
+        SortedMap<String, String> tests = new TreeMap<>();
+        for (Item item : lab.exercise().items()) {
+            String name = nameOf(item);
+            tests.put(
+                    "grading/src/test/java/gossipkit/exercise/" + lab + "/" + name + ".java",
+                    CLASS.formatted(lab, item.number(), item.id().replace('_', ' '), name, item.id()));
+        }
+        return tests;
+    }
+
+    /** {@code ProbeCycleTest} for {@code probe_cycle}. */
+    static String nameOf(Item item) {
+        return Stream.of(item.id().split("_"))
+                .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
+                .collect(Collectors.joining("", "", "Test"));
+    }
+}

@@ -1,0 +1,2 @@
+/** Writes what leaves the kit: handouts, packages for platforms, and exercise cards. */
+package gossipkit.grading.instructor.publish;

@@ -1,0 +1,24 @@
+@import gossipkit.grading.instructor.classroom.AlikeSources
+
+@param java.util.List<AlikeSources> alike
+
+<section class="card stack" aria-labelledby="alike">
+<h2 id="alike">Similar sources</h2>
+<p class="soft">Similar code is no proof of copying: honest solutions of the same task are similar too. Names, comments and the starter's code are ignored. Each in a group is at least ${AlikeSources.PERCENT_MIN} % the same as another one in it, or as the reference, a variant or an earlier submission.</p>
+@if(alike.isEmpty())
+<p>None.</p>
+@else
+<ul class="alike">
+@for(var group : alike)
+<li><span class="number percent">${group.degree()}</span><ul class="names">
+@for(var name : group.known())
+<li class="quoted"><strong>like ${name}</strong></li>
+@endfor
+@for(var name : group.submissions())
+<li class="quoted">${name}</li>
+@endfor
+</ul></li>
+@endfor
+</ul>
+@endif
+</section>

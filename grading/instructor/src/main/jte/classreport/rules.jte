@@ -1,0 +1,26 @@
+@import gossipkit.grading.instructor.classroom.ClassPage
+
+@param ClassPage page
+
+<section class="card stack" aria-labelledby="rules">
+<h2 id="rules">Rules, most failures first</h2>
+@if(page.report().rules().isEmpty())
+<p class="soft">No graded submission fails a check.</p>
+@else
+<p class="soft">How many submissions fail a check of the rule. A check can cover several rules. Open a rule to see the smallest failure in the class.</p>
+<ol class="rules">
+@for(var one : page.commonest())
+<li>@template.classreport.rule(one = one, graded = page.report().graded())</li>
+@endfor
+</ol>
+@if(!page.lessCommon().isEmpty())
+@template.piece.fold(id = "less-common", summary = @`<span>${page.lessCommon().size()} more rules</span>`, content = @`
+<ol class="rules">
+@for(var one : page.lessCommon())
+<li>@template.classreport.rule(one = one, graded = page.report().graded())</li>
+@endfor
+</ol>
+`)
+@endif
+@endif
+</section>

@@ -1,0 +1,45 @@
+@import gossipkit.grading.instructor.classroom.ClassPage
+@import gossipkit.grading.instructor.classroom.ClassReport.Row
+
+@param Row row
+@param boolean withBonus
+!{var entry = row.entry();}
+
+<tr>
+<th scope="row" class="quoted">
+@if(ClassPage.link(entry).isPresent())
+<a href="${ClassPage.link(entry).get()}">${entry.name()}</a>
+@else
+${entry.name()}
+@endif
+</th>
+<td class="number right" data-value="${ClassPage.tenths(entry)}">${entry.scoreText()}</td>
+@if(withBonus)
+<td class="number right bonus" data-value="${ClassPage.bonusTenths(entry)}">${entry.bonusText()}</td>
+@endif
+<td>@template.piece.badge(text = ClassPage.result(entry), tone = ClassPage.tone(entry))
+@if(entry.reason().isPresent())
+<p class="soft quoted">${entry.reason().get()}</p>
+@endif
+</td>
+<td class="number" data-value="${entry.isGraded() ? entry.failed().size() : -1}">
+@if(!entry.failed().isEmpty())
+<details><summary>${entry.failed().size()}</summary><ul class="names">
+@for(var check : entry.failed())
+<li>${check}</li>
+@endfor
+</ul></details>
+@elseif(entry.isGraded())
+0
+@endif
+</td>
+<td>
+@for(var mutant : row.likeness().exact())
+<span class="like">${mutant}</span>
+@endfor
+@for(var near : row.likeness().near())
+<span class="like soft">nearly ${near.toString()}</span>
+@endfor
+</td>
+<td class="number right" data-value="${entry.millis().orElse(-1)}">${ClassPage.seconds(entry)}</td>
+</tr>

@@ -1,0 +1,27 @@
+@import gossipkit.grading.instructor.classroom.ClassPage
+
+@param ClassPage page
+
+<section class="card stack" aria-labelledby="submissions">
+<h2 id="submissions">Submissions</h2>
+<div class="scroll" tabindex="0" role="group" aria-label="Table of submissions">
+<table class="sortable">
+<thead><tr>
+<th scope="col" aria-sort="ascending"><button type="button">Submission</button></th>
+<th scope="col" class="right"><button type="button">Score</button></th>
+@if(page.report().bonusTried() > 0)
+<th scope="col" class="right"><button type="button">Bonus</button></th>
+@endif
+<th scope="col"><button type="button">Result</button></th>
+<th scope="col"><button type="button">Failed checks</button></th>
+<th scope="col"><button type="button">Fails the same checks as</button></th>
+<th scope="col" class="right"><button type="button">Seconds</button></th>
+</tr></thead>
+<tbody>
+@for(var row : page.report().rows())
+@template.classreport.submission(row = row, withBonus = page.report().bonusTried() > 0)
+@endfor
+</tbody>
+</table>
+</div>
+</section>

@@ -1,0 +1,57 @@
+@import gossipkit.grading.instructor.mutation.CoursePage
+@import gossipkit.grading.instructor.mutation.InstructorReport
+
+@param CoursePage page
+
+!{var first = page.reports().get(0);}
+@template.layout(page = page.page(), content = @`
+<header class="page-head">
+<p class="eyebrow">Gossip Kit ${first.matrix().reference().kit()} · instructor's report · ${first.seedText()}</p>
+<h1>How good the checks are</h1>
+</header>
+<main class="stack">
+<section class="card stack" id="labs">
+<h2>Labs</h2>
+<div class="scroll" tabindex="0" role="region" aria-label="Table of labs">
+<table class="labs">
+<thead><tr>
+<th scope="col">lab</th>
+<th scope="col">known mutants killed</th>
+<th scope="col">PIT on the reference</th>
+<th scope="col">PIT on the variants</th>
+<th scope="col">open survivors</th>
+<th scope="col">rules without a check</th>
+<th scope="col">since the last report</th>
+</tr></thead>
+<tbody>
+@for(InstructorReport report : page.reports())
+!{String link = report.lab().id() + "/report.html";}
+<tr>
+<th scope="row"><a href="${link}">${report.lab().id()}</a></th>
+<td>@template.instructor.score(score = report.score())</td>
+<td>@template.instructor.outcome(outcome = report.pit().reference())</td>
+<td>@if(report.pit().variants().isEmpty())no variants @else @template.instructor.outcome(outcome = report.pit().ofVariants())@endif</td>
+<td><a href="${link}#survivors">${report.openSurvivorsText()}</a></td>
+<td>${report.unguardedText()}</td>
+<td><a href="${link}#changes">${report.changesText()}</a></td>
+</tr>
+@endfor
+</tbody>
+</table>
+</div>
+@if(!page.reports().stream().allMatch(report -> report.pit().isComplete()))
+<p>Some of PIT's results are missing, or stale: the code or the checks have changed since PIT ran. To run it, add <code>--with-pit</code> to <code>kit report</code>.</p>
+@endif
+</section>
+<section class="card stack" id="legend">
+<h2>What the columns mean</h2>
+<dl class="facts">
+<dt>known mutants</dt><dd>Mistakes that come with the kit. One is killed when a check fails on it.</dd>
+<dt>PIT on the reference</dt><dd>Small automatic changes of the reference: killed / (all - proven equivalent). The checks were improved until none survived, so this score flatters them.</dd>
+<dt>PIT on the variants</dt><dd>The same for other correct implementations. This is the better estimate, and a lower bound: some survivors change no behaviour, but have no proof.</dd>
+<dt>open survivors</dt><dd>Mutants that no check notices, without a proof that none can.</dd>
+</dl>
+</section>
+</main>
+<footer class="page-foot"><p>Beside this page: report.md for the summary of a job, and a folder for each lab.</p></footer>
+`)

@@ -1,0 +1,10 @@
+@import gossipkit.grading.report.html.Tone
+@import gossipkit.grading.instructor.mutation.PitOutcome
+
+@param PitOutcome outcome
+
+@if(outcome.results().isPresent())
+@template.instructor.score(score = outcome.results().get().score())
+@else
+@template.piece.badge(text = outcome.text(), tone = outcome.stale() ? Tone.WARN : Tone.PLAIN)
+@endif

@@ -1,0 +1,45 @@
+@import gossipkit.grading.instructor.mutation.InstructorPage
+
+@param InstructorPage page
+!{var report = page.report();}
+!{var reference = report.matrix().reference();}
+
+@template.layout(page = page.page(), content = @`
+<header class="page-head">
+<p class="eyebrow">Gossip Kit ${reference.kit()} · instructor's report · ${report.seedText()} · <a href="${page.index()}">all labs</a></p>
+<h1>How good the checks are: ${report.lab().id()}</h1>
+<p class="soft">${report.lab().title()}</p>
+</header>
+<main class="stack">
+<section class="card stack" id="scores">
+<h2>Scores</h2>
+<dl class="facts">
+<dt>known mutants</dt><dd>killed / all = ${report.score().toString()}</dd>
+@template.instructor.formula(outcome = report.pit().reference())
+@if(!report.pit().variants().isEmpty())
+@template.instructor.formula(outcome = report.pit().ofVariants())
+@endif
+<dt>the reference</dt><dd>${reference.score().toString()} of ${reference.maxScore()} points, bonus ${reference.bonus().toString()} of ${reference.bonusMax()}</dd>
+<dt>rules without a check</dt><dd>${report.unguardedText()}</dd>
+</dl>
+<p><a href="mutation-report.html">All mutants in the source code of the reference</a>, with the checks that kill them</p>
+</section>
+@template.instructor.survivors(page = page)
+<section class="card stack" id="changes">
+<h2>Since the last report</h2>
+@if(report.changes().isEmpty())
+<p>This is the first report in its folder.</p>
+@elseif(report.changes().get().isEmpty())
+<p>Nothing has changed.</p>
+@else
+<ul>
+@for(String change : report.changes().get())
+<li>${change}</li>
+@endfor
+</ul>
+@endif
+</section>
+@template.instructor.matrix(page = page)
+</main>
+<footer class="page-foot"><p>A known mutant is killed when a check fails on it with every seed. Beside this page: report.md, mutants.json, mutation-report.html and mutation-report.json.</p></footer>
+`)

@@ -1,0 +1,38 @@
+package gossipkit.grading.instructor.authoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("slow")
+class EqualIsolationsTest {
+
+    private static final EqualIsolations ISOLATIONS =
+            new EqualIsolations(new Subjects(), new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.explaining()));
+
+    @AfterAll
+    static void close() {
+        ISOLATIONS.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "exercise, 2",
+        "mutant:hands-out-its-own-list, 3",
+        "../../mutants/variants/swim/all-timers, 4",
+        "../../mutants/variants/swim/generous, 5"
+    })
+    @Tag("exhaustive")
+    void reportsDoNotDependOnWhereAnHonestSubjectRuns(String subject, long seed) throws Ungradable {
+        assertThat(ISOLATIONS.holdFor(new Subjects().parse(subject), seed)).isTrue();
+    }
+}

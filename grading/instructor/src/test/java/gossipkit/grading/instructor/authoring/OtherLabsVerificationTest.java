@@ -1,0 +1,23 @@
+package gossipkit.grading.instructor.authoring;
+
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A class of its own, so that it runs beside the flagship's {@link VerificationTest}, which takes as long. */
+@Tag("exhaustive")
+class OtherLabsVerificationTest {
+
+    static Stream<Lab> labs() {
+        return Labs.all().stream().filter(lab -> !lab.equals(Labs.flagship()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void eachLabKeepsAllItsPromises(Lab lab) {
+        VerificationTest.assertKeepsItsPromises(lab, 1);
+    }
+}

@@ -1,0 +1,67 @@
+package gossipkit.grading.instructor.authoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.Subjects;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The promises of each lab, as {@code kit verify} examines them. */
+@Tag("slow")
+class VerificationTest {
+
+    private static final int SEEDS = 5;
+
+    @Test
+    @Tag("exhaustive")
+    void theFlagshipKeepsAllItsPromises() {
+        assertKeepsItsPromises(Labs.flagship(), SEEDS);
+    }
+
+    static void assertKeepsItsPromises(Lab lab, int seeds) {
+        KitFolder kit = KitFolder.find();
+        List<KnownMutant> mutants = KnownMutants.of(lab, new KnownMutants(kit).list());
+        Verification verification = new Verification(new Subjects(kit), mutants, CheckCatalogue.of(lab), seeds);
+        List<Finding> findings = new ArrayList<>();
+        boolean kept = verification.run(findings::add, what -> {});
+        assertThat(findings).hasSizeGreaterThan(5).allMatch(Finding::kept);
+        assertThat(kept).isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("gossipkit.grading.core.lab.Labs#all")
+    void theQuickFormExaminesReferenceStarterAndClassicMistakes(Lab lab) {
+        assertThat(KitRun.of("verify", "--quick", "--lab", lab).ending(0))
+                .contains(
+                        "100.0 with 1 seed:",
+                        "the starter gets 0.0",
+                        "classic mistake is killed by the item that it declares: ",
+                        "submissions run");
+    }
+
+    @Test
+    void aMutantThatItsItemKillsOnlyByLuckIsNamedWithASeed() {
+        Lab lab = Labs.flagship();
+        // Not the item that it really declares: this one notices it with seed 1, but not with seed 2.
+        KnownMutant lucky =
+                new KnownMutant(lab, "an-ack-clears-the-suspicion", "", "", "sheet", "indirect_probe", "", "");
+        Verification verification = new Verification(new Subjects(), List.of(lucky), CheckCatalogue.of(lab), 10);
+
+        Finding finding = verification.killed(List.of(lucky), "each mutant");
+
+        assertThat(finding.kept()).isFalse();
+        assertThat(finding.detail())
+                .isEqualTo("not an-ack-clears-the-suspicion (it passes indirect_probe with seed 2)");
+    }
+}

@@ -1,0 +1,24 @@
+package gossipkit.grading.instructor.batch;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+
+/** A worker at the queue whose grading is that of {@link FakeBatch}. */
+final class FakeQueueWorker {
+
+    private FakeQueueWorker() {}
+
+    /** {@code URL DESK}; says so when it is at work, and works until it is killed. */
+    public static void main(String[] arguments) throws InterruptedException {
+        Path desk = Path.of(arguments[1]);
+        try (GradeQueue queue = GradeQueue.open(new QueueAddress(arguments[0]), 4);
+                WorkerPool pool =
+                        new WorkerPool(folder -> FakeBatch.worker(folder, desk), 1, WorkerPool.LIMIT, () -> {});
+                QueueWorker worker =
+                        new QueueWorker(queue, pool, Optional.empty(), report -> {}, System.out::println)) {
+            System.out.println("at work");
+            new CountDownLatch(1).await();
+        }
+    }
+}

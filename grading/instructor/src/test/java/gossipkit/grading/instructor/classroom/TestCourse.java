@@ -1,0 +1,124 @@
+package gossipkit.grading.instructor.classroom;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.classroom.table.Layout;
+import gossipkit.grading.instructor.classroom.table.Table;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** A class in which each submission scores 87.5, without any grading. */
+final class TestCourse {
+
+    static final String MOODLE = """
+    \ufeffIdentifier,"Full name","Email address",Grade,"Maximum grade","Feedback comments"
+    "Participant 11","Zoë van Dijk",zoe@uni.example,,20.00,
+    "Participant 12","Wei Li",wei1@uni.example,,20.00,
+    "Participant 13","Wei Li",wei2@uni.example,,20.00,
+    """;
+    static final String CANVAS = """
+    Student,ID,SIS Login ID,Section,Essay (7),Lab 2: SWIM (8),Final Score
+    ,,,,Manual Posting,,
+        Points Possible,,,,10.00,50.00,(read only)
+    "Byron, Ada",21,ada,A,9.00,,90
+    "Hopper, Grace",22,grace,A,8.00,EX,80
+    """;
+    static final String PLAIN = """
+    Surname,Given name,Student ID
+    Noether,Emmy,3071
+    Gödel,Kurt,03072
+    Noether,Max,307
+    """;
+
+    private final Path folder;
+    private final Table table;
+    private final Roster roster;
+    private String column = "swim";
+    private boolean overwrite;
+    private Submissions submissions;
+    private Gradebook book;
+
+    TestCourse(Path parent, String roster) throws IOException {
+        this.folder = Files.createTempDirectory(parent, "course");
+        this.table = table(roster, Roster.LAYOUT);
+        this.roster = Roster.of(table);
+    }
+
+    TestCourse column(String name) {
+        column = name;
+        return this;
+    }
+
+    TestCourse overwriting() {
+        overwrite = true;
+        return this;
+    }
+
+    TestCourse groups(String text) {
+        roster.addTeams(table(text, Roster.TEAMS));
+        return this;
+    }
+
+    TestCourse handIn(String... files) throws IOException {
+        Path handedIn = Files.createDirectory(folder.resolve("in"));
+        for (String file : files) {
+            Files.createFile(handedIn.resolve(file));
+        }
+        submissions = Submissions.in(handedIn, folder.resolve("out"), Optional.of(roster));
+        book = new Gradebook(roster, Optional.of(new ImportFile(table, column, overwrite)), submissions.all(), 70);
+        return this;
+    }
+
+    TestCourse late(String text) {
+        book.adjustments().addLateDays(table(text, Adjustments.LATE), BigDecimal.TEN);
+        return this;
+    }
+
+    TestCourse adjust(String text) {
+        book.adjustments().addPoints(table(text, Adjustments.CHANGES));
+        return this;
+    }
+
+    Gradebook book() {
+        return book;
+    }
+
+    /** The rows of the authors of the first submission, counted from 0. */
+    List<Integer> authors() {
+        return book.authorsOf(submissions.all().get(0).name()).stream()
+                .map(Learner::row)
+                .toList();
+    }
+
+    List<String> imported() throws IOException {
+        return Files.readAllLines(graded().resolve(Gradebook.IMPORT));
+    }
+
+    String summary() {
+        return book.summary(graded());
+    }
+
+    /** The folder with the results. */
+    Path graded() {
+        submissions
+                .all()
+                .forEach(one ->
+                        book.enter(one.name(), feedback -> Mark.of(new Points(875), "a <remark>", feedback, 70)));
+        book.write(new OutputFolder(folder.resolve("out")));
+        return folder.resolve("out");
+    }
+
+    private Table table(String text, Layout layout) {
+        try {
+            return Table.read(Files.writeString(folder.resolve("sheet.csv"), text), layout, warning -> {});
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

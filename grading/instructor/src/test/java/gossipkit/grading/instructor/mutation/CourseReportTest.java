@@ -1,0 +1,121 @@
+package gossipkit.grading.instructor.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code kit report} on PIT's real results for two labs. */
+@Tag("slow")
+class CourseReportTest {
+
+    @TempDir
+    private static Path root;
+
+    private static KitCopy copy;
+    private static String home;
+
+    @TempDir
+    private Path out;
+
+    @BeforeAll
+    static void useACopyOfTheKit() throws IOException {
+        copy = new KitCopy(root);
+        copy.mavenHasMutated();
+        home = System.setProperty(KitFolder.HOME, root.toString());
+    }
+
+    @AfterAll
+    static void useTheKitAgain() {
+        if (home == null) {
+            System.clearProperty(KitFolder.HOME);
+        } else {
+            System.setProperty(KitFolder.HOME, home);
+        }
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void eachLabHasARowAndAPageThatNamesIt() {
+        String screen = report("--lab", "seal,versions", "--min-score", "100").ending(0);
+
+        assertThat(screen).containsSubsequence("versions", "PIT on the reference: ", "100.0 %", "seal", "index.html");
+        for (String lab : List.of("versions", "seal")) {
+            assertThat(out.resolve("index.html")).content().contains("href=\"" + lab + "/report.html\"");
+            assertThat(out.resolve(lab + "/report.html")).content().contains("How good the checks are: " + lab);
+            assertThat(out.resolve("report.md")).content().contains("| " + lab + " | ", "checks are: " + lab);
+        }
+        assertThat(out.resolve("seal/mutation-report.json")).content().contains("Gate.java", "\"pit-");
+        assertThat(out.resolve("mutants.json")).hasSameTextualContentAs(out.resolve("versions/mutants.json"));
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void labsThatTakeTurnsAtTheTopKeepTheirOwnHistories() {
+        report("--lab", "versions").ending(0);
+        report("--lab", "seal").ending(0);
+        assertThat(out.resolve("report.md")).content().contains("checks are: seal", "This is the first one here.");
+
+        report("--lab", "versions").ending(0);
+        assertThat(out.resolve("report.md")).content().contains("checks are: versions", "Nothing has changed.");
+    }
+
+    @Test
+    void staleResultsHaveNoScoreAndReachNoMinimum() throws IOException {
+        Path old = Files.copy(copy.mavenHasMutated(), out.resolve("old.xml"));
+        Files.setLastModifiedTime(old, FileTime.fromMillis(0));
+
+        String screen =
+                report("--lab", "versions", "--pit", old, "--min-score", "1").ending(1);
+
+        assertThat(screen).contains("versions: PIT on the reference: stale. Add --with-pit");
+        assertThat(out.resolve("report.html")).content().contains("PIT: stale").doesNotContain("killed / (all");
+        assertThat(out.resolve("mutation-report.json")).content().doesNotContain("\"pit-");
+    }
+
+    @Test
+    void aLabThatHasNotChangedIsNotGradedAgain() {
+        report("--lab", "versions").ending(0);
+        Lab lab = Labs.of("versions");
+        Equipment kit = Equipment.ofKit();
+        List<Integer> graded = new ArrayList<>();
+
+        InstructorReport report = new LabReports(copy.kit(), ResultCache.of(copy.kit()))
+                .of(
+                        lab,
+                        new MutantRun(kit.subjects(), kit.outcomes(lab), 1, 1),
+                        SmallReport.NO_PIT,
+                        (done, total) -> graded.add(done));
+
+        assertThat(graded).isEmpty();
+        assertThat(report.score().killed()).isPositive();
+    }
+
+    @Test
+    void wrongOptionsAreRefusedAtOnce() {
+        assertThat(report("--min-score", "101").ending(2)).contains("from 0 to 100");
+        assertThat(report("--lab", "swam").ending(2)).contains("no lab \"swam\"");
+        assertThat(report("--pit", out.resolve("none.xml")).ending(2)).contains("cannot read", "none.xml");
+        assertThat(out).isEmptyDirectory();
+    }
+
+    private KitRun report(Object... options) {
+        List<Object> arguments = new ArrayList<>(List.of("report", "--out", out));
+        arguments.addAll(List.of(options));
+        return KitRun.of(arguments.toArray());
+    }
+}

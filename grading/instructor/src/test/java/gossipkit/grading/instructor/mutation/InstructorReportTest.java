@@ -1,0 +1,135 @@
+package gossipkit.grading.instructor.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.instructor.mutation.MutantResult.Status;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class InstructorReportTest {
+
+    private final InstructorReport report = SmallReport.report();
+
+    @Test
+    void theScoreLeavesOutWhatIsProvenEquivalentAndCountsWhatIsOpen() {
+        assertThat(report.score()).hasToString("1 / 2 = 50.0 %");
+        assertThat(report.pit().reference().results().orElseThrow().score()).hasToString("1 / 2 = 50.0 %");
+        assertThat(new Score(1_999, 2_000).percent()).isEqualTo("99.9");
+        assertThat(new Score(0, 0).percent()).isEqualTo("0.0");
+    }
+
+    @Test
+    void aRuleWithoutACheckIsFound() {
+        assertThat(report.unguarded())
+                .hasSize(Swim.LAB.rules().size() - 2)
+                .startsWith("V1", "V2")
+                .doesNotContain("P2", "P3");
+        assertThat(InstructorMarkdown.of(report)).contains("**Without a check: V1, V2, ");
+        assertThat(page(report)).contains("<dd>V1, V2, ");
+    }
+
+    @Test
+    void pageTextAndJsonSayTheSameNumbers() throws Exception {
+        String page = page(report);
+        String text = InstructorMarkdown.of(report);
+        JsonNode mutants = new ObjectMapper().readTree(SchemaJson.of(report)).at("/files/Pinger.java/mutants");
+
+        assertThat(page)
+                .contains(
+                        "killed / all = 1 / 2 = 50.0 %",
+                        "killed / (all - 1 proven equivalent) = 1 / 2 = 50.0 %", "2 open");
+        assertThat(text)
+                .contains(
+                        "| known mutants | 1 / 2 = 50.0 % |",
+                        "| 1 / 2 = 50.0 %, without 1 that are proven equivalent |");
+        assertThat(mutants.findValuesAsText("status"))
+                .containsExactly("Killed", "Survived", "Killed", "Ignored", "NoCoverage");
+        assertThat(text).contains("`mutant:two`").contains("PIT: `Pinger.one | ReturnMutator | return 1;`");
+    }
+
+    @Test
+    void withoutPitNothingIsSaidToBeProven() {
+        InstructorReport small = SmallReport.report(List.of(SmallReport.ANSWERS), Status.KILLED);
+        InstructorReport withoutPit = SmallReport.with(small, SmallReport.NO_PIT);
+
+        assertThat(page(withoutPit))
+                .contains("PIT: not run", "mvn -Pmutation verify")
+                .doesNotContain("there is a proof");
+        assertThat(InstructorMarkdown.of(withoutPit))
+                .contains("| PIT on the reference | not run", "mvn -Pmutation verify")
+                .doesNotContain("proven equivalent");
+    }
+
+    @Test
+    void theVariantsHaveOneScoreAndTheirSurvivorsAreListed() {
+        PitOutcome variant = PitOutcome.current(
+                "variant bits", report.pit().reference().results().orElseThrow());
+        InstructorReport both =
+                SmallReport.with(report, new PitFindings(report.pit().reference(), List.of(variant, variant)));
+
+        assertThat(both.openSurvivors()).isEqualTo(4);
+        assertThat(page(both))
+                .contains("killed / (all - 2 proven equivalent) = 2 / 4", "variant bits: 1 open, 1 proven");
+        assertThat(InstructorMarkdown.of(both))
+                .contains("| PIT on the variants | 2 / 4 = 50.0 %", "- PIT, variant bits: `Pinger.one | ReturnMutator");
+    }
+
+    @Test
+    void longListsAreCutInTheSummary() {
+        PitResults many = new PitResults(Collections.nCopies(50_000, SmallReport.mutation("MathMutator", "SURVIVED")));
+        PitFindings pit = new PitFindings(PitOutcome.current("reference", many), List.of());
+
+        assertThat(InstructorMarkdown.of(SmallReport.with(report, pit)))
+                .hasSizeLessThan(5_000)
+                .contains("and 49971 more");
+    }
+
+    private static String page(InstructorReport shown) {
+        return InstructorPage.of(shown, InstructorFolder.INDEX);
+    }
+
+    @Test
+    void whatMutantsSayEndsNeitherAnElementNorAScript() {
+        String page = page(report);
+        assertThat(page).contains("&lt;b&gt;counts&lt;/b&gt; &amp; twice").doesNotContain("<b>", "<script>x");
+
+        String elements = ElementsPage.of(Swim.LAB, SchemaJson.of(report));
+        assertThat(elements).contains("return \\\"\\u003c/script>\\\"").containsOnlyOnce("</script");
+    }
+
+    @Test
+    void aMutantStandsWhereItDiffersFromTheReference() {
+        Difference difference = report.differences().get("two");
+        assertThat(difference.firstLine()).isEqualTo(3);
+        assertThat(difference.lastLine()).isEqualTo(3);
+        assertThat(difference.replacement()).isEqualTo("        return 2;");
+    }
+
+    @Test
+    void whatIsOnlyAddedStandsBeforeTheNextLine() {
+        Difference difference = SmallReport.difference("    int one", "    // new\n    int one");
+        assertThat(difference.firstLine()).isEqualTo(2);
+        assertThat(difference.lastLine()).isEqualTo(2);
+        assertThat(difference.replacement()).isEqualTo("    // new");
+    }
+
+    @Test
+    void aReportIsComparedWithTheLast() {
+        Snapshot last = Snapshot.of(report);
+
+        assertThat(report.since(Optional.empty()).changes()).isEmpty();
+        assertThat(report.since(Optional.of(last)).changes()).contains(List.of());
+        InstructorReport next = SmallReport.report(List.of(SmallReport.SILENCE), Status.KILLED);
+        assertThat(next.since(Optional.of(last)).changes().orElseThrow())
+                .containsExactly(
+                        "mutant mute: now killed by " + SmallReport.SILENCE + ", too",
+                        "mutant mute: no longer killed by " + SmallReport.ANSWERS,
+                        "mutant two: SURVIVED before, KILLED now");
+        assertThat(page(next.since(Optional.of(last)))).contains("<li>mutant two: SURVIVED before");
+    }
+}

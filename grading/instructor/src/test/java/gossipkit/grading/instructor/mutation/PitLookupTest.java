@@ -1,0 +1,175 @@
+package gossipkit.grading.instructor.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Labs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PitLookupTest {
+
+    private static final String REGISTER = "solution/src/main/java/gossipkit/solution/versions/VersionedRegister.java";
+
+    private final List<String> warnings = new ArrayList<>();
+    private final List<String> progress = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    private KitCopy copy;
+
+    @BeforeEach
+    void copyTheKit() throws IOException {
+        copy = new KitCopy(folder);
+    }
+
+    @Test
+    void realResultsOfTwoLabsAreToldApartByPackage() throws IOException {
+        copy.mavenHasMutated();
+
+        List<PitMutation> versions =
+                reference("versions").results().orElseThrow().mutations();
+        List<PitMutation> seal = reference("seal").results().orElseThrow().mutations();
+
+        assertThat(versions)
+                .extracting(PitMutation::file)
+                .contains("VersionedRegister.java")
+                .doesNotContain("Gate.java");
+        assertThat(seal).extracting(PitMutation::file).contains("Gate.java").doesNotContain("VersionedRegister.java");
+        assertThat(seal).flatExtracting(PitMutation::killedBy).contains("forged.the-forged-farewell");
+        assertThat(seal).filteredOn(PitMutation::survived).isNotEmpty().noneMatch(PitMutation::isOpen);
+        assertThat(reference("sets").text()).isEqualTo("not run");
+        assertThat(find("seal").variantsText()).isEqualTo("not run");
+    }
+
+    @Test
+    void aLaterEditOfTheReferenceMakesOnlyItsLabStale() throws IOException {
+        Path file = copy.mavenHasMutated();
+        copy.edit(REGISTER, KitCopy.EDITED);
+
+        assertThat(reference("versions")).isEqualTo(PitOutcome.missing("reference", true));
+        assertThat(reference("versions", file).text()).isEqualTo("stale");
+        assertThat(reference("seal", file).results()).isPresent();
+    }
+
+    @Test
+    void aLaterEditOfChecksMakesTheLabsStaleThatUseThem() throws IOException {
+        copy.mavenHasMutated();
+
+        copy.edit("tests/src/main/java/gossipkit/tests/seal/ForgedChecks.java", KitCopy.EDITED);
+        copy.edit("exercise/src/main/java/gossipkit/exercise/versions/VersionedRegister.java", KitCopy.EDITED);
+        assertThat(reference("seal").stale()).isTrue();
+        assertThat(reference("versions").stale()).isFalse();
+
+        copy.edit("tests/src/main/java/gossipkit/tests/Demands.java", KitCopy.EDITED);
+        assertThat(reference("versions").stale()).isTrue();
+    }
+
+    @Test
+    void aNewFileAboutOtherSourcesIsStale() throws IOException {
+        copy.mavenHasMutated();
+        copy.write(REGISTER, "\n".repeat(500) + Files.readString(folder.resolve(REGISTER)), KitCopy.SAVED);
+
+        assertThat(reference("versions").text()).isEqualTo("stale");
+    }
+
+    @Test
+    void keptResultsGoByTheContentOfTheSourcesAndNotByTheirTime() throws IOException {
+        Path file = copy.mavenHasMutated();
+        removeVariants(0);
+        update();
+        Files.delete(file);
+
+        Files.setLastModifiedTime(folder.resolve(REGISTER), KitCopy.EDITED);
+        update();
+        assertThat(progress).isEmpty();
+        assertThat(reference("versions").results()).isPresent();
+
+        copy.mavenHasMutated();
+        copy.edit(REGISTER, KitCopy.SAVED);
+        assertThat(reference("versions").text()).isEqualTo("stale");
+    }
+
+    @Test
+    void halfAFileIsRefusedIfNamedAndPassedOverIfNot() throws IOException {
+        Path file = copy.mavenHasMutated();
+        Files.writeString(file, Files.readString(file).substring(0, 5_000));
+
+        assertThat(reference("versions").text()).isEqualTo("not run");
+        assertThat(warnings).singleElement().asString().contains("ignored", "mutations.xml");
+        assertThatThrownBy(() -> lookup(file)).isInstanceOf(UsageError.class).hasMessageContaining("not a complete");
+    }
+
+    @Test
+    void aFileAboutNoLabIsRefused() throws IOException {
+        Path file = copy.write("other.xml", "<mutations></mutations>", KitCopy.MUTATED);
+
+        assertThatThrownBy(() -> lookup(file)).isInstanceOf(UsageError.class).hasMessageContaining("has no mutation");
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void pitMutatesAVariantOnceAndItsSurvivorsTakeProofs() throws IOException {
+        copy.mavenHasMutated();
+        String variant = removeVariants(1);
+        update();
+
+        PitResults results = find("versions").ofVariants().results().orElseThrow();
+        assertThat(results.score().killed()).isGreaterThan(results.mutations().size() / 2);
+        assertThat(progress).isNotEmpty().allMatch(line -> line.startsWith("PIT 2 of 2, variant " + variant));
+
+        String key = results.survivors().get(0).key();
+        copy.write(
+                "mutants/variants/versions/" + variant + "/equivalent-mutations.txt",
+                key + "\n    Why.\n",
+                KitCopy.EDITED);
+        progress.clear();
+        update();
+
+        assertThat(progress).isEmpty();
+        assertThat(find("versions").ofVariants().results().orElseThrow().survivors())
+                .filteredOn(survivor -> survivor.key().equals(key))
+                .isNotEmpty()
+                .allMatch(survivor -> survivor.proof().orElseThrow().equals("Why."));
+    }
+
+    /** Leaves so many variants of the lab, and returns the name of the first. */
+    private String removeVariants(int left) throws IOException {
+        Path variants = copy.kit().variants(Labs.of("versions"));
+        List<String> names = CodeSources.filesIn(variants).keySet().stream()
+                .map(file -> file.split("/")[0])
+                .distinct()
+                .toList();
+        for (String name : names.subList(left, names.size())) {
+            Files.move(variants.resolve(name), folder.resolve(name));
+        }
+        return names.get(0);
+    }
+
+    private void update() {
+        lookup().update(CheckCatalogue.of(Labs.of("versions")), progress::add);
+    }
+
+    private PitOutcome reference(String lab, Path... files) {
+        return find(lab, files).reference();
+    }
+
+    private PitFindings find(String lab, Path... files) {
+        return lookup(files).find(CheckCatalogue.of(Labs.of(lab)));
+    }
+
+    private PitLookup lookup(Path... files) {
+        return new PitLookup(copy.kit(), ResultCache.of(copy.kit()), List.of(files), warnings::add);
+    }
+}

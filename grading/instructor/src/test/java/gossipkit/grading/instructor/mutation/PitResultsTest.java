@@ -1,0 +1,106 @@
+package gossipkit.grading.instructor.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PitResultsTest {
+
+    private static final String MUTATION = """
+            <mutations partial="true">
+            <mutation detected='%s' status='%s'><sourceFile>Pinger.java</sourceFile>
+            <mutatedClass>gossipkit.solution.swim.Pinger</mutatedClass><mutatedMethod>one</mutatedMethod>
+            <lineNumber>%d</lineNumber><mutator>org.pitest.mutators.MathMutator</mutator>
+            <killingTests>%s</killingTests><description>Replaced it</description></mutation>
+            </mutations>
+            """;
+    private static final String TEST =
+            "gossipkit.solution.checks.PingAckTest.[engine:jqwik]/[class:gossipkit.solution.checks.PingAckTest]/[property:";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void pitsTestsAreTheKitsChecks() throws IOException {
+        PitMutation mutation = read(file(
+                        "true",
+                        "KILLED",
+                        3,
+                        TEST + "pingIsAnsweredWithAnAck(int, int)]|" + TEST + "aForgottenTargetBreaksNothing()]|" + TEST
+                                + "unknown]"))
+                .get(0);
+
+        assertThat(mutation.killedBy())
+                .containsExactly("ping_ack.a-forgotten-target-breaks-nothing", "ping_ack.ping-is-answered-with-an-ack");
+        assertThat(mutation.key()).isEqualTo("Pinger.one | MathMutator | return 1;");
+        assertThat(mutation.survived()).isFalse();
+    }
+
+    @Test
+    void aSurvivorHasTheProofThatTheListGives() throws IOException {
+        EquivalentMutations list = EquivalentMutations.parse(List.of(
+                "# A comment",
+                "Other.two | MathMutator | x",
+                "Pinger.one | MathMutator | return 1;",
+                "Pinger.one | MathMutator | return 1;",
+                "    It is 1",
+                "    anyway.",
+                "",
+                "Third.three | MathMutator | y",
+                "    Another proof."));
+        PitResults results = PitResults.of(read(file("false", "SURVIVED", 3, "")), list);
+
+        assertThat(results.survivors()).singleElement().satisfies(survivor -> {
+            assertThat(survivor.proof()).contains("It is 1 anyway.");
+            assertThat(survivor.isOpen()).isFalse();
+        });
+        assertThat(results.score()).isEqualTo(new Score(0, 0));
+    }
+
+    @Test
+    void openSurvivorsComeFirst() {
+        PitMutation proven = SmallReport.mutation("MathMutator", "SURVIVED");
+        PitMutation open = SmallReport.mutation("ReturnMutator", "NO_COVERAGE");
+        EquivalentMutations list = EquivalentMutations.parse(List.of(proven.key(), "    Proof."));
+
+        PitResults results = PitResults.of(List.of(proven, open, SmallReport.mutation("Other", "TIMED_OUT")), list);
+
+        assertThat(results.survivors()).extracting(PitMutation::key).containsExactly(open.key(), proven.key());
+        assertThat(results.score()).isEqualTo(new Score(1, 2));
+    }
+
+    @Test
+    void aReportAboutOtherSourcesHasNoResults() throws IOException {
+        assertThat(results(file("true", "KILLED", 99, ""))).isEmpty();
+        assertThatThrownBy(() -> read(folder.resolve("nowhere.xml")))
+                .isInstanceOf(UsageError.class)
+                .hasMessageContaining("make it with mvn -Pmutation verify");
+    }
+
+    private static List<PitMutation> read(Path file) {
+        return results(file).orElseThrow().mutations();
+    }
+
+    private static Optional<PitResults> results(Path file) {
+        return PitXml.read(file)
+                .results(
+                        "gossipkit.solution.swim",
+                        SmallReport.sources(SmallReport.SOURCE),
+                        CheckCatalogue.of(Swim.LAB).checks());
+    }
+
+    private Path file(String detected, String status, int line, String tests) throws IOException {
+        return Files.writeString(
+                folder.resolve("mutations.xml"), String.format(MUTATION, detected, status, line, tests));
+    }
+}

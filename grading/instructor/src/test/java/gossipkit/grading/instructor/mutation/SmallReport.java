@@ -1,0 +1,131 @@
+package gossipkit.grading.instructor.mutation;
+
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.instructor.mutation.MutantResult.Status;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A reference of one file, two checks, two mutants, and three mutations by PIT. */
+final class SmallReport {
+
+    static final String SOURCE = "class Pinger {\n    int one() {\n        return 1;\n    }\n}\n";
+    static final String ANSWERS = "ping_ack.ping-is-answered-with-an-ack";
+    static final String SILENCE = "ping_ack.silence-is-noticed";
+
+    static final PitFindings NO_PIT = new PitFindings(PitOutcome.missing("reference", false), List.of());
+
+    private SmallReport() {}
+
+    static InstructorReport with(InstructorReport report, PitFindings pit) {
+        return new InstructorReport(report.matrix(), report.differences(), pit, report.sources(), report.changes());
+    }
+
+    static InstructorReport report() {
+        return report(List.of(ANSWERS), Status.SURVIVED);
+    }
+
+    /** Where those checks kill the first mutant, and that becomes of the second, which is hostile. */
+    static InstructorReport report(List<String> killers, Status other) {
+        MutantResult killed = new MutantResult(
+                new KnownMutant(
+                        Swim.LAB, "mute", "says nothing", "P3", "sheet", "ping_ack", "\"Who asks?\"", "Others do."),
+                killers.isEmpty() ? Status.SURVIVED : Status.KILLED,
+                new Points(893),
+                Optional.empty(),
+                Map.of(Swim.item("ping_ack"), Points.of(10)),
+                killers);
+        MutantResult second = new MutantResult(
+                new KnownMutant(
+                        Swim.LAB, "two", "<b>counts</b> & twice", "P2", "kit", "ping_ack", "<script>x</script>", "no"),
+                other,
+                Points.of(100),
+                Optional.empty(),
+                Map.of(),
+                other == Status.KILLED ? List.of(ANSWERS, SILENCE) : List.of());
+        KillMatrix matrix = new KillMatrix(1, 1, reference(), List.of(killed, second));
+        return new InstructorReport(
+                matrix,
+                Map.of(
+                        "mute", difference("        return 1;", "        return \"</script>\";"),
+                        "two", difference("        return 1;", "        return 2;")),
+                new PitFindings(PitOutcome.current("reference", pit()), List.of()),
+                sources(SOURCE),
+                Optional.empty());
+    }
+
+    static Difference difference(String line, String instead) {
+        return Difference.of(sources(SOURCE), sources(SOURCE.replace(line, instead)));
+    }
+
+    static SortedMap<String, String> sources(String text) {
+        return new TreeMap<>(Map.of("Pinger.java", text));
+    }
+
+    static PitMutation mutation(String mutator, String status, String... killers) {
+        return new PitMutation(
+                "Pinger.java",
+                3,
+                "return 1;",
+                "Pinger.one",
+                mutator,
+                "replaced 1 with 0",
+                status,
+                List.of(killers),
+                Optional.empty());
+    }
+
+    private static PitResults pit() {
+        PitMutation equivalent = mutation("MathMutator", "SURVIVED");
+        return PitResults.of(
+                List.of(
+                        mutation("InlineMutator", "KILLED", ANSWERS),
+                        equivalent,
+                        mutation("ReturnMutator", "NO_COVERAGE")),
+                EquivalentMutations.parse(List.of(equivalent.key(), "    It is 1 anyway.")));
+    }
+
+    private static GradeReport reference() {
+        ItemReport item = new ItemReport(
+                Swim.item("ping_ack"),
+                Points.of(10),
+                List.of(check(ANSWERS, Swim.rule("P3")), check(SILENCE, Swim.rule("P2"))));
+        return new GradeReport(
+                "1.0.0",
+                Swim.LAB,
+                "solution",
+                OptionalLong.of(1),
+                Isolation.NONE,
+                Verdict.GRADED,
+                Optional.empty(),
+                List.of(item),
+                "");
+    }
+
+    private static CheckReport check(String id, Rule rule) {
+        return new CheckReport(
+                id,
+                false,
+                false,
+                List.of(rule),
+                Outcome.PASSED,
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                false);
+    }
+}

@@ -1,2 +1,0 @@
-/** The checks of the suite, and what one of them can come to. */
-package gossipkit.grading.check;

@@ -1,6 +1,0 @@
-/**
- * Stand-ins for the parts of the JDK that differ from one JVM to the next, or that all members would share: identity
- * hash codes, the order of sets and maps, loggers, system properties and the standard streams. The classes of a
- * submission are rewritten to call these, so a grade is the same on every machine and in both isolations.
- */
-package gossipkit.grading.host.jdk;

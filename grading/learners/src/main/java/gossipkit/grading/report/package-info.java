@@ -1,2 +1,0 @@
-/** What a grade says, and the forms it is written in. */
-package gossipkit.grading.report;

@@ -1,2 +1,0 @@
-/** From what came of each check to points. */
-package gossipkit.grading.rubric;

@@ -1,6 +1,0 @@
-@import gossipkit.grading.html.Tone
-
-@param String text
-@param Tone tone
-
-<span class="badge ${tone.css()}">${text}</span>

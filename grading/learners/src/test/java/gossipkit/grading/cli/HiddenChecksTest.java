@@ -1,0 +1,257 @@
+package gossipkit.grading.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.result.LearnersView;
+import gossipkit.grading.core.submission.Subjects;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** What instructors keep to themselves: checks and seeds. */
+@Tag("slow")
+class HiddenChecksTest {
+
+    private static final CheckCatalogue CHECKS =
+            Swim.checks(List.of(BootstrapSpecimens.class), List.of(HiddenSpecimens.class));
+    private static final String SECRET = "tinker tailor soldier";
+    private static final long NUMBER = Seed.hidden(SECRET).value();
+
+    @TempDir
+    private Path folder;
+
+    private String submission;
+    private String secretFile;
+
+    @BeforeEach
+    void submit() throws IOException {
+        Path file = Files.writeString(folder.resolve("seed.txt"), SECRET + "\n");
+        file.toFile().setReadable(false, false);
+        file.toFile().setReadable(true, true);
+        secretFile = file.toString();
+        Path source = Checkout.path("mutants/trivial/swim/do-nothing/GossipProtocol.java");
+        submission = Files.copy(source, folder.resolve("GossipProtocol.java")).toString();
+    }
+
+    @Test
+    void noFileNamesAHiddenCheckOrSaysWhatItIsAbout() throws IOException {
+        String all = grade(CHECKS);
+
+        assertThat(all)
+                .contains("bootstrap.hidden-1", "\"name\": \"bootstrap", "hidden 2")
+                .doesNotContainIgnoringCase("confidential")
+                .doesNotContainIgnoringCase("undercover")
+                .doesNotContain(
+                        "whispered", Swim.rule("M5").sentence(), Swim.rule("M6").sentence(), "M5", "M6", "hidden-3");
+    }
+
+    @Test
+    void theInstructorSeesThemLikeAllOthers() throws IOException {
+        assertThat(grade(CHECKS, "--show-hidden"))
+                .contains("bootstrap.confidential-matter", "whispered once", "something else that is", "\"M5\"")
+                .contains("grading/kit replay bootstrap.confidential-matter~")
+                .doesNotContain("hidden-1");
+    }
+
+    @Test
+    void pointsDoNotDependOnWhoReads() throws IOException {
+        assertThat(points(grade(CHECKS)))
+                .isNotEmpty()
+                .isEqualTo(points(grade(CHECKS, "--show-hidden")))
+                .isNotEqualTo(points(grade(Swim.checks(BootstrapSpecimens.class))));
+    }
+
+    @Test
+    void aHiddenSeedIsNowhere() throws IOException {
+        String all = grade(CheckCatalogue.of(Swim.LAB), "--item", "indirect_probe", "--hidden-seed", secretFile);
+
+        assertThat(all)
+                .contains("hidden seed", "\"seed\": null", "node1 alone, ")
+                .doesNotContain(SECRET, Long.toString(NUMBER), "kit replay", "\"replay\"", "--seed")
+                .doesNotContainPattern("seed -?\\d");
+    }
+
+    @Test
+    void aHiddenSeedIsGradedAsAnyOther() throws IOException {
+        assertThat(points(grade(CheckCatalogue.of(Swim.LAB), "--item", "leave", "--hidden-seed", secretFile)))
+                .isEqualTo(
+                        points(grade(CheckCatalogue.of(Swim.LAB), "--item", "leave", "--seed", Long.toString(NUMBER))));
+    }
+
+    @Test
+    void whoeverHasTheSecretCanReplayAFailureByTheNameOfItsCheck() throws IOException {
+        Path page = folder.resolve("run.html");
+        String check = "leave.the-goodbye-is-announced";
+        StringWriter out = new StringWriter();
+        int status = kit(CheckCatalogue.of(Swim.LAB))
+                .setOut(new PrintWriter(out))
+                .execute(
+                        "replay",
+                        check,
+                        submission,
+                        "--isolation",
+                        "none",
+                        "--hidden-seed",
+                        secretFile,
+                        "--html",
+                        page + "");
+
+        assertThat(status).isOne();
+        assertThat(out.toString()).contains(check + "  FAILED", "node1 alone, ").doesNotContain("kit replay", "seed");
+        assertThat(page).content().contains(check).doesNotContain(Long.toString(NUMBER));
+    }
+
+    @Test
+    void misuseOfASecretIsOneLineThatDoesNotRepeatIt() throws IOException {
+        assertMisuse(
+                "choose either --seed or a hidden seed",
+                "grade",
+                submission,
+                "--seed",
+                "1",
+                "--hidden-seed",
+                secretFile);
+        assertMisuse("needs the name of a file with the secret", "grade", submission, "--hidden-seed", SECRET);
+        assertMisuse("hidden seed on github", "package", "github", "--out", folder + "/x", "--hidden-seed", secretFile);
+        assertMisuse("hidden seed on vpl", "package", "vpl", "--out", folder + "/x", "--hidden-seed", secretFile);
+        Files.writeString(Path.of(secretFile), "123456789012345\n");
+        assertMisuse("fewer than 16 characters", "grade", submission, "--hidden-seed", secretFile);
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aSecretThatOthersCanReadIsRefused() {
+        assertThat(Path.of(secretFile).toFile().setReadable(true, false)).isTrue();
+        assertMisuse("chmod 600", "grade", submission, "--hidden-seed", secretFile);
+    }
+
+    private static void assertMisuse(String message, String... arguments) {
+        StringWriter err = new StringWriter();
+        assertThat(kit(CheckCatalogue.of(Swim.LAB)).setErr(new PrintWriter(err)).execute(arguments))
+                .as(message)
+                .isEqualTo(2);
+        assertThat(err.toString())
+                .startsWith("kit: ")
+                .contains(message)
+                .doesNotContain(SECRET)
+                .hasLineCount(1);
+    }
+
+    @Test
+    void eachNewSecretIsAnotherAndLongEnough() {
+        Set<String> secrets = new HashSet<>();
+        for (int i = 0; i < 3; i++) {
+            StringWriter out = new StringWriter();
+            assertThat(kit(CHECKS).setOut(new PrintWriter(out)).execute("hidden-seed"))
+                    .isZero();
+            secrets.add(out.toString());
+        }
+        assertThat(secrets).hasSize(3).allMatch(secret -> secret.matches("[0-9a-f]{32}\\R"));
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void noResultOfABatchTellsAHiddenSeed() throws IOException {
+        Path submissions = Files.createDirectory(folder.resolve("homework"));
+        Files.copy(Path.of(submission), submissions.resolve("alice.java"));
+        Files.writeString(
+                submissions.resolve("bob_7_100_GossipProtocol.java"),
+                Files.readString(Path.of(submission)) + "class UsesMore { More more; }");
+        Files.writeString(submissions.resolve("bob_7_101_More.java"), "package gossipkit.exercise.swim; class More {}");
+        StringWriter out = new StringWriter();
+        int status = kit(CheckCatalogue.of(Swim.LAB))
+                .setOut(new PrintWriter(out))
+                .execute(
+                        "batch",
+                        submissions.toString(),
+                        "--no-mutants",
+                        "--isolation",
+                        "none",
+                        "--hidden-seed",
+                        secretFile);
+
+        assertThat(status).isZero();
+        assertThat(out.toString()).doesNotContain(SECRET, Long.toString(NUMBER));
+        Path grades = folder.resolve("homework-grades");
+        Path secrets = Files.move(grades.resolve("private"), folder.resolve("moved"));
+        assertThat(texts(grades))
+                .contains("hidden seed", "\"seed\": null")
+                .doesNotContain(SECRET, Long.toString(NUMBER), "kit replay", "~")
+                .doesNotContainPattern("seed -?\\d");
+
+        assertThat(secrets.resolve("reports/alice.java/report.txt"))
+                .content()
+                .containsPattern("grading/kit replay leave\\S+~\\S+ " + Pattern.quote(submissions + "/alice.java"));
+        String looseFiles = Files.readString(secrets.resolve("reports/bob_7/report.txt"))
+                .replaceFirst("(?s).*kit replay \\S+ \\S+/private/(\\S+).*", "$1");
+        assertThat(secrets.resolve(looseFiles).toFile().list()).containsOnly(Swim.FILE, "More.java");
+        if (OS.current() != OS.WINDOWS) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secrets)))
+                    .isEqualTo("rwx------");
+        }
+    }
+
+    @Test
+    void aCheckHasTheSameNameInEveryReport() {
+        assertThat(new LearnersView(false, true).names(CHECKS))
+                .containsEntry("bootstrap.confidential-matter", "bootstrap.hidden-1")
+                .containsEntry("bootstrap.undercover-matter", "bootstrap.hidden-2")
+                .hasSize(2);
+        assertThat(LearnersView.EVERYTHING.names(CHECKS)).isEmpty();
+    }
+
+    /** All that a grade prints and writes. */
+    private String grade(CheckCatalogue checks, String... options) throws IOException {
+        Path out = folder.resolve("reports");
+        StringWriter screen = new StringWriter();
+        kit(checks)
+                .setOut(new PrintWriter(screen))
+                .execute(Stream.concat(
+                                Stream.of("grade", submission, "--isolation", "none", "--hint", "3", "--out", out + ""),
+                                Stream.of(options))
+                        .toArray(String[]::new));
+        return screen + texts(out);
+    }
+
+    private static CommandLine kit(CheckCatalogue checks) {
+        return Kit.commandLine(new Equipment(
+                new Subjects(), new Subjects(), () -> null, lab -> checks, SuiteSettings.explaining(), List::of));
+    }
+
+    private static List<String> points(String all) {
+        return all.lines()
+                .filter(line -> line.strip().matches("\"(score|points)\": .*"))
+                .toList();
+    }
+
+    /** With the paths: those of kept grades are made of what decides them. */
+    private static String texts(Path folder) throws IOException {
+        StringBuilder all = new StringBuilder();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                all.append(folder.relativize(file)).append('\n').append(Files.readString(file));
+            }
+        }
+        return all.toString();
+    }
+}

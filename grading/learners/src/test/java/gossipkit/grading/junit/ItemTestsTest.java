@@ -1,0 +1,94 @@
+package gossipkit.grading.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Sources;
+import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import java.util.Map;
+import java.util.TreeMap;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.opentest4j.AssertionFailedError;
+
+class ItemTestsTest {
+
+    private static final SubjectLoader FORGETFUL = subject -> known("mutant:no-indirect-probe");
+    private static final SubjectLoader BROKEN = subject -> {
+        throw new Ungradable(Verdict.NOT_COMPILED, subject.name(), "GossipProtocol.java:3: ';' expected");
+    };
+
+    private static LoadedSubject known(String subject) throws Ungradable {
+        return new Subjects().load(subject);
+    }
+
+    @Test
+    void eachCheckIsATest() {
+        assertThat(run(subject -> known("solution"), Swim.item("leave")))
+                .hasSize(CheckCatalogue.of(Swim.LAB).of(Swim.item("leave")).size())
+                .allSatisfy((check, failure) -> assertThat(failure).isEmpty());
+    }
+
+    @Test
+    void oneThatFailsSaysWhatTheGraderSays() {
+        Map<String, String> failures = run(FORGETFUL, Swim.item("indirect_probe"));
+
+        assertThat(failures.get("indirect_probe.silence-asks-the-relays"))
+                .contains("indirect_probe.silence-asks-the-relays  FAILED  essential")
+                .contains("rule P4", "expected  PingReqs after probeTimeout: 1", "node1 alone", "hint ")
+                .contains("replay    grading/kit replay indirect_probe.silence-asks-the-relays~1~");
+        assertThat(failures.values()).contains("");
+    }
+
+    @Test
+    void aTodoIsNeverABrokenRule() {
+        String unfinished = Sources.doNothingBut(
+                "bootstrap(List<Address> seeds) {\n        throw new UnsupportedOperationException(\"TODO 1\");",
+                "bootstrap(List<Address> seeds) {\n        return List.of();");
+        Subjects subjects = new Subjects();
+        SubjectLoader loader = subject -> subjects.load(subjects.compile(Sources.subject(unfinished)));
+
+        assertThat(run(loader, Swim.item("ping_ack")).get("ping_ack.null-is-refused-and-changes-nothing"))
+                .contains("  NOT WRITTEN\n    found     not written yet: TODO 1 (GossipProtocol.java:")
+                .doesNotContain("rule", "hint");
+    }
+
+    @Test
+    void aFailureHasNoStackOfTheGraders() {
+        new ItemTests(new Subjects().starter(Swim.LAB), FORGETFUL, CheckCatalogue.of(Swim.LAB))
+                .tests(Swim.item("indirect_probe"))
+                .forEach(test -> {
+                    Throwable thrown = Assertions.catchThrowable(test.getExecutable()::execute);
+                    assertThat(thrown == null ? new StackTraceElement[0] : thrown.getStackTrace())
+                            .isEmpty();
+                });
+    }
+
+    @Test
+    void whatCannotBeGradedFailsWithItsVerdict() {
+        ItemTests tests = new ItemTests(new Subjects().starter(Swim.LAB), BROKEN, Swim.checks());
+
+        assertThatThrownBy(() -> tests.tests(Swim.item("leave")))
+                .isInstanceOf(AssertionFailedError.class)
+                .hasMessage("not graded: it does not compile:\n  GossipProtocol.java:3: ';' expected");
+    }
+
+    /** What each test fails with; nothing if it passes. */
+    private static Map<String, String> run(SubjectLoader subjects, Item item) {
+        Map<String, String> failures = new TreeMap<>();
+        new ItemTests(new Subjects().starter(Swim.LAB), subjects, CheckCatalogue.of(Swim.LAB))
+                .tests(item)
+                .forEach(test -> {
+                    Throwable thrown = Assertions.catchThrowable(test.getExecutable()::execute);
+                    failures.put(test.getDisplayName(), thrown == null ? "" : thrown.getMessage());
+                });
+        return failures;
+    }
+}

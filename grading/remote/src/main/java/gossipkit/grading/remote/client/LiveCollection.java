@@ -1,0 +1,71 @@
+package gossipkit.grading.remote.client;
+
+import gossipkit.grading.remote.host.Codec;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A list, set or map that an object in another process returned, and may still hold. Looked at again after other calls,
+ * it shows what the object's own collection holds then; cleared, it empties that one.
+ */
+final class LiveCollection implements InvocationHandler {
+
+    private final RemoteObject owner;
+    private final Codec codec;
+    private final int number;
+    private Object elements;
+    private long asOf;
+
+    private LiveCollection(RemoteObject owner, Codec codec, int number, Object elements) {
+        this.owner = owner;
+        this.codec = codec;
+        this.number = number;
+        this.elements = elements;
+        this.asOf = owner.time();
+    }
+
+    /**
+     * @param codec of its type
+     * @param number which of the owner's it is
+     * @param elements what it holds now
+     */
+    static Object of(RemoteObject owner, Codec codec, int number, Object elements) {
+        Class<?> type = elements instanceof List ? List.class : elements instanceof Set ? Set.class : Map.class;
+        return Proxy.newProxyInstance(
+                LiveCollection.class.getClassLoader(),
+                new Class<?>[] {type},
+                new LiveCollection(owner, codec, number, elements));
+    }
+
+    @Override
+    public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        if (method.getName().equals("clear")) {
+            owner.clear(number);
+            return null;
+        }
+        if (asOf != owner.time()) {
+            elements = owner.readAgain(codec, number, elements);
+            asOf = owner.time();
+        }
+        try {
+            return method.invoke(unchangeable(elements), arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+
+    private static Object unchangeable(Object elements) {
+        if (elements instanceof List<?> list) {
+            return Collections.unmodifiableList(list);
+        }
+        return elements instanceof Set<?> set
+                ? Collections.unmodifiableSet(set)
+                : Collections.unmodifiableMap((Map<?, ?>) elements);
+    }
+}

@@ -1,0 +1,35 @@
+package gossipkit.grading.remote.client;
+
+import gossipkit.grading.remote.host.AsItIs;
+import gossipkit.grading.remote.host.Decoder;
+import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.host.Protocol;
+import java.io.IOException;
+import java.util.function.Supplier;
+
+/**
+ * What came of a call in another process.
+ *
+ * @param value what it returned
+ * @param thrown what it threw, or null
+ */
+record Result<T>(T value, Throwable thrown) {
+
+    /** @param call what it is, in words: {@code tick() of node2} */
+    static <T> Result<T> of(Decoder answer, Supplier<String> call, Pipe.Results<T> value) throws IOException {
+        return switch (answer.u8()) {
+            case Protocol.RETURNED -> new Result<>(value.read(answer), null);
+            case Protocol.THREW -> new Result<>(null, SubjectThrew.read(answer));
+            case Protocol.ENDLESS ->
+                new Result<>(null, EndlessCall.stopped(answer.text()).of(call.get()));
+            default -> throw new IOException("neither returned nor thrown");
+        };
+    }
+
+    T orThrow() {
+        if (thrown != null) {
+            throw AsItIs.thrown(thrown);
+        }
+        return value;
+    }
+}

@@ -1,0 +1,155 @@
+package gossipkit.grading.remote.host;
+
+import java.io.IOException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/** Finds or makes the {@link Codec} of a type; each is made once. */
+final class Codecs {
+
+    private static final Map<Type, Codec> KNOWN = new HashMap<>();
+
+    static {
+        add((to, value) -> to.bool((Boolean) value), Decoder::bool, boolean.class, Boolean.class);
+        add((to, value) -> to.i32((Integer) value), Decoder::i32, int.class, Integer.class);
+        add((to, value) -> to.i64((Long) value), Decoder::i64, long.class, Long.class);
+        add((to, value) -> to.f64((Double) value), Decoder::f64, double.class, Double.class);
+        add((to, value) -> to.text((String) value), Decoder::text, String.class);
+        add(
+                (to, value) -> time(to, ((Duration) value).getSeconds(), ((Duration) value).getNano()),
+                from -> Duration.ofSeconds(from.i64(), from.i32()),
+                Duration.class);
+        add(
+                (to, value) -> time(to, ((Instant) value).getEpochSecond(), ((Instant) value).getNano()),
+                from -> Instant.ofEpochSecond(from.i64(), from.i32()),
+                Instant.class);
+    }
+
+    private Codecs() {}
+
+    private record Simple(BiConsumer<Encoder, Object> writer, Lists.Reader<?> reader) implements Codec {
+
+        @Override
+        public void write(Encoder to, Object value) {
+            writer.accept(to, value);
+        }
+
+        @Override
+        public Object read(Decoder from) throws IOException {
+            return reader.read(from);
+        }
+    }
+
+    private static void add(BiConsumer<Encoder, Object> writer, Lists.Reader<?> reader, Class<?>... types) {
+        for (Class<?> type : types) {
+            KNOWN.put(type, new Simple(writer, reader));
+        }
+    }
+
+    private static void time(Encoder to, long seconds, int nanos) {
+        to.i64(seconds);
+        to.i32(nanos);
+    }
+
+    static synchronized Codec of(Type type) {
+        Codec known = KNOWN.get(type);
+        if (known == null) {
+            known = make(type);
+            KNOWN.put(type, known);
+        }
+        return known;
+    }
+
+    private static Codec make(Type type) {
+        if (type instanceof ParameterizedType generic) {
+            Codec[] elements = Arrays.stream(generic.getActualTypeArguments())
+                    .map(Codec::nullable)
+                    .toArray(Codec[]::new);
+            return collection((Class<?>) generic.getRawType(), elements);
+        } else if (type instanceof Class<?> one && one.isEnum()) {
+            return enumeration(one.getEnumConstants());
+        } else if (type instanceof Class<?> one && one.isRecord()) {
+            return RecordCodec.of(one);
+        } else if (type instanceof Class<?> one && one.isSealed()) {
+            return new SealedCodec(one);
+        }
+        throw new IllegalArgumentException("no value of this type can be sent to another process: " + type);
+    }
+
+    private static Codec enumeration(Object[] constants) {
+        return new Simple((to, value) -> to.u8(((Enum<?>) value).ordinal()), from -> {
+            int ordinal = from.u8();
+            if (ordinal >= constants.length) {
+                throw new IOException("no such constant");
+            }
+            return constants[ordinal];
+        });
+    }
+
+    private static Codec collection(Class<?> type, Codec... elements) {
+        Codec element = elements[0];
+        if (type == Optional.class) {
+            return new Simple(
+                    (to, value) -> element.write(to, ((Optional<?>) value).orElse(null)),
+                    from -> Optional.ofNullable(element.read(from)));
+        } else if (type == List.class) {
+            return new Simple(
+                    (to, value) -> Lists.write(to, (List<?>) value, element::write),
+                    from -> Lists.read(from, element::read));
+        } else if (type == Set.class) {
+            return new Simple(
+                    (to, value) -> writeSet(to, (Set<?>) value, element),
+                    from -> new LinkedHashSet<>(Lists.read(from, element::read)));
+        } else if (type == Map.class) {
+            return map(element, elements[1]);
+        }
+        throw new IllegalArgumentException("no value of this type can be sent to another process: " + type);
+    }
+
+    /** A set has no order: equal ones become equal bytes, also where Java shows them in another order each time. */
+    private static void writeSet(Encoder to, Set<?> set, Codec element) {
+        List<byte[]> elements = new ArrayList<>();
+        int start = to.position();
+        int count = Lists.write(to, set, (frame, one) -> {
+            int begin = frame.position();
+            element.write(frame, one);
+            elements.add(frame.bytesSince(begin));
+        });
+        elements.sort(Arrays::compareUnsigned);
+        elements.addAll(Collections.nCopies(count - elements.size(), null));
+        to.cutTo(start);
+        Lists.write(to, elements, Encoder::raw);
+    }
+
+    private static Codec map(Codec key, Codec value) {
+        return new Simple(
+                (to, map) -> Lists.write(to, entriesOf((Map<?, ?>) map), (frame, entry) -> {
+                    key.write(frame, entry.getKey());
+                    value.write(frame, entry.getValue());
+                }),
+                from -> {
+                    Map<Object, Object> read = new LinkedHashMap<>();
+                    Lists.read(from, entry -> read.put(key.read(entry), value.read(entry)));
+                    return read;
+                });
+    }
+
+    /** Most maps are empty, and a host does not compile the iterators of {@code Map.of}: see {@link SetOrder}. */
+    private static Collection<? extends Map.Entry<?, ?>> entriesOf(Map<?, ?> map) {
+        return map == Map.of() ? Collections.emptyList() : map.entrySet();
+    }
+}

@@ -1,0 +1,127 @@
+package gossipkit.grading.remote.host;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodTooLargeException;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/** Puts a call of {@link Steps#count} before each jump back, and at the beginning of each method. */
+final class CountedClass extends ClassVisitor {
+
+    private static final String STEPS = Type.getInternalName(Steps.class);
+
+    private CountedClass(ClassVisitor to) {
+        super(Opcodes.ASM9, to);
+    }
+
+    /**
+     * The same class, which counts and uses the {@link StandIns}.
+     *
+     * @param unshared the fields that each member is to have for itself
+     * @throws ClassFormatError if it is too large for that, or no class file
+     */
+    static byte[] of(byte[] classFile, Optional<StateFields> unshared) {
+        try {
+            ClassReader reader = new ClassReader(classFile);
+            ClassWriter writer = new ClassWriter(0);
+            ClassVisitor counted = StandIns.usedIn(new CountedClass(writer));
+            reader.accept(unshared.isPresent() ? new UnsharedClass(reader, unshared.get(), counted) : counted, 0);
+            return writer.toByteArray();
+        } catch (MethodTooLargeException e) {
+            throw new ClassFormatError("the method " + e.getMethodName() + " is too large");
+        } catch (RuntimeException e) {
+            throw new ClassFormatError("this is no class file that the kit can read: " + e);
+        }
+    }
+
+    @Override
+    public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] thrown) {
+        return new CountedMethod(super.visitMethod(access, name, type, signature, thrown));
+    }
+
+    private static final class CountedMethod extends MethodVisitor {
+
+        /** The labels so far, each with its line: a jump to one of them goes back. */
+        private final Map<Label, Integer> lines = new HashMap<>();
+
+        private int line;
+
+        CountedMethod(MethodVisitor to) {
+            super(Opcodes.ASM9, to);
+        }
+
+        @Override
+        public void visitCode() {
+            super.visitCode();
+            count(0);
+        }
+
+        @Override
+        public void visitLabel(Label label) {
+            lines.put(label, line);
+            super.visitLabel(label);
+        }
+
+        @Override
+        public void visitLineNumber(int number, Label start) {
+            line = number;
+            lines.put(start, number);
+            super.visitLineNumber(number, start);
+        }
+
+        @Override
+        public void visitJumpInsn(int opcode, Label to) {
+            countIfBack(to);
+            super.visitJumpInsn(opcode, to);
+        }
+
+        @Override
+        public void visitTableSwitchInsn(int min, int max, Label otherwise, Label... labels) {
+            countIfBack(otherwise, labels);
+            super.visitTableSwitchInsn(min, max, otherwise, labels);
+        }
+
+        @Override
+        public void visitLookupSwitchInsn(Label otherwise, int[] keys, Label[] labels) {
+            countIfBack(otherwise, labels);
+            super.visitLookupSwitchInsn(otherwise, keys, labels);
+        }
+
+        private void countIfBack(Label first, Label... others) {
+            Integer loop = lines.get(first);
+            for (int i = 0; loop == null && i < others.length; i++) {
+                loop = lines.get(others[i]);
+            }
+            if (loop != null) {
+                count(loop);
+            }
+        }
+
+        private void count(int loop) {
+            push(loop);
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, STEPS, "count", "(I)V", false);
+        }
+
+        private void push(int number) {
+            if (number <= Byte.MAX_VALUE) {
+                super.visitIntInsn(Opcodes.BIPUSH, number);
+            } else if (number <= Short.MAX_VALUE) {
+                super.visitIntInsn(Opcodes.SIPUSH, number);
+            } else {
+                super.visitLdcInsn(number);
+            }
+        }
+
+        @Override
+        public void visitMaxs(int stack, int locals) {
+            super.visitMaxs(stack + 1, locals);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package gossipkit.grading.remote.host;
+
+/**
+ * A submission has reached forbidden code, which the gate had replaced with a trap. Its {@link SubmissionLoader}
+ * remembers that, so catching this error does not help.
+ */
+public final class ForbiddenCall extends Error {
+
+    private static final long serialVersionUID = 1L;
+
+    /** The message names the line, what it does, why that is forbidden, and what to do instead. */
+    public ForbiddenCall(String message) {
+        super(message, null, false, false);
+    }
+
+    /** Called by a trap, which throws the result. */
+    public static Error reached(String reason) {
+        SubmissionLine line = SubmissionLine.running().orElseThrow();
+        String message = line + ": " + reason;
+        if (Branches.isAnyTurned()) {
+            // The kit has led the code here, so it is not the submission's doing.
+            return new AssertionError(message);
+        }
+        line.submission().reachedForbidden(message);
+        Steps.spendAll();
+        return new ForbiddenCall(message);
+    }
+}

@@ -1,0 +1,59 @@
+package gossipkit.grading.remote.host;
+
+import java.time.Duration;
+
+/**
+ * All limits that a submission meets. The instructions tell them to learners, and a test compares.
+ *
+ * <p>A grade must not depend on the machine or its load. So endless work is found by counting steps, and the limits in
+ * seconds stand behind that: they are generous, and count what a submission's own processes compute, not the clock.
+ */
+public final class Limits {
+
+    /** How often one call may go round a loop or enter a method. The reference needs some thousands. */
+    public static final long STEPS_OF_CALL = 10_000_000;
+
+    /** The same for all calls of one grade, the bonus included. */
+    public static final long STEPS_OF_GRADE = 1_000_000_000;
+
+    /** What one call may compute. Only work inside the JDK gets there without being stopped by its steps. */
+    public static final Duration COMPUTING_OF_CALL = Duration.ofSeconds(2);
+
+    /** What all calls of one grade may compute, the bonus included. */
+    public static final Duration COMPUTING_OF_GRADE = Duration.ofSeconds(60);
+
+    /** What the compiler may compute for one submission. */
+    public static final Duration COMPILING = Duration.ofSeconds(10);
+
+    /** How many megabytes of objects a submission may keep. */
+    public static final int MEMORY_MEGABYTES = 128;
+
+    /** How many elements a list may have that is returned or sent. */
+    public static final int LIST_ELEMENTS = 100_000;
+
+    /** How much of what a submission prints is kept. */
+    public static final int PRINTED_BYTES = 20_000;
+
+    /** How many source files there may be. */
+    public static final int SOURCE_FILES = 200;
+
+    /** How large one of them may be. */
+    public static final int SOURCE_FILE_BYTES = 1_000_000;
+
+    /** How large all of them may be: in a small zip, many can be one and the same. */
+    public static final int SOURCE_BYTES = 8_000_000;
+
+    /** How many tests of their own learners may hand in. */
+    public static final int TESTS = 100;
+
+    /** What one of them may compute between two calls. */
+    public static final Duration COMPUTING_OF_TEST = Duration.ofSeconds(10);
+
+    /** What all of them may compute, each time they are run. */
+    public static final Duration COMPUTING_OF_TESTS = Duration.ofSeconds(20);
+
+    /** How often one of them may call members. */
+    public static final int CALLS_OF_TEST = 100_000;
+
+    private Limits() {}
+}

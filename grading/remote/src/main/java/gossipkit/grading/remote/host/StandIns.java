@@ -1,0 +1,118 @@
+package gossipkit.grading.remote.host;
+
+import gossipkit.grading.remote.host.jdk.Hashes;
+import gossipkit.grading.remote.host.jdk.OrderedHashMap;
+import gossipkit.grading.remote.host.jdk.OrderedHashSet;
+import gossipkit.grading.remote.host.jdk.OrderedIdentityMap;
+import gossipkit.grading.remote.host.jdk.Orders;
+import gossipkit.grading.remote.host.jdk.PrintingHandler;
+import gossipkit.grading.remote.host.jdk.PrintingLogger;
+import gossipkit.grading.remote.host.jdk.SystemCalls;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.SimpleRemapper;
+
+/** Which parts of the JDK have a stand-in in {@link gossipkit.grading.host.jdk}, and the code that calls it. */
+final class StandIns {
+
+    static final String HASHES = Type.getInternalName(Hashes.class);
+    static final String SYSTEM = Type.getInternalName(SystemCalls.class);
+
+    private static final String OBJECT_TO_INT = "(Ljava/lang/Object;)I";
+    private static final String OBJECTS_TO_INT = "([Ljava/lang/Object;)I";
+
+    /** Replaced wherever they are named. */
+    private static final Map<String, String> TYPES = Map.of(
+            "java/util/logging/Logger", Type.getInternalName(PrintingLogger.class),
+            "java/util/logging/Handler", Type.getInternalName(PrintingHandler.class),
+            "java/util/logging/ConsoleHandler", Type.getInternalName(PrintingHandler.class),
+            "java/util/logging/Formatter", Type.getInternalName(PrintingHandler.Format.class),
+            "java/util/logging/SimpleFormatter", Type.getInternalName(PrintingHandler.Format.class));
+
+    /** Replaced with a subclass where they are made or extended. */
+    private static final Map<String, String> SUBCLASSES = Map.of(
+            "java/util/HashMap", Type.getInternalName(OrderedHashMap.class),
+            "java/util/HashSet", Type.getInternalName(OrderedHashSet.class),
+            "java/util/IdentityHashMap", Type.getInternalName(OrderedIdentityMap.class));
+
+    private StandIns() {}
+
+    /** A visitor that passes a class on with the stand-ins in it. */
+    static ClassVisitor usedIn(ClassVisitor next) {
+        return new ClassWithStandIns(new ClassRemapper(next, new SimpleRemapper(Opcodes.ASM9, TYPES)));
+    }
+
+    /** The class to make or extend in place of that one. */
+    static String subclassOf(String type) {
+        return SUBCLASSES.getOrDefault(type, type);
+    }
+
+    /** Writes the code that replaces a call, and needs no more stack; empty if the call stays as it is. */
+    static Optional<Consumer<MethodVisitor>> of(
+            int opcode, String owner, String name, String type, boolean ofInterface) {
+        Consumer<MethodVisitor> original = code -> code.visitMethodInsn(opcode, owner, name, type, ofInterface);
+        if (name.equals("<init>") && SUBCLASSES.containsKey(owner)) {
+            return Optional.of(code -> code.visitMethodInsn(opcode, subclassOf(owner), name, type, false));
+        }
+        if (opcode != Opcodes.INVOKESTATIC) {
+            return (name + type).equals("hashCode()I") ? ofHashCode(opcode, owner) : Optional.empty();
+        }
+        return Optional.ofNullable(
+                switch (owner + "." + name) {
+                    case "java/util/Objects.hashCode" -> call(HASHES, "ofNullable", OBJECT_TO_INT);
+                    case "java/util/Objects.hash", "java/util/Arrays.hashCode" ->
+                        type.equals(OBJECTS_TO_INT) ? call(HASHES, "ofAll", type) : null;
+                    case "java/lang/System.identityHashCode" -> call(HASHES, "identity", type);
+                    case "java/lang/System.getProperty",
+                            "java/lang/Boolean.getBoolean",
+                            "java/lang/Integer.getInteger",
+                            "java/lang/Long.getLong" -> call(SYSTEM, name, type);
+                    case "java/lang/System.getenv", "java/lang/System.getLogger" ->
+                        type.startsWith("(Ljava/lang/String;)") ? call(SYSTEM, name, type) : null;
+                    case "java/util/Set.of",
+                            "java/util/Set.copyOf",
+                            "java/util/Map.of",
+                            "java/util/Map.ofEntries",
+                            "java/util/Map.copyOf",
+                            "java/util/stream/Collectors.toSet",
+                            "java/util/stream/Collectors.toMap",
+                            "java/util/stream/Collectors.groupingBy",
+                            "java/util/stream/Collectors.toUnmodifiableSet",
+                            "java/util/stream/Collectors.toUnmodifiableMap" -> original.andThen(ordering(type));
+                    default ->
+                        owner.equals("java/util/stream/StreamSupport")
+                                ? sequential().andThen(original)
+                                : null;
+                });
+    }
+
+    private static Optional<Consumer<MethodVisitor>> ofHashCode(int opcode, String owner) {
+        if (opcode != Opcodes.INVOKESPECIAL) {
+            return Optional.of(call(HASHES, "of", OBJECT_TO_INT));
+        }
+        return Optional.of(call(HASHES, "identity", OBJECT_TO_INT)).filter(call -> owner.equals("java/lang/Object"));
+    }
+
+    private static Consumer<MethodVisitor> ordering(String type) {
+        Type result = Type.getReturnType(type);
+        return call(Type.getInternalName(Orders.class), "of", Type.getMethodDescriptor(result, result));
+    }
+
+    /** The last argument of each method of {@code StreamSupport} asks for a parallel stream. */
+    private static Consumer<MethodVisitor> sequential() {
+        return code -> {
+            code.visitInsn(Opcodes.POP);
+            code.visitInsn(Opcodes.ICONST_0);
+        };
+    }
+
+    private static Consumer<MethodVisitor> call(String owner, String name, String type) {
+        return code -> code.visitMethodInsn(Opcodes.INVOKESTATIC, owner, name, type, false);
+    }
+}

@@ -1,0 +1,65 @@
+package gossipkit.grading.remote.host;
+
+/**
+ * Counts the steps of the call under way: each time round a loop, and each method that is entered. The classes of a
+ * submission report them, see {@link CountedClass}. Past the budget every further step throws, so that it helps nobody
+ * to catch what is thrown. Outside of a call there is no budget.
+ *
+ * <p>One call at a time: a submission has one caller.
+ */
+public final class Steps {
+
+    private static final long UNLIMITED = Long.MAX_VALUE;
+
+    private static long budget = UNLIMITED;
+    private static long left = UNLIMITED;
+    private static EndlessCall spent;
+
+    private Steps() {}
+
+    /**
+     * One step more.
+     *
+     * @param loop the line at which the loop begins; 0 for a method that is entered
+     * @throws EndlessCall if the budget is spent
+     */
+    public static void count(int loop) {
+        if (--left < 0) {
+            throw spentAt(loop);
+        }
+    }
+
+    private static EndlessCall spentAt(int loop) {
+        if (spent == null) {
+            spent = EndlessCall.at(loop);
+        }
+        return spent;
+    }
+
+    /** Ends the call under way at its next step, even if it catches what it was thrown. */
+    static void spendAll() {
+        if (budget != UNLIMITED) {
+            left = 0;
+        }
+    }
+
+    /** A call begins, which may take {@link Limits#STEPS_OF_CALL}. */
+    public static void begin() {
+        budget = Limits.STEPS_OF_CALL;
+        left = budget;
+        spent = null;
+    }
+
+    /** The call is over; how many steps it took. */
+    public static long end() {
+        long taken = budget - left;
+        budget = UNLIMITED;
+        left = UNLIMITED;
+        return taken;
+    }
+
+    /** Why the last call was stopped, or null if it was not: it may have caught what was thrown, and returned. */
+    public static EndlessCall spent() {
+        return spent;
+    }
+}

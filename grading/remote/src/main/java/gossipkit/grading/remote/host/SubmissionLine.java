@@ -1,0 +1,26 @@
+package gossipkit.grading.remote.host;
+
+import java.util.Optional;
+
+/** A line in the source of a submission. */
+record SubmissionLine(SubmissionLoader submission, String file, int number) {
+
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+    /** The newest one on this thread's stack. Methods that the kit has added have no lines, so their caller counts. */
+    static Optional<SubmissionLine> running() {
+        return STACK.walk(frames -> frames.filter(
+                        frame -> frame.getDeclaringClass().getClassLoader() instanceof SubmissionLoader)
+                .filter(frame -> frame.getLineNumber() > 0)
+                .findFirst()
+                .map(frame -> new SubmissionLine(
+                        (SubmissionLoader) frame.getDeclaringClass().getClassLoader(),
+                        frame.getFileName(),
+                        frame.getLineNumber())));
+    }
+
+    @Override
+    public String toString() {
+        return file + ":" + number;
+    }
+}

@@ -1,0 +1,123 @@
+package gossipkit.grading.remote.host;
+
+import gossipkit.grading.remote.host.jdk.MemberJvm;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Defines a submission's classes, which count their steps. Beyond them it knows the JDK's {@code java.*} and the
+ * vocabulary; whatever else is on the class path does not exist for the submission, not even a class of the same name.
+ */
+public final class SubmissionLoader extends ClassLoader {
+
+    /** The package of what the vocabularies of all labs share. */
+    public static final String SHARED = "gossipkit.net";
+
+    /** What the kit makes the classes of a submission call. */
+    private static final List<Class<?>> HOOKS =
+            List.of(Steps.class, Branches.class, Statics.class, ForbiddenCall.class);
+
+    private static final String STAND_INS = MemberJvm.class.getPackageName() + ".";
+
+    static {
+        registerAsParallelCapable();
+    }
+
+    private final Map<String, byte[]> classes;
+    private final ClassLoader kit;
+    private final String vocabulary;
+    private final Optional<StateFields> unshared;
+    private volatile Observations observations = Observations.NONE;
+
+    /**
+     * @param classes class files by binary name
+     * @param type the interface of the lab, in the package of its vocabulary
+     */
+    public SubmissionLoader(Map<String, byte[]> classes, Class<?> type) {
+        this(classes, type, true);
+    }
+
+    /** @param ownStatics whether each member has its own {@link Statics} */
+    SubmissionLoader(Map<String, byte[]> classes, Class<?> type, boolean ownStatics) {
+        // Without a name, which would stand before each line of a stack trace.
+        super(null);
+        this.classes = Map.copyOf(classes);
+        this.unshared = ownStatics ? Optional.of(new StateFields(classes.values())) : Optional.empty();
+        this.kit = type.getClassLoader();
+        this.vocabulary = type.getPackageName() + ".";
+    }
+
+    /**
+     * The static fields for a new member.
+     *
+     * @param otherOrder which kind of {@link MemberJvm} it lives in
+     */
+    public Statics newMember(boolean otherOrder) {
+        if (!otherOrder) {
+            return new Statics(new MemberJvm(false, this::usedOrder));
+        }
+        observe(Observations::withoutOrderLines);
+        return new Statics(new MemberJvm(true, this::usedOtherOrder));
+    }
+
+    /** What its classes have done so far. */
+    public Observations observations() {
+        return observations;
+    }
+
+    void reachedForbidden(String message) {
+        observe(seen -> seen.withForbiddenCall(message));
+    }
+
+    private void usedOrder() {
+        if (!observations.usedOrder()) {
+            observe(Observations::withOrderUsed);
+        }
+    }
+
+    private void usedOtherOrder() {
+        SubmissionLine.running().ifPresent(line -> observe(seen -> seen.withOrderLine(line.toString())));
+    }
+
+    private synchronized void observe(UnaryOperator<Observations> change) {
+        observations = change.apply(observations);
+    }
+
+    boolean defines(String className) {
+        return classes.containsKey(className);
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> known = findLoadedClass(name);
+            return known != null ? known : find(name);
+        }
+    }
+
+    private Class<?> find(String name) throws ClassNotFoundException {
+        byte[] bytes = classes.get(name);
+        if (bytes != null) {
+            byte[] counted = CountedClass.of(bytes, unshared);
+            return defineClass(name, counted, 0, counted.length);
+        }
+        for (Class<?> hook : HOOKS) {
+            if (name.equals(hook.getName())) {
+                return hook;
+            }
+        }
+        if (name.startsWith(STAND_INS)) {
+            return MemberJvm.class.getClassLoader().loadClass(name);
+        }
+        if (name.startsWith("java.")
+                || name.startsWith("javax.") && Class.forName(Object.class.getModule(), name) != null) {
+            return getPlatformClassLoader().loadClass(name);
+        }
+        if (name.startsWith(vocabulary) || name.startsWith(SHARED + ".")) {
+            return kit.loadClass(name);
+        }
+        throw new ClassNotFoundException(name);
+    }
+}

@@ -1,0 +1,94 @@
+package gossipkit.grading.remote.host.jdk;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Where the hash codes of a class come from. */
+enum HashKind {
+    /** The class computes them. Code of the submission does so with {@link Hashes}. */
+    VALUE,
+    /** The JVM chooses them. */
+    IDENTITY,
+    /** The JDK combines those of the record's components. */
+    RECORD,
+    /** The JDK combines those of the elements. */
+    CONTAINER;
+
+    private static final List<Class<?>> CONTAINERS =
+            List.of(List.class, Set.class, Map.class, Map.Entry.class, Optional.class);
+
+    /** Records may contain themselves, so the search for a component with an identity has a limit. */
+    private static final int DEPTH_MAX = 3;
+
+    private static final ClassValue<HashKind> KINDS = new ClassValue<>() {
+        @Override
+        protected HashKind computeValue(Class<?> type) {
+            return find(type, 0);
+        }
+    };
+
+    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+            List<Field> fields = Stream.of(type.getDeclaredFields())
+                    .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                    .toList();
+            fields.forEach(field -> field.setAccessible(true));
+            return fields;
+        }
+    };
+
+    static HashKind of(Class<?> type) {
+        return KINDS.get(type);
+    }
+
+    /** The components of a record of the kind {@link #RECORD}. */
+    static List<Object> components(Object object) {
+        List<Object> components = new ArrayList<>();
+        try {
+            for (Field field : FIELDS.get(object.getClass())) {
+                components.add(field.get(object));
+            }
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("the fields were made accessible", e);
+        }
+        return components;
+    }
+
+    private static HashKind find(Class<?> type, int depth) {
+        Method hashCode = hashCodeOf(type);
+        Class<?> declaring = hashCode.getDeclaringClass();
+        if (declaring == Object.class || declaring == Enum.class) {
+            return IDENTITY;
+        }
+        if (declaring.getModule().isNamed()) {
+            return CONTAINERS.stream().anyMatch(container -> container.isAssignableFrom(type)) ? CONTAINER : VALUE;
+        }
+        // The hashCode() that javac writes for a record is final.
+        boolean generated = type.isRecord() && Modifier.isFinal(hashCode.getModifiers());
+        return generated && !holdsOnlyValues(type, depth) ? RECORD : VALUE;
+    }
+
+    private static boolean holdsOnlyValues(Class<?> type, int depth) {
+        return depth < DEPTH_MAX
+                && FIELDS.get(type).stream()
+                        .map(Field::getType)
+                        .allMatch(part -> part.isPrimitive()
+                                || Modifier.isFinal(part.getModifiers()) && find(part, depth + 1) == VALUE);
+    }
+
+    private static Method hashCodeOf(Class<?> type) {
+        try {
+            return type.getMethod("hashCode");
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException("every class has hashCode()", e);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package gossipkit.grading.remote.host.jdk;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Hash codes that are the same on every machine. They equal those of the JDK, except that each identity hash code in
+ * them, such as that of an enum constant, comes from the {@link MemberJvm}.
+ */
+public final class Hashes {
+
+    private static final int FACTOR = 31;
+
+    private Hashes() {}
+
+    /** Stands in for {@code object.hashCode()}. */
+    public static int of(Object object) {
+        return ofNullable(Objects.requireNonNull(object, "hashCode() was called on null"));
+    }
+
+    /** Stands in for {@link Objects#hashCode(Object)}. */
+    public static int ofNullable(Object object) {
+        if (!dependsOnIdentity(object)) {
+            return Objects.hashCode(object);
+        }
+        HashKind kind = HashKind.of(object.getClass());
+        if (kind == HashKind.IDENTITY) {
+            return identity(object);
+        }
+        if (kind == HashKind.RECORD) {
+            return combined(0, HashKind.components(object));
+        }
+        if (object instanceof List<?> list) {
+            return combined(1, list);
+        }
+        if (object instanceof Map.Entry<?, ?> entry) {
+            return ofNullable(entry.getKey()) ^ ofNullable(entry.getValue());
+        }
+        return contents(object).stream().mapToInt(Hashes::ofNullable).sum();
+    }
+
+    /** Stands in for {@link Objects#hash} and {@link Arrays#hashCode(Object[])}. */
+    public static int ofAll(Object[] objects) {
+        return objects == null ? 0 : combined(1, Arrays.asList(objects));
+    }
+
+    /** Stands in for {@link System#identityHashCode} and {@code super.hashCode()}. */
+    public static int identity(Object object) {
+        if (object == null) {
+            return 0;
+        }
+        MemberJvm jvm = MemberJvm.current();
+        return jvm.hashOf(
+                object instanceof Enum<?> constant ? constant.name().hashCode() >>> 1 : jvm.identityOf(object));
+    }
+
+    /** For a class of the submission, which keeps its number in a field: that number, or a new one in place of 0. */
+    public static int number(int stored) {
+        return stored != 0 ? stored : MemberJvm.current().nextIdentity();
+    }
+
+    /** The hash code of the object with that {@link #number}. */
+    public static int ofNumber(int number) {
+        return MemberJvm.current().hashOf(number);
+    }
+
+    /** Whether the JVM itself would choose a part of that object's hash code. */
+    static boolean dependsOnIdentity(Object object) {
+        if (object == null || object instanceof String) {
+            return false;
+        }
+        return switch (HashKind.of(object.getClass())) {
+            case VALUE -> false;
+            case IDENTITY -> true;
+            case RECORD -> anyDependsOnIdentity(HashKind.components(object));
+            case CONTAINER -> anyDependsOnIdentity(contents(object));
+        };
+    }
+
+    static boolean anyDependsOnIdentity(Collection<?> objects) {
+        for (Object object : objects) {
+            if (dependsOnIdentity(object)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Tells a table about a new key. The key gets its number now, because insertions have a fixed order.
+     *
+     * @return whether the table's own order would be up to the JVM
+     */
+    static boolean register(Object key) {
+        boolean byIdentity = dependsOnIdentity(key);
+        if (byIdentity) {
+            ofNullable(key);
+        }
+        return byIdentity;
+    }
+
+    private static Collection<?> contents(Object container) {
+        if (container instanceof Map<?, ?> map) {
+            return map.entrySet();
+        }
+        if (container instanceof Map.Entry<?, ?> entry) {
+            return Arrays.asList(entry.getKey(), entry.getValue());
+        }
+        return container instanceof Optional<?> optional ? optional.stream().toList() : (Collection<?>) container;
+    }
+
+    private static int combined(int start, List<?> parts) {
+        int hash = start;
+        for (Object part : parts) {
+            hash = FACTOR * hash + ofNullable(part);
+        }
+        return hash;
+    }
+}

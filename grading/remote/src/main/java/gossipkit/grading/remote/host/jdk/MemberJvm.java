@@ -1,0 +1,113 @@
+package gossipkit.grading.remote.host.jdk;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+
+/**
+ * What a member would have to itself in a JVM of its own. There are two kinds of such JVMs. Checks run in the usual
+ * one. In the other, identity hash codes differ and unordered collections iterate in reverse.
+ */
+public final class MemberJvm {
+
+    private static final ThreadLocal<MemberJvm> CURRENT = ThreadLocal.withInitial(() -> new MemberJvm(false, () -> {}));
+
+    /** Flipping these bits of all hash codes reverses the buckets of a hash table. */
+    private static final int BUCKET_BITS = 0xffff;
+
+    private final boolean otherOrder;
+    private final Runnable orderUsed;
+    private final Map<String, PrintingLogger> loggers = new HashMap<>();
+    private Map<Object, Integer> identities;
+    private int drawn;
+    private boolean sorting;
+
+    /**
+     * Makes one.
+     *
+     * @param otherOrder whether it is of the other kind
+     * @param orderUsed called whenever the member reads something in which the two kinds differ
+     */
+    public MemberJvm(boolean otherOrder, Runnable orderUsed) {
+        this.otherOrder = otherOrder;
+        this.orderUsed = orderUsed;
+    }
+
+    /** The stand-ins serve this member on this thread from now on. */
+    public void enter() {
+        CURRENT.set(this);
+    }
+
+    static MemberJvm current() {
+        return CURRENT.get();
+    }
+
+    Map<String, PrintingLogger> loggers() {
+        return loggers;
+    }
+
+    /** A number for an object that has none yet: positive, and the same sequence for every member. */
+    int nextIdentity() {
+        return Math.max(1, scramble(++drawn) >>> 1);
+    }
+
+    /** The number of an object that has no field for it. */
+    int identityOf(Object object) {
+        if (identities == null) {
+            identities = new IdentityHashMap<>();
+        }
+        return identities.computeIfAbsent(object, first -> nextIdentity());
+    }
+
+    /** The hash code that this member sees for an object with that number. */
+    int hashOf(int identity) {
+        if (sorting) {
+            return identity;
+        }
+        orderUsed.run();
+        return otherOrder ? identity ^ BUCKET_BITS : identity;
+    }
+
+    /** The elements in the order in which this member sees an unordered collection. */
+    <E> List<E> inOrder(Collection<E> elements, ToIntFunction<Object> hash) {
+        List<Ranked<E>> ranked = ranked(elements, hash);
+        ranked.sort(
+                Comparator.<Ranked<E>>comparingInt(Ranked::rank).thenComparing(one -> String.valueOf(one.element())));
+        List<E> ordered = new ArrayList<>(ranked.size());
+        ranked.forEach(one -> ordered.add(one.element()));
+        if (ordered.size() > 1 && !sorting) {
+            orderUsed.run();
+        }
+        if (otherOrder) {
+            Collections.reverse(ordered);
+        }
+        return ordered;
+    }
+
+    /** Both kinds rank by the same hash codes, so that one order is exactly the reverse of the other. */
+    private <E> List<Ranked<E>> ranked(Collection<E> elements, ToIntFunction<Object> hash) {
+        boolean wasSorting = sorting;
+        sorting = true;
+        try {
+            List<Ranked<E>> ranked = new ArrayList<>(elements.size());
+            elements.forEach(element -> ranked.add(new Ranked<>(scramble(hash.applyAsInt(element)), element)));
+            return ranked;
+        } finally {
+            sorting = wasSorting;
+        }
+    }
+
+    /** Fibonacci hashing: neighbouring numbers end far apart. */
+    private static int scramble(int number) {
+        int product = number * 0x9e3779b9;
+        return product ^ product >>> 16;
+    }
+
+    private record Ranked<E>(int rank, E element) {}
+}

@@ -1,0 +1,77 @@
+package gossipkit.grading.remote.host.jdk;
+
+import java.util.AbstractSet;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.Spliterator;
+
+/** Stands in for {@link HashSet}, as {@link OrderedHashMap} does for a map. */
+public class OrderedHashSet<E> extends HashSet<E> {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Has no initialiser, because the constructor of {@link HashSet} already calls {@link #add}. */
+    private boolean byIdentity;
+
+    public OrderedHashSet() {}
+
+    public OrderedHashSet(int capacity) {
+        super(capacity);
+    }
+
+    public OrderedHashSet(int capacity, float loadFactor) {
+        super(capacity, loadFactor);
+    }
+
+    public OrderedHashSet(Collection<? extends E> elements) {
+        super(elements);
+    }
+
+    @Override
+    public boolean add(E element) {
+        byIdentity |= Hashes.register(element);
+        return super.add(element);
+    }
+
+    @Override
+    public Iterator<E> iterator() {
+        return byIdentity ? ordered().iterator() : super.iterator();
+    }
+
+    @Override
+    public Spliterator<E> spliterator() {
+        return byIdentity ? ordered().spliterator() : super.spliterator();
+    }
+
+    @Override
+    public Object[] toArray() {
+        return byIdentity ? ordered().toArray() : super.toArray();
+    }
+
+    @Override
+    public <T> T[] toArray(T[] array) {
+        return byIdentity ? ordered().toArray(array) : super.toArray(array);
+    }
+
+    private Set<E> ordered() {
+        Set<E> table = new AbstractSet<>() {
+            @Override
+            public Iterator<E> iterator() {
+                return OrderedHashSet.super.iterator();
+            }
+
+            @Override
+            public int size() {
+                return OrderedHashSet.super.size();
+            }
+
+            @Override
+            public boolean remove(Object element) {
+                return OrderedHashSet.super.remove(element);
+            }
+        };
+        return new OrderedSet<>(table, Hashes::ofNullable);
+    }
+}

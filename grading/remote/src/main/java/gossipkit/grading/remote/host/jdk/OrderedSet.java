@@ -1,0 +1,70 @@
+package gossipkit.grading.remote.host.jdk;
+
+import java.util.AbstractSet;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+
+/** A view of a set that iterates in the order of the {@link MemberJvm}. */
+final class OrderedSet<E> extends AbstractSet<E> {
+
+    private final Set<E> elements;
+    private final ToIntFunction<Object> hash;
+
+    OrderedSet(Set<E> elements, ToIntFunction<Object> hash) {
+        this.elements = elements;
+        this.hash = hash;
+    }
+
+    @Override
+    public int size() {
+        return elements.size();
+    }
+
+    @Override
+    public boolean contains(Object element) {
+        return elements.contains(element);
+    }
+
+    @Override
+    public boolean remove(Object element) {
+        return elements.remove(element);
+    }
+
+    @Override
+    public void clear() {
+        elements.clear();
+    }
+
+    @Override
+    public Iterator<E> iterator() {
+        return new Iterator<>() {
+            private final Iterator<E> ordered =
+                    MemberJvm.current().inOrder(elements, hash).iterator();
+
+            /** Moves along, to throw when the set is changed during the loop, as the JDK does. */
+            private Iterator<E> watch = elements.iterator();
+
+            private E last;
+
+            @Override
+            public boolean hasNext() {
+                return ordered.hasNext();
+            }
+
+            @Override
+            public E next() {
+                last = ordered.next();
+                watch.next();
+                return last;
+            }
+
+            @Override
+            public void remove() {
+                ordered.remove();
+                elements.remove(last);
+                watch = elements.iterator();
+            }
+        };
+    }
+}

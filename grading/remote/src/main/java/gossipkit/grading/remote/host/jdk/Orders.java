@@ -1,0 +1,49 @@
+package gossipkit.grading.remote.host.jdk;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
+
+/** Gives the sets and maps that the JDK makes for a submission the order of the {@link MemberJvm}. */
+public final class Orders {
+
+    private static final String IMMUTABLE = "java.util.ImmutableCollections$";
+
+    private Orders() {}
+
+    /** Wraps the result of {@code Set.of} or {@code Set.copyOf}. */
+    public static <E> Set<E> of(Set<E> set) {
+        return set.size() < 2 ? set : Collections.unmodifiableSet(new OrderedSet<>(set, Hashes::ofNullable));
+    }
+
+    /** Wraps the result of {@code Map.of}, {@code Map.ofEntries} or {@code Map.copyOf}. */
+    public static <K, V> Map<K, V> of(Map<K, V> map) {
+        return map.size() < 2
+                ? map
+                : Collections.unmodifiableMap(new OrderedMap<>(map, map.keySet(), Hashes::ofNullable));
+    }
+
+    /** Wraps a collector that makes a set or a map. */
+    public static <T> Collector<T, ?, Object> of(Collector<T, ?, Object> collector) {
+        return Collectors.collectingAndThen(collector, Orders::collected);
+    }
+
+    private static Object collected(Object result) {
+        boolean immutable = result != null && result.getClass().getName().startsWith(IMMUTABLE);
+        if (result instanceof Set<?> set) {
+            return immutable ? of(set) : isUpToJvm(set, HashSet.class, set) ? new OrderedHashSet<>(set) : set;
+        }
+        if (result instanceof Map<?, ?> map) {
+            return immutable ? of(map) : isUpToJvm(map, HashMap.class, map.keySet()) ? new OrderedHashMap<>(map) : map;
+        }
+        return result;
+    }
+
+    private static boolean isUpToJvm(Object table, Class<?> type, Set<?> keys) {
+        return table.getClass() == type && Hashes.anyDependsOnIdentity(keys);
+    }
+}

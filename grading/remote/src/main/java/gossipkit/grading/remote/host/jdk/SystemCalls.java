@@ -1,0 +1,111 @@
+package gossipkit.grading.remote.host.jdk;
+
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/** Stands in for parts of {@link System}. A submission sees no environment, and no property but the separators. */
+public final class SystemCalls {
+
+    /** Stands in for {@link System#out}. */
+    public static final PrintStream OUT = new SharedStream(() -> System.out);
+
+    /** Stands in for {@link System#err}. */
+    public static final PrintStream ERR = new SharedStream(() -> System.err);
+
+    private static final Map<String, String> PROPERTIES =
+            Map.of("line.separator", "\n", "file.separator", "/", "path.separator", ":");
+
+    private SystemCalls() {}
+
+    public static String getProperty(String key) {
+        return PROPERTIES.get(key);
+    }
+
+    public static String getProperty(String key, String otherwise) {
+        return PROPERTIES.getOrDefault(key, otherwise);
+    }
+
+    public static String getenv(String name) {
+        Objects.requireNonNull(name, "name");
+        return null;
+    }
+
+    public static boolean getBoolean(String key) {
+        return false;
+    }
+
+    public static Integer getInteger(String key) {
+        return null;
+    }
+
+    public static Integer getInteger(String key, int otherwise) {
+        return otherwise;
+    }
+
+    public static Integer getInteger(String key, Integer otherwise) {
+        return otherwise;
+    }
+
+    public static Long getLong(String key) {
+        return null;
+    }
+
+    public static Long getLong(String key, long otherwise) {
+        return otherwise;
+    }
+
+    public static Long getLong(String key, Long otherwise) {
+        return otherwise;
+    }
+
+    public static System.Logger getLogger(String name) {
+        return new PrintingSystemLogger(Objects.requireNonNull(name, "name"));
+    }
+
+    /** All members print to it, so none can close it or see what another did to it. */
+    private static final class SharedStream extends PrintStream {
+
+        SharedStream(Supplier<PrintStream> real) {
+            super(new Forwarding(real), true, StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public void close() {
+            flush();
+        }
+
+        @Override
+        public boolean checkError() {
+            return false;
+        }
+    }
+
+    /** The grader replaces the real streams for each run, so they are looked up for each write. */
+    private static final class Forwarding extends OutputStream {
+
+        private final Supplier<PrintStream> real;
+
+        Forwarding(Supplier<PrintStream> real) {
+            this.real = real;
+        }
+
+        @Override
+        public void write(int value) {
+            real.get().write(value);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) {
+            real.get().write(bytes, from, length);
+        }
+
+        @Override
+        public void flush() {
+            real.get().flush();
+        }
+    }
+}

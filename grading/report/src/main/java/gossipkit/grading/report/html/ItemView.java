@@ -1,0 +1,52 @@
+package gossipkit.grading.report.html;
+
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Points;
+import java.util.List;
+
+/**
+ * One item on the page.
+ *
+ * @param item what to tell
+ * @param page of which it is a part
+ * @param open whether it is unfolded at first
+ */
+public record ItemView(ItemReport item, ReportPage page, boolean open) {
+
+    /** As links name it. */
+    public String anchor() {
+        return "item-" + item.item().id();
+    }
+
+    /** What it is worth, in tenths of points. */
+    public int tenthsMax() {
+        return Points.of(item.item().points()).tenths();
+    }
+
+    /** Full, something, or nothing. */
+    public Tone tone() {
+        return item.isFull() ? Tone.GOOD : item.points().equals(Points.ZERO) ? Tone.BAD : Tone.WARN;
+    }
+
+    /** How many checks failed, in words. */
+    public String remark() {
+        return item.remark().isEmpty() ? "all passed" : item.remark();
+    }
+
+    /** The names of those that stop at a TODO. */
+    public List<String> unwritten() {
+        return item.failures().stream()
+                .filter(CheckReport::isUnwritten)
+                .map(CheckReport::inWords)
+                .toList();
+    }
+
+    /** The names of those that passed. */
+    public List<String> passed() {
+        return item.checks().stream()
+                .filter(CheckReport::passed)
+                .map(CheckReport::inWords)
+                .toList();
+    }
+}

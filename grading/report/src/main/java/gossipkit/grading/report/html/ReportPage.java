@@ -1,0 +1,132 @@
+package gossipkit.grading.report.html;
+
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.report.text.FailureText;
+import gossipkit.grading.report.text.NotGraded;
+import gossipkit.grading.report.text.OpenTodos;
+import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.Result;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * {@code report.html}: the score, what broke first and why; below, each item with its checks. One file that asks
+ * nothing of any network, with the same numbers as {@code report.json}.
+ *
+ * @param report what to tell
+ * @param subject the subject as the user would type it again
+ * @param hintSteps how many of a check's hints to show
+ * @param feedback what the instructor adds, a paragraph each
+ */
+public record ReportPage(GradeReport report, String subject, int hintSteps, List<String> feedback) {
+
+    /** So much of a failure is told where it is folded. */
+    public static final int BRIEF_CHARS_MAX = 160;
+
+    /** The whole page. */
+    public String html() {
+        return Templates.fill("report/report.jte", this);
+    }
+
+    /** What the layout needs to know. */
+    public Page page() {
+        String title = isGraded() ? report.score() + " of " + report.maxScore() : result();
+        return Page.of(title + " - " + report.subject()).withStyle(Asset.text("report.css"));
+    }
+
+    /** Whether there is a grade. */
+    public boolean isGraded() {
+        return report.verdict() == Verdict.GRADED;
+    }
+
+    /** The result in a few words. */
+    public String result() {
+        return Result.inAWord(report);
+    }
+
+    /** Whether the result is good. */
+    public Tone tone() {
+        return report.passed() ? Tone.GOOD : Tone.BAD;
+    }
+
+    /** What a student is to know when the grader has failed. */
+    public Optional<String> apology() {
+        return NotGraded.apology(report.verdict());
+    }
+
+    /** Why there is no grade, or what is special about it. */
+    public Optional<String> reason() {
+        return report.reason().map(String::strip).filter(text -> !text.isEmpty());
+    }
+
+    /** What all is worth, in tenths of points. */
+    public int tenthsMax() {
+        return Points.of(report.maxScore()).tenths();
+    }
+
+    /** How many points pass, or which share of them if only one item was asked for. */
+    public String passMark() {
+        return Result.passMark(report);
+    }
+
+    /** The classic mistake that nobody passes with, in a sentence. */
+    public Optional<String> mistake() {
+        return Result.mistake(report).map(mistake -> "It makes " + mistake + ".");
+    }
+
+    /** How many checks there are, and what came of them. */
+    public String checks() {
+        List<CheckReport> checks =
+                report.items().stream().flatMap(item -> item.checks().stream()).toList();
+        String remark = ItemReport.remark(checks);
+        return remark.isEmpty() ? "all " + checks.size() + " checks passed" : remark;
+    }
+
+    /** The items in the rubric's order. */
+    public List<ItemView> items() {
+        Optional<Item> worst = worst().map(ItemReport::item);
+        return report.items().stream()
+                .map(item -> new ItemView(item, this, worst.equals(Optional.of(item.item()))))
+                .toList();
+    }
+
+    /** The items of the bonus, if there is something in it. */
+    public List<ItemView> bonusItems() {
+        return report.bonusItems().stream()
+                .map(item -> new ItemView(item, this, false))
+                .toList();
+    }
+
+    /** The item that cost most, of those with a failure to read. */
+    public Optional<ItemReport> worst() {
+        List<ItemReport> graded = isGraded() ? report.items() : List.of();
+        return ItemReport.worstFirst(graded).stream()
+                .filter(item -> !item.writtenFailures().isEmpty())
+                .findFirst();
+    }
+
+    /** Each TODO at which checks stop, with their number. */
+    public Map<String, Long> todos() {
+        return isGraded() ? OpenTodos.of(report.allFailures()) : Map.of();
+    }
+
+    /** The task to go on with. */
+    public String next() {
+        return OpenTodos.next(report.lab(), report.allItems());
+    }
+
+    /** How to get at the hints that are not shown, if there are any. */
+    public Optional<String> furtherHints() {
+        return new FailureText(Paint.PLAIN, subject, hintSteps)
+                .furtherHints(report.allItems().stream()
+                        .flatMap(item -> item.writtenFailures().stream())
+                        .toList())
+                .map(String::strip);
+    }
+}

@@ -1,0 +1,47 @@
+package gossipkit.grading.report.platform;
+
+import gossipkit.grading.core.result.Feedback;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.report.html.ReportPage;
+import gossipkit.grading.report.text.JsonReport;
+import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.TextReport;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** All files that are written for one grade. A new form of report is one more line here. */
+public final class ReportFiles {
+
+    private ReportFiles() {}
+
+    /**
+     * The content of each file by its name. All say the same numbers.
+     *
+     * @param report what to tell
+     * @param subject the subject as the user would type it again
+     * @param hintSteps how many of a check's hints to show; {@code report.json} has the first, whatever this is
+     */
+    public static Map<String, String> of(GradeReport report, String subject, int hintSteps) {
+        return of(report, subject, hintSteps, Feedback.NONE);
+    }
+
+    /** The same, with an instructor's feedback at the top of the three files that people read. */
+    public static Map<String, String> of(GradeReport report, String subject, int hintSteps, Feedback feedback) {
+        List<String> added = feedback.paragraphs(report);
+        String text = added.isEmpty()
+                ? ""
+                : "From your instructor\n" + String.join("\n", added).indent(2) + "\n";
+        String markdown = added.isEmpty() ? "" : MarkdownReport.fenced(text) + "\n";
+        Map<String, String> files = new LinkedHashMap<>();
+        files.put("report.json", JsonReport.of(report));
+        files.put("report.txt", text + TextReport.of(report, Paint.PLAIN, subject, hintSteps));
+        files.put("report.html", new ReportPage(report, subject, hintSteps, added).html());
+        files.put("report.md", markdown + MarkdownReport.of(report, subject, hintSteps));
+        files.put("junit.xml", JunitReport.of(report, subject, hintSteps));
+        files.put("gradescope.json", GradescopeReport.of(report, subject, hintSteps));
+
+        return Collections.unmodifiableMap(files);
+    }
+}

@@ -1,0 +1,2 @@
+/** Writes a grade as the files that platforms read: JUnit XML, Gradescope's JSON and Markdown. */
+package gossipkit.grading.report.platform;

@@ -1,0 +1,125 @@
+package gossipkit.grading.report.text;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.result.CheckReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** One check that did not pass: in full, or in short. */
+public final class FailureText {
+
+    private static final int LINE_CHARS_MAX = 120;
+    private static final int REASON_CHARS_MIN = 30;
+    private static final int COLUMNS_MIN = 20;
+    private static final String REASON_INDENT = "    ";
+
+    private final Paint paint;
+    private final String subject;
+    private final int hintSteps;
+    private final int columns;
+
+    /**
+     * @param paint colours or none
+     * @param subject the subject as the user would type it again
+     * @param hintSteps how many of a check's hints to show
+     */
+    public FailureText(Paint paint, String subject, int hintSteps) {
+        this(paint, subject, hintSteps, Integer.MAX_VALUE);
+    }
+
+    /** The same for a screen with so many columns. */
+    public FailureText(Paint paint, String subject, int hintSteps, int columns) {
+        this.columns = Math.max(COLUMNS_MIN, columns);
+        this.paint = paint;
+        this.subject = subject;
+        this.hintSteps = hintSteps;
+    }
+
+    /** What the rule demands, what happened instead, the run as a diagram, where to look, how to run it again. */
+    public String full(CheckReport check) {
+        List<String> lines = new ArrayList<>();
+        lines.add(head(check));
+        check.message()
+                .ifPresent(message -> message.parts()
+                        .forEach(part -> lines.addAll(Labelled.lines(part.label(), part.text(), columns))));
+        lines.addAll(drawing(check));
+        List<String> hints = check.hints(hintSteps);
+        for (int i = 0; i < hints.size(); i++) {
+            lines.addAll(Labelled.lines(hintSteps == 1 ? "hint" : "hint " + (i + 1), hints.get(i), columns));
+        }
+        check.replayCommand(subject).ifPresent(command -> lines.addAll(toBeCopied("    replay    " + command)));
+        return String.join("\n", lines) + "\n";
+    }
+
+    /** The run as a diagram between two empty lines, if there is one. */
+    public List<String> drawing(CheckReport check) {
+        List<String> lines = new ArrayList<>();
+        check.diagram().ifPresent(diagram -> {
+            lines.add("");
+            diagram.text().lines().forEach(line -> lines.add("  " + line));
+            lines.add("");
+        });
+        return lines;
+    }
+
+    /** Not wrapped like a text: where the screen ends, a shell is told that the command goes on. */
+    private List<String> toBeCopied(String command) {
+        List<String> lines = new ArrayList<>();
+        String rest = command;
+        while (rest.length() > columns) {
+            lines.add(rest.substring(0, columns - 1) + "\\");
+            rest = rest.substring(columns - 1);
+        }
+        lines.add(rest);
+        return lines;
+    }
+
+    /** How to get at the hints that are not shown, if one of these checks has any. */
+    public Optional<String> furtherHints(List<CheckReport> checks) {
+        int steps =
+                checks.stream().mapToInt(check -> check.hints().size()).max().orElse(0);
+        List<String> further = IntStream.rangeClosed(hintSteps + 1, steps)
+                .mapToObj(step -> "--hint " + step)
+                .toList();
+        return Optional.of("  more hints: " + String.join(", then ", further))
+                .filter(line -> !further.isEmpty())
+                .map(paint::weak);
+    }
+
+    private String head(CheckReport check) {
+        String essential = check.essential() ? paint.weak("  essential: if this fails, the item scores 0") : "";
+        return "  " + paint.strong(check.id()) + "  " + paint.bad(word(check)) + essential;
+    }
+
+    /** Its name, and what was expected and found: in one line, or in a second one if there is no room for it. */
+    public String brief(CheckReport check) {
+        String reason = reason(check, LINE_CHARS_MAX - REASON_INDENT.length());
+        boolean fits = name(check).length() + reason.length() <= LINE_CHARS_MAX;
+        return fits ? name(check) + reason : name(check).replaceFirst(": $", "\n") + REASON_INDENT + reason;
+    }
+
+    /** The same in one line, whatever has to be left out. */
+    public String inOneLine(CheckReport check) {
+        return name(check)
+                + reason(
+                        check,
+                        Math.max(REASON_CHARS_MIN, LINE_CHARS_MAX - name(check).length()));
+    }
+
+    private static String name(CheckReport check) {
+        return "  " + check.id() + "  " + word(check) + (check.message().isEmpty() ? "" : ": ");
+    }
+
+    /** What was expected and found, in one line of at most {@code charsMax} characters. */
+    public static String reason(CheckReport check, int charsMax) {
+        return Harmless.line(
+                check.message().map(message -> message.inOneLine(charsMax)).orElse(""), charsMax);
+    }
+
+    /** What came of it, as it is written. */
+    public static String word(CheckReport check) {
+        return check.isUnwritten() ? "NOT WRITTEN" : check.outcome().name().replace('_', ' ');
+    }
+}

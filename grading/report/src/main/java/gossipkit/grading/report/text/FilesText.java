@@ -1,0 +1,40 @@
+package gossipkit.grading.report.text;
+
+import gossipkit.grading.core.base.FileSelection;
+import gossipkit.grading.core.lab.Lab;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Which file was graded and which were passed over, in words. */
+public final class FilesText {
+
+    private static final int HELPERS_LISTED = 5;
+
+    private FilesText() {}
+
+    /** The files, unless there was nothing to choose. */
+    public static Optional<FileSelection> worthTelling(Optional<FileSelection> files, Lab lab) {
+        return files.filter(chosen -> !chosen.isObvious(lab.exercise().file()));
+    }
+
+    /** A line for the graded file, and one for each that was passed over. */
+    public static List<String> lines(FileSelection files) {
+        List<String> lines = new ArrayList<>(List.of("graded file: " + graded(files)));
+        files.passedOver().forEach(file -> lines.add("passed over: " + file.file() + " - " + file.reason()));
+        if (files.morePassedOver() > 0) {
+            lines.add("passed over: " + files.morePassedOver() + " more");
+        }
+        return lines;
+    }
+
+    /** The graded file, with the others that were compiled. */
+    public static String graded(FileSelection files) {
+        List<String> helpers = files.helpers();
+        if (helpers.isEmpty()) {
+            return files.graded();
+        }
+        return files.graded() + ", with "
+                + (helpers.size() > HELPERS_LISTED ? helpers.size() + " other files" : String.join(", ", helpers));
+    }
+}

@@ -1,0 +1,137 @@
+package gossipkit.grading.report.text;
+
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
+import java.util.List;
+
+/**
+ * What a learner reads: the result, the items, then the plainest failure of each item in full and the others in short,
+ * what cost most first; the same of the bonus, if there is something in it; then what is not written yet, then the
+ * score.
+ */
+public final class TextReport {
+
+    private final Paint paint;
+    private final FailureText failures;
+    private final StringBuilder text = new StringBuilder();
+
+    private TextReport(Paint paint, String subject, int hintSteps) {
+        this.paint = paint;
+        this.failures = new FailureText(paint, subject, hintSteps);
+    }
+
+    /**
+     * @param report what to tell
+     * @param paint colours or none
+     * @param subject the subject as the user would type it again
+     * @param hintSteps how many of a check's hints to show
+     */
+    public static String of(GradeReport report, Paint paint, String subject, int hintSteps) {
+        return new TextReport(paint, subject, hintSteps).write(report);
+    }
+
+    /**
+     * What there is to say of the whole, without colours: for those who show the items and their failures themselves.
+     */
+    public static String summary(GradeReport report, String subject, int hintSteps) {
+        TextReport summary = new TextReport(Paint.PLAIN, subject, hintSteps);
+        summary.start(report);
+        return summary.finish(report);
+    }
+
+    private String write(GradeReport report) {
+        start(report);
+        if (report.verdict() == Verdict.GRADED) {
+            line("");
+            text.append(new ItemTable(paint).lines(report.items()));
+            ItemReport.worstFirst(report.items()).forEach(this::failuresOf);
+            bonus(report.bonusItems());
+        }
+        return finish(report);
+    }
+
+    private void start(GradeReport report) {
+        if (report.verdict() == Verdict.GRADED) {
+            line(report.passed() ? paint.good(Result.of(report)) : paint.bad(Result.of(report)));
+        }
+        line(paint.strong("Gossip Kit " + report.kit()) + "  " + report.subject() + ", " + report.seedText());
+        text.append(files(report));
+    }
+
+    /** Which file was graded and which were passed over, in whole lines; none if there was nothing to choose. */
+    public static String files(GradeReport report) {
+        return FilesText.worthTelling(report.files(), report.lab())
+                .map(files -> String.join("\n", FilesText.lines(files)).indent(2))
+                .orElse("");
+    }
+
+    private String finish(GradeReport report) {
+        if (report.verdict() == Verdict.GRADED) {
+            text.append(OpenTodos.text(report.lab(), report.allItems(), paint));
+        } else {
+            line("");
+            line(paint.bad(NotGraded.text(report)));
+        }
+        text.append(PrintedText.of(report.printed()));
+        end(report);
+        return text.toString();
+    }
+
+    private void bonus(List<ItemReport> items) {
+        if (!items.isEmpty()) {
+            line("");
+            line("  " + paint.strong("bonus"));
+            text.append(new ItemTable(paint).lines(items));
+            items.forEach(this::failuresOf);
+        }
+    }
+
+    private void failuresOf(ItemReport item) {
+        List<CheckReport> wrong = item.writtenFailures();
+        if (wrong.isEmpty()) {
+            return;
+        }
+        line("");
+        text.append(failures.full(wrong.get(0)));
+        wrong.stream().skip(1).forEach(check -> line(failures.brief(check)));
+    }
+
+    private void end(GradeReport report) {
+        line("");
+        line(paint.weak("  isolation: " + report.isolation().mode() + " - "
+                + report.isolation().note()));
+        if (report.verdict() == Verdict.GRADED && report.items().size() == 1) {
+            line("  only the item " + report.items().get(0).item().id() + " was graded");
+        }
+        List<CheckReport> inFull = report.allItems().stream()
+                .flatMap(item -> item.writtenFailures().stream().limit(1))
+                .toList();
+        failures.furtherHints(inFull).ifPresent(this::line);
+        report.bonusProblem()
+                .ifPresent(
+                        problem -> line("  bonus not graded: " + problem.strip().replace("\n", "\n    ")));
+        line(score(report, paint));
+        if (!report.bonusItems().isEmpty()) {
+            line("  bonus " + paint.strong(report.bonus() + " of " + report.bonusMax()) + ", xp " + report.xp());
+        }
+    }
+
+    /** The score beside the pass mark, in a line. */
+    public static String score(GradeReport report, Paint paint) {
+        if (!report.verdict().hasScore()) {
+            return "  no score";
+        }
+        String passed = report.passed()
+                ? paint.good("passed")
+                : paint.bad("not passed"
+                        + Result.mistake(report).map(why -> ", for " + why).orElse(""));
+        return "  score " + paint.strong(report.score() + " of " + report.maxScore()) + ", pass mark "
+                + Result.passMark(report) + ": " + passed;
+    }
+
+    private void line(String line) {
+        text.append(line).append('\n');
+    }
+}

@@ -1,0 +1,45 @@
+@import gossipkit.grading.report.html.Tone
+@import gossipkit.grading.core.diagram.Drawing
+@import gossipkit.grading.core.result.CheckReport
+@import gossipkit.grading.report.text.FailureText
+@import gossipkit.grading.report.html.ReportPage
+
+@param CheckReport check
+@param ReportPage page
+@param boolean open
+
+@template.piece.fold(id = check.id(), open = open, summary = @`
+<span class="check">
+<span class="row"><strong>${check.inWords()}</strong>
+@template.piece.badge(text = FailureText.word(check), tone = Tone.BAD)
+@if(check.essential())
+@template.piece.badge(text = "essential", tone = Tone.WARN)
+@endif
+</span>
+<span class="brief soft quoted">${FailureText.reason(check, ReportPage.BRIEF_CHARS_MAX)}</span>
+</span>
+`, content = @`
+<div class="stack">
+@if(check.essential())
+<p class="soft">Essential: if this fails, the item scores 0.</p>
+@endif
+@template.report.parts(message = check.message())
+@if(check.diagram().isPresent())
+@template.report.drawing(drawing = Drawing.of(check.diagram().get()), name = check.inWords())
+@endif
+@if(!check.hints(page.hintSteps()).isEmpty())
+<div><p class="eyebrow">${check.hints(page.hintSteps()).size() == 1 ? "Hint" : "Hints"}</p>
+<ol class="hints">
+@for(var hint : check.hints(page.hintSteps()))
+<li>${hint}</li>
+@endfor
+</ol>
+</div>
+@endif
+@if(check.replayCommand(page.subject()).isPresent())
+<div><p class="eyebrow">Run it again</p>
+@template.piece.command(line = check.replayCommand(page.subject()).get())
+</div>
+@endif
+</div>
+`)

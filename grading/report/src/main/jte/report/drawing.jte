@@ -1,0 +1,29 @@
+@import gossipkit.grading.core.diagram.Drawing
+
+@param Drawing drawing
+@param String name
+
+<figure class="run">
+<figcaption class="soft"><span class="quoted">${drawing.diagram().header()}</span>
+@for(var note : drawing.diagram().notes())
+<br><span class="quoted">${note}</span>
+@endfor
+</figcaption>
+<div class="scroll" tabindex="0" role="group" aria-label="The run that breaks: ${name}">
+<svg width="${drawing.width()}" height="${drawing.height()}" viewBox="0 0 ${drawing.width()} ${drawing.height()}" role="group" aria-label="Space-time diagram, time downwards">
+<text class="when" x="60" y="14">ms</text>
+@for(var line : drawing.lifelines())
+<text class="member" x="${line.x()}" y="14">${line.name()}</text>
+<path class="life" d="${line.path()}"/>
+@endfor
+@for(var gap : drawing.gaps())
+<text class="when" x="60" y="${gap.y() + 4}">⋯</text><text class="said" x="92" y="${gap.y() + 4}">${gap.text()}</text>
+@endfor
+@for(var step : drawing.steps())
+@template.report.step(step = step)
+@endfor
+</svg>
+</div>
+<p class="told soft quoted">Point at a message, or go to it with the Tab key, to read all of it.</p>
+<p class="legend soft"><span class="mono">o</span> call · <span class="mono">!</span> belief changed · <span class="mono">#</span> crashed · <span class="mono">X</span> lost · <span class="mono">*</span> done to the cluster</p>
+</figure>

@@ -1,0 +1,59 @@
+@import gossipkit.grading.report.text.FilesText
+@import gossipkit.grading.report.html.ReportPage
+
+@param ReportPage page
+
+@template.layout(page = page.page(), content = @`
+<header class="page-head">
+<p class="eyebrow">Gossip Kit ${page.report().kit()} · ${page.report().seedText()}</p>
+<h1><span class="quoted">${page.report().subject()}</span></h1>
+</header>
+<main class="stack">
+@if(!page.feedback().isEmpty())
+<section class="card stack" aria-labelledby="feedback">
+<h2 id="feedback">From your instructor</h2>
+<ul>
+@for(var paragraph : page.feedback())
+<li class="quoted">${paragraph}</li>
+@endfor
+</ul>
+</section>
+@endif
+<div class="answer">
+@template.report.score(page = page)
+@if(page.worst().isPresent())
+@template.report.first(item = page.worst().get(), check = page.worst().get().writtenFailures().get(0))
+@endif
+@if(!page.todos().isEmpty())
+@template.report.todos(todos = page.todos(), next = page.next())
+@endif
+</div>
+@if(page.isGraded())
+<section class="card" aria-labelledby="items">
+<h2 id="items">Items</h2>
+<ol class="items">
+@for(var item : page.items())
+<li>@template.report.item(view = item)</li>
+@endfor
+</ol>
+</section>
+@template.report.bonus(page = page)
+@endif
+!{var files = FilesText.worthTelling(page.report().files(), page.report().lab());}
+@if(files.isPresent())
+@template.report.files(files = files.get())
+@endif
+@if(!page.report().printed().isBlank())
+<section class="card stack" aria-labelledby="printed">
+<h2 id="printed">Your program printed</h2>
+<pre class="wrapped quoted">${page.report().printed()}</pre>
+</section>
+@endif
+</main>
+<footer class="page-foot">
+<p>Isolation: ${page.report().isolation().mode()} - ${page.report().isolation().note()}</p>
+@if(page.furtherHints().isPresent())
+<p>${page.furtherHints().get()}</p>
+@endif
+</footer>
+`)

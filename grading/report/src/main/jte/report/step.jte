@@ -1,0 +1,27 @@
+@import gossipkit.grading.core.diagram.Step
+
+@param Step step
+
+<g class="step" role="img" data-told tabindex="${step.focusable() ? "0" : null}"><title>${step.title()}</title>
+<rect class="ground" x="0" y="${step.y() - 15}" width="100%" height="30"/>
+<text class="when" x="60" y="${step.y() + 4}">${step.time()}</text>
+@for(var shaft : step.shafts())
+<path class="shaft ${shaft.lost() ? "lost" : ""}" d="M${shaft.fromX()} ${shaft.fromY()}L${shaft.toX()} ${shaft.toY()}"/>
+@if(shaft.lost())
+<path class="cross" d="M${shaft.toX() - 4} ${shaft.toY() - 4}l8 8m0-8l-8 8"/>
+@else
+<polygon class="head" points="${shaft.head()}"/>
+@endif
+@endfor
+@if(step.mark().isPresent())
+!{var mark = step.mark().get();}
+<circle class="mark ${mark.css()}" cx="${mark.x()}" cy="${step.y()}" r="${mark.sign() == 'o' ? 4 : 8}"/>
+@if(mark.sign() != 'o')
+<text class="sign ${mark.css()}" x="${mark.x()}" y="${step.y() + 4}">${String.valueOf(mark.sign())}</text>
+@endif
+@endif
+@if(step.label().isPresent())
+<text class="label" x="${step.label().get().x()}" y="${step.label().get().y()}">${step.label().get().text()}</text>
+@endif
+<text class="said" x="${step.textX()}" y="${step.y() + 4}">${step.text()}</text>
+</g>

@@ -1,2 +1,0 @@
-/** What a course's platform needs to grade with this kit: {@code kit package}. */
-package gossipkit.grading.coursekit;

@@ -1,2 +1,0 @@
-/** Each learner gets a right implementation with one bug, shows the bug by a test, and mends it. */
-package gossipkit.grading.hunt;

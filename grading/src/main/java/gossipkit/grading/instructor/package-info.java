@@ -1,2 +1,0 @@
-/** The instructor's report: what the checks are worth, told by the known mutants and by PIT. */
-package gossipkit.grading.instructor;

@@ -1,2 +1,0 @@
-/** The kill matrix: every known mutant against every check. */
-package gossipkit.grading.mutation;

@@ -1,7 +1,0 @@
-@import gossipkit.grading.html.Tone
-@import gossipkit.grading.instructor.Score
-
-@param Score score
-
-<span class="number"><strong>${score.percent()} %</strong> <span class="soft">${score.killed()} / ${score.of()}</span></span>
-@template.piece.bar(part = score.killed(), whole = Math.max(1, score.of()), tone = score.killed() == score.of() ? Tone.GOOD : Tone.WARN)

@@ -1,0 +1,208 @@
+package gossipkit.grading.endtoend.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.Location;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.LocationProvider;
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Who may know whom. */
+@AnalyzeClasses(locations = ModuleRulesTest.Modules.class)
+class ModuleRulesTest {
+
+    private static final String SHARED = "gossipkit.net";
+    /** The modules of the grader. Each uses only those before it. */
+    private static final List<String> GRADER = List.of("remote", "core", "report", "cluster", "learners", "instructor");
+
+    /** The main classes of all modules; the reference is not on the class path. */
+    static final class Modules implements LocationProvider {
+
+        @Override
+        public Set<Location> get(Class<?> test) {
+            return Stream.concat(
+                            Stream.of("exercise", "tests", "solution", "mutants"),
+                            GRADER.stream().map(module -> "grading/" + module))
+                    .map(module -> Location.of(Path.of("..", module, "target", "classes")))
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    @ArchTest
+    static void aVocabularyKnowsOnlyWhatAllLabsShare(JavaClasses kit) {
+        for (Lab lab : Labs.all()) {
+            classes()
+                    .that()
+                    .resideInAPackage(lab.vocabulary())
+                    .should()
+                    .onlyDependOnClassesThat()
+                    .resideInAnyPackage(lab.vocabulary(), SHARED, "java..", "javax.crypto..")
+                    .check(kit);
+        }
+    }
+
+    @ArchTest
+    static void theSimulatorKnowsOnlyTheVocabulary(JavaClasses kit) {
+        classes()
+                .that()
+                .resideInAPackage("gossipkit.sim")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage("gossipkit.sim", "gossipkit.swim", SHARED, "java..")
+                .check(kit);
+    }
+
+    @ArchTest
+    static void aReferenceKnowsOnlyItsVocabulary(JavaClasses kit) {
+        for (Lab lab : Labs.all()) {
+            String reference = "gossipkit.solution." + lab;
+            classes()
+                    .that()
+                    .resideInAPackage(reference)
+                    .should()
+                    .onlyDependOnClassesThat()
+                    .resideInAnyPackage(reference, lab.vocabulary(), SHARED, "java..")
+                    .check(kit);
+        }
+    }
+
+    @ArchTest
+    static void nobodyKnowsTheReferenceOrTheStarter(JavaClasses kit) {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("gossipkit.solution..", "gossipkit.exercise..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("gossipkit.solution..", "gossipkit.exercise..")
+                .check(kit);
+    }
+
+    @ArchTest
+    static void nobodyKnowsTheMutants(JavaClasses kit) {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("gossipkit.mutants..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("gossipkit.mutants..")
+                .check(kit);
+    }
+
+    @ArchTest
+    static void theMutantsKnowOnlyHowTheGraderAsksForThem(JavaClasses kit) {
+        noClasses()
+                .that()
+                .resideInAPackage("gossipkit.mutants..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage("gossipkit..")
+                        .and(not(resideInAnyPackage(
+                                "gossipkit.mutants..",
+                                "gossipkit.grading.core.base",
+                                "gossipkit.grading.core.lab",
+                                "gossipkit.grading.core.submission"))))
+                .check(kit);
+    }
+
+    @ArchTest
+    static void theChecksDoNotKnowTheGrader(JavaClasses kit) {
+        noClasses()
+                .that()
+                .resideInAPackage("gossipkit.tests..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("gossipkit.grading..")
+                .check(kit);
+    }
+
+    /** It is needed where the rest of the kit must not be: in the process of a submission. */
+    @ArchTest
+    static void theGateKnowsOnlyJavaAndAsm(JavaClasses kit) {
+        classes()
+                .that()
+                .resideInAPackage("gossipkit.tests.purity")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage("gossipkit.tests.purity", "java..", "org.objectweb.asm..")
+                .check(kit);
+    }
+
+    @ArchTest
+    static void nobodyKnowsTheHiddenChecks(JavaClasses kit) {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("gossipkit.tests.*.hidden..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("gossipkit.tests.*.hidden..")
+                .check(kit);
+    }
+
+    @ArchTest
+    static void onlyTheBatchKnowsOfADatabase(JavaClasses kit) {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("gossipkit.grading.instructor.batch")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        "java.sql..", "javax.sql..", "com.zaxxer..", "com.github.kagkarlsson..", "org.postgresql..")
+                .check(kit);
+    }
+
+    @ArchTest
+    static void theGradersPackagesHaveNoCycles(JavaClasses kit) {
+        slices().matching("gossipkit.grading.(**)").should().beFreeOfCycles().check(kit);
+    }
+
+    @ArchTest
+    static void eachModuleUsesOnlyThoseBeforeIt(JavaClasses kit) {
+        LayeredArchitecture modules = layeredArchitecture().consideringOnlyDependenciesInLayers();
+        for (String module : GRADER) {
+            modules = modules.layer(module).definedBy(describe("in " + module, type -> isIn(module, type)));
+        }
+        modules = modules.whereLayer(GRADER.get(0)).mayNotAccessAnyLayer();
+        for (int index = 1; index < GRADER.size(); index++) {
+            modules = modules.whereLayer(GRADER.get(index))
+                    .mayOnlyAccessLayers(GRADER.subList(0, index).toArray(String[]::new));
+        }
+        modules.check(kit);
+    }
+
+    /** Each module with pages has its own copy of the layout, so templates do not count. */
+    private static boolean isIn(String module, JavaClass type) {
+        return type.getPackageName().startsWith("gossipkit.grading.")
+                && type.getSource()
+                        .filter(source -> source.getUri().getPath().contains("/grading/" + module + "/target/"))
+                        .isPresent();
+    }
+
+    @ArchTest
+    static void eachPackageOfTheGraderSaysWhatItIsFor(JavaClasses kit) {
+        for (String module : GRADER) {
+            assertThat(kit.stream()
+                            .filter(type -> isIn(module, type))
+                            .map(type -> type.getPackageName().replace('.', '/'))
+                            .distinct()
+                            .map(folder -> Path.of(module, "src/main/java", folder, "package-info.java")))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(file).content().startsWith("/**"));
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs the commands as their users do. */
+package gossipkit.grading.endtoend.commands;

@@ -1,0 +1,165 @@
+package gossipkit.grading.endtoend.handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.instructor.publish.Handout;
+import gossipkit.grading.instructor.publish.KitSecrets;
+import gossipkit.grading.instructor.publish.Secrets;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What is written, before anybody builds it; {@link BuiltHandoutTest} does. */
+@Tag("slow")
+class HandoutTest {
+
+    private static final KitFolder KIT = KitFolder.find();
+    private static final Secrets SECRETS = KitSecrets.of(KIT, new KnownMutants(KIT).list(), CheckCatalogue::of);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void thereIsMuchToKeepSecret() {
+        assertThat(SECRETS.lines()).hasSizeGreaterThan(100);
+        assertThat(SECRETS.words()).hasSizeGreaterThan(150).contains("no-indirect-probe", "FailureDetector");
+    }
+
+    @Test
+    void noFileTellsASecret() throws IOException {
+        Path handout = handOut("a");
+
+        Secrets.Search secrets = SECRETS.search();
+        try (Stream<Path> files = Files.walk(handout).filter(HandoutTest::isOurs)) {
+            for (Path file : files.toList()) {
+                String text = file + "\n" + new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+                assertThat(secrets.in(text)).as(file.toString()).isEmpty();
+            }
+        }
+        assertThat(handout.resolve("solution")).doesNotExist();
+        assertThat(handout.resolve("mutants")).doesNotExist();
+        assertThat(handout.resolve("tests/src/main/java/gossipkit/tests/swim/hidden"))
+                .doesNotExist();
+    }
+
+    /** The jars of the kit are not compressed; those of others have nothing of ours. */
+    private static boolean isOurs(Path file) {
+        return Files.isRegularFile(file)
+                && !file.toString().contains(".git/")
+                && (!file.toString().endsWith(".jar")
+                        || file.getFileName().toString().startsWith("gossipkit-"));
+    }
+
+    @Test
+    void gitHasNothingButThoseFiles() throws Exception {
+        Path handout = handOut("a");
+
+        assertThat(git(handout, "fsck", "--unreachable", "--no-reflogs", "--no-progress"))
+                .isEmpty();
+        assertThat(git(handout, "ls-files").lines()).contains("README.md").hasSizeLessThan(200);
+    }
+
+    @Test
+    void theHandoutOfOneLabListsNoOther() throws IOException {
+        Path jars = handOut("a").resolve("grading/jars/gossipkit");
+
+        try (Stream<Path> files = Files.walk(jars)) {
+            Path checks = files.filter(file -> file.getFileName().toString().matches("gossipkit-tests-.*\\.jar"))
+                    .findFirst()
+                    .orElseThrow();
+            try (JarFile jar = new JarFile(checks.toFile())) {
+                assertThat(jar.stream().map(JarEntry::getName).filter(name -> name.endsWith("lab.yaml")))
+                        .containsExactly("gossipkit/tests/swim/lab.yaml");
+            }
+        }
+    }
+
+    @Test
+    void itIsOneCommitThatIsTheSameForTheSameKit() throws Exception {
+        Optional<String> one = new Handout(KIT.root(), List.of(Swim.LAB), SECRETS::search)
+                .write(folder.resolve("a"))
+                .commit();
+        Optional<String> other = new Handout(KIT.root(), List.of(Swim.LAB), SECRETS::search)
+                .write(folder.resolve("b/c"))
+                .commit();
+
+        assertThat(one).isPresent().isEqualTo(other);
+        assertThat(git(folder.resolve("a"), "log", "--format=%H")).isEqualTo(one.get() + "\n");
+        assertThat(git(folder.resolve("a"), "status", "--porcelain")).isEmpty();
+        assertThat(git(folder.resolve("a"), "ls-files", "--stage", "grading/kit"))
+                .startsWith("100755");
+        assertThat(folder.resolve("a/grading/kit")).isExecutable();
+    }
+
+    @Test
+    void nothingIsWrittenOverAnything() throws IOException {
+        Path mine = Files.createDirectory(folder.resolve("mine"));
+        Files.writeString(mine.resolve("essay.txt"), "mine");
+
+        assertThatThrownBy(() -> handOut("mine")).isInstanceOf(UsageError.class).hasMessageContaining("is not empty");
+        assertThat(mine).isDirectoryContaining("glob:**essay.txt");
+    }
+
+    @Test
+    void nothingIsHandedOutThatTellsASecret() {
+        Handout careless = new Handout(
+                KIT.root(),
+                List.of(Swim.LAB),
+                new Secrets(SECRETS.lines(), new TreeSet<>(List.of("aliveMembers")))::search);
+
+        assertThatThrownBy(() -> careless.write(folder.resolve("a")))
+                .isInstanceOf(UsageError.class)
+                .hasMessageStartingWith("no handout written: ")
+                .hasMessageEndingWith(" would show learners \"aliveMembers\"");
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void everyLinkInItLeadsSomewhere() throws IOException {
+        Path handout = handOut("a");
+
+        for (String document : List.of("README.md", "exercise/swim/README.md", "exercise/swim/TESTS.md")) {
+            Path file = handout.resolve(document);
+            Pattern.compile("\\]\\(([^)#]+)(#[^)]*)?\\)")
+                    .matcher(Files.readString(file))
+                    .results()
+                    .map(link -> link.group(1))
+                    .filter(link -> !link.contains("://"))
+                    .forEach(link -> assertThat(file.resolveSibling(link)).exists());
+        }
+    }
+
+    private Path handOut(String name) {
+        Path handout = folder.resolve(name);
+        new Handout(KIT.root(), List.of(Swim.LAB), SECRETS::search).write(handout);
+        return handout;
+    }
+
+    private static String git(Path folder, String... arguments) throws IOException, InterruptedException {
+        Process git = new ProcessBuilder(
+                        Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
+                .directory(folder.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+        assertThat(git.waitFor()).isZero();
+        return output;
+    }
+}

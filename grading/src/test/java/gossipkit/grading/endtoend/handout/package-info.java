@@ -1,0 +1,2 @@
+/** Writes the learners' repository, and uses it. */
+package gossipkit.grading.endtoend.handout;

@@ -1,0 +1,65 @@
+package gossipkit.grading.endtoend.labs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.Kit;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Subjects;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Nobody passes with one of the classic mistakes. */
+class ClassicMistakesTest {
+
+    private final CheckCatalogue checks = CheckCatalogue.of(Swim.LAB);
+
+    @ParameterizedTest
+    @MethodSource("gossipkit.grading.core.lab.Labs#all")
+    void eachIsNoticedByChecksOfItsRule(Lab lab) {
+        CheckCatalogue ofLab = CheckCatalogue.of(lab);
+        for (ClassicMistake mistake : lab.classicMistakes()) {
+            assertThat(mistake.checks())
+                    .isNotEmpty()
+                    .allSatisfy(id -> assertThat(ofLab.check(id))
+                            .as(id)
+                            .hasValueSatisfying(
+                                    check -> assertThat(check.rules()).contains(mistake.rule())));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "no-indirect-probe, A",
+        "no-incarnation-bump, B",
+        "no-suspect-state, C",
+        "unbounded-fanout, D",
+        "unbounded-piggyback, E",
+        "timeout-ignores-the-ack, F"
+    })
+    @Tag("exhaustive")
+    void nobodyPassesWithOneAndTheFirstLineSaysWhy(String mutant, String letter) {
+        Subjects subjects = new Subjects(KitFolder.find());
+        Equipment equipment = new Equipment(
+                subjects, subjects, IsolatedSubjects::start, lab -> checks, SuiteSettings.outcomesOnly(), List::of);
+        StringWriter out = new StringWriter();
+
+        int status =
+                Kit.commandLine(equipment).setOut(new PrintWriter(out, true)).execute("grade", "mutant:" + mutant);
+
+        assertThat(status).isOne();
+        assertThat(out.toString().lines().findFirst().orElseThrow())
+                .matches("not passed: \\d\\d\\.\\d of 100, but it makes a classic mistake: [^:]+ \\(" + letter + "\\)");
+    }
+}

@@ -1,0 +1,2 @@
+/** Grades right and wrong classes of each lab. */
+package gossipkit.grading.endtoend.labs;

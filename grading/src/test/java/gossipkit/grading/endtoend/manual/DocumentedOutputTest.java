@@ -1,0 +1,69 @@
+package gossipkit.grading.endtoend.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.Kit;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/**
+ * What the documents show is what the kit prints today. {@code -Dguide.refresh=true} renews it, as in {@link
+ * GuideTest}.
+ */
+class DocumentedOutputTest {
+
+    private static final Pattern REPORT = Pattern.compile("```\n((?:not )?passed: .*?)```", Pattern.DOTALL);
+    private static final int LINES_MAX = 25;
+
+    @Test
+    void theReadmeShowsOneRealFailureInAFewLines() throws IOException {
+        String report = kit("grade", "mutant:unbounded-piggyback", "--item", "fanout_limit");
+        int end = report.indexOf('\n', report.indexOf("    replay")) + 1;
+        String failure = report.substring(0, end);
+
+        assertThat(failure.lines().count()).isLessThanOrEqualTo(LINES_MAX);
+        assertShown(Path.of("../README.md"), List.of(failure));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "README.fr.md"})
+    void theReportsInTheInstructionsAreReal(String document) throws IOException {
+        String failing = kit("grade", "mutant:no-indirect-probe", "--item", "indirect_probe");
+        assertShown(
+                Path.of("../exercise/swim").resolve(document),
+                // Learners have no mutants: there, it is what their own class would get.
+                List.of(kit("grade", "exercise"), failing.replace("mutant:no-indirect-probe", "exercise")));
+    }
+
+    private static void assertShown(Path document, List<String> reports) throws IOException {
+        String text = Files.readString(document);
+        Iterator<String> real = reports.iterator();
+        String renewed =
+                REPORT.matcher(text).replaceAll(block -> Matcher.quoteReplacement("```\n" + real.next() + "```"));
+        assertThat(real).as("reports that the document does not show").isExhausted();
+        if (Boolean.getBoolean("guide.refresh")) {
+            Files.writeString(document, renewed);
+        } else {
+            assertThat(text).isEqualTo(renewed);
+        }
+    }
+
+    private static String kit(String... arguments) {
+        StringWriter out = new StringWriter();
+        CommandLine kit = Kit.commandLine(Equipment.ofKit());
+        kit.setOut(new PrintWriter(out, true)).execute(arguments);
+        return out.toString();
+    }
+}

@@ -1,0 +1,67 @@
+package gossipkit.grading.endtoend.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subjects;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the instructors' guide tells people to type works. */
+class InstructorsGuideTest {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theCheckCountsAndTheReferencePassesIt() throws Exception {
+        try (URLClassLoader compiled = compiled("gossipkit/tests/swim/hidden/HiddenMetadataChecks", block("java"));
+                LoadedSubject solution = new Subjects().load("solution");
+                LoadedSubject starter = new Subjects().load("exercise")) {
+            CheckCatalogue checks =
+                    Swim.checks(List.of(compiled.loadClass("gossipkit.tests.swim.hidden.HiddenMetadataChecks")));
+            Grader grader = new Grader(checks, SuiteSettings.outcomesOnly());
+
+            GradeReport right = grader.grade(solution, 1, Optional.empty());
+            GradeReport empty = grader.grade(starter, 1, Optional.empty());
+
+            assertThat(checks.checks()).hasSize(1);
+            assertThat(right.failures()).isEmpty();
+            assertThat(empty.failures()).hasSize(1);
+        }
+    }
+
+    private URLClassLoader compiled(String name, String source) throws IOException {
+        Path file = folder.resolve(name + ".java");
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, source);
+        int status = ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-proc:none", "-parameters", "-d", folder.toString(), file.toString());
+        assertThat(status).isZero();
+        return new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader());
+    }
+
+    private static String block(String language) throws IOException {
+        String guide = Files.readString(Path.of("INSTRUCTORS.md"));
+        return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+                .matcher(guide)
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,44 @@
+package gossipkit.grading.endtoend.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.remote.host.Limits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+
+/** What learners read of the limits is what holds. */
+class LimitsTest {
+
+    @Test
+    void theInstructionsTellEachLimit() throws IOException {
+        String page = Files.readString(Path.of("../exercise/swim/README.md"));
+        String limits = page.substring(page.indexOf("### Limits"), page.indexOf("## 8."));
+
+        assertThat(limits)
+                .contains("| one call | " + number(Limits.STEPS_OF_CALL) + " steps |")
+                .contains("| all calls of a grade, bonus included | " + number(Limits.STEPS_OF_GRADE) + " steps |")
+                .contains(Limits.COMPUTING_OF_CALL.toSeconds() + " s for one call, "
+                        + Limits.COMPUTING_OF_GRADE.toSeconds() + " s in all |")
+                .contains("| " + Limits.MEMORY_MEGABYTES + " MB |")
+                .contains("| " + number(Limits.LIST_ELEMENTS) + " elements |")
+                .contains("| " + number(Limits.PRINTED_BYTES) + " bytes are kept |")
+                .contains("| " + Limits.SOURCE_FILES + ", of " + number(Limits.SOURCE_FILE_BYTES) + " bytes each and "
+                        + number(Limits.SOURCE_BYTES) + " together; compiled within " + Limits.COMPILING.toSeconds()
+                        + " s of computing |");
+    }
+
+    @Test
+    void thePageOnTestsTellsThoseOfTests() throws IOException {
+        assertThat(Files.readString(Path.of("../exercise/swim/TESTS.md")).replace('\n', ' '))
+                .contains("At most " + Limits.TESTS + " tests, each of at most " + Limits.COMPUTING_OF_TEST.toSeconds()
+                        + " seconds and " + number(Limits.CALLS_OF_TEST) + " calls, all of them together of at most "
+                        + Limits.COMPUTING_OF_TESTS.toSeconds() + " seconds");
+    }
+
+    private static String number(long limit) {
+        return String.format(Locale.ENGLISH, "%,d", limit);
+    }
+}

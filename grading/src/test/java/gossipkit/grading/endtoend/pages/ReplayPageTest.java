@@ -1,0 +1,97 @@
+package gossipkit.grading.endtoend.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.Kit;
+import gossipkit.grading.instructor.fixtures.Browser;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code kit replay --html} from a token in a report to a page that plays. */
+class ReplayPageTest {
+
+    private static final String MUTANT = "mutant:unbounded-piggyback";
+
+    @TempDir
+    static Path folder;
+
+    private static String token;
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    @BeforeAll
+    static void gradeAMutant() {
+        StringWriter json = new StringWriter();
+        Kit.commandLine(Equipment.ofKit())
+                .setOut(new PrintWriter(json))
+                .execute("grade", MUTANT, "--item", "fanout_limit", "--json");
+        token = json.toString().replaceAll("(?s).*?\"replay\": \"([^\"]*messages-do-not-grow[^\"]*)\".*", "$1");
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void theRunThatFailsIsPlayed() throws Exception {
+        Path page = folder.resolve("new/run.html");
+
+        assertThat(kit("replay", token, MUTANT, "--html", page.toString())).isOne();
+        assertThat(out.toString()).contains("rule G1").endsWith("written: " + page + "\n");
+
+        try (Browser browser = Browser.start()) {
+            browser.open(page);
+            assertThat(browser.find("h1").getText()).isEqualTo(MUTANT + ": " + token.replaceAll("~.*", ""));
+            assertThat(browser.find(".about").getText()).contains("maxPiggyback");
+            assertThat(browser.all("#member option")).hasSizeGreaterThan(5);
+            assertThat(browser.consoleErrors()).isEmpty();
+        }
+    }
+
+    @Test
+    void aRunThatFailsNoLongerIsPlayedToo() {
+        Path page = folder.resolve("right.html");
+
+        assertThat(kit("replay", token, "solution", "--html", page.toString())).isZero();
+        assertThat(out.toString()).contains("PASSED", "node1 ").endsWith("written: " + page + "\n");
+        assertThat(Files.exists(page)).isTrue();
+    }
+
+    @Test
+    void theRunOfACheckIsDrawnByItsNameAlone() {
+        String check = "merge.replicas-agree-on-a-conflict-and-on-its-end";
+
+        assertThat(kit("replay", check, "solution:versions")).isZero();
+        assertThat(out.toString()).contains(check + "  PASSED", "|--merge--->|");
+
+        assertThat(kit("replay", check, "mutant:merge-keeps-everything")).isOne();
+        assertThat(out.toString()).contains("rule V1");
+    }
+
+    @Test
+    void aCheckOfAnotherLabIsAskedForWithItsLab() {
+        assertThat(kit("replay", "merge.replicas-agree", "solution")).isEqualTo(2);
+        assertThat(err.toString()).isEqualTo("""
+                kit: the lab swim has no check merge.replicas-agree; if it is one of another lab, add that lab's name: \
+                kit replay merge.replicas-agree LAB
+                """);
+    }
+
+    @Test
+    void aPathThatIsNoFileIsOneLine() {
+        assertThat(kit("replay", token, MUTANT, "--html", folder.toString())).isEqualTo(2);
+        assertThat(err.toString()).isEqualTo("kit: this names no file: " + folder + "\n");
+    }
+
+    private int kit(String... arguments) {
+        return Kit.commandLine(Equipment.ofKit())
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(arguments);
+    }
+}

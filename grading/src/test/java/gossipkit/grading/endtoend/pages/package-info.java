@@ -1,0 +1,2 @@
+/** Reads the pages in a real browser. */
+package gossipkit.grading.endtoend.pages;

@@ -1,0 +1,138 @@
+package gossipkit.grading.endtoend.platforms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.instructor.publish.Platform;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The bundle, run as the runner of Classroom 50 runs it. */
+@Tag("exhaustive")
+@DisabledOnOs(OS.WINDOWS)
+class Classroom50Test {
+
+    private static final Map<String, String> RUNNER = Map.of(
+            "CLASSROOM",
+            "systems",
+            "ASSIGNMENT",
+            "news",
+            "SUBMISSION_TAG",
+            "submit/1",
+            "COMMIT_URL",
+            "https://example.org/commit",
+            "RELEASE_URL",
+            "https://example.org/release",
+            "REVIEW_URL",
+            "https://example.org/review");
+
+    @TempDir
+    static Path bundle;
+
+    @TempDir
+    private Path checkout;
+
+    @BeforeAll
+    static void pack() {
+        Platform.CLASSROOM50.write(Checkout.KIT, bundle, Labs.of("rumour"), Optional.empty());
+    }
+
+    @Test
+    void pointsAreWholeNumbersThatAddUp() throws Exception {
+        OutputFolder sources = new OutputFolder(new KitFolder(checkout).exercise(Labs.of("rumour")));
+        KnownMutant classic = KnownMutants.of(
+                        Labs.of("rumour"), Equipment.ofKit().mutants().get())
+                .get(0);
+        new Subjects().find("mutant:" + classic.id()).files().forEach(sources::write);
+
+        JsonNode result = result();
+
+        assertThat(result.get("schema").asText()).isEqualTo("classroom50/result/v1");
+        assertThat(result.get("assignment").asText()).isEqualTo("news");
+        assertThat(Instant.parse(result.get("datetime").asText())).isAfter(Instant.EPOCH);
+        assertThat(result.get("max-score").intValue()).isEqualTo(1_000);
+        assertThat(result.findValues("score")).allMatch(JsonNode::isInt);
+        int sum = result.get("tests").findValues("score").stream()
+                .mapToInt(JsonNode::intValue)
+                .sum();
+        assertThat(result.get("score").intValue()).isEqualTo(sum).isBetween(1, 999);
+        assertThat(checkout.resolve("release-body.md")).content().startsWith("# not passed: " + new Points(sum));
+    }
+
+    @Test
+    void neitherAForgedResultNorTheClassOfAnotherLabEarnsAnything() throws Exception {
+        Files.writeString(checkout.resolve("result.json"), "{\"score\": 1000}");
+        new Subjects().find("solution:versions").files().forEach(new OutputFolder(checkout)::write);
+
+        assertThat(result().get("score").intValue()).isZero();
+        assertThat(checkout.resolve("release-body.md")).content().contains("no RumourProtocol.java");
+    }
+
+    @Test
+    void aFaultOfTheGraderIsNoScore() throws Exception {
+        Files.writeString(checkout.resolve("result.json"), "{\"score\": 1000}");
+
+        assertThat(run(Map.of("JAVA_TOOL_OPTIONS", "-XX:+NoSuchFlag")).status()).isNotZero();
+        assertThat(checkout.resolve("result.json")).doesNotExist();
+    }
+
+    @Test
+    void theBundleHasNothingSecretAndFitsTheRunnersLimit() throws IOException {
+        List<String> names = new ArrayList<>();
+        CodeSources.read(bundle.resolve("gossip-kit.zip"), root -> {
+            for (Path file : CodeSources.filesIn(root).values()) {
+                names.add(file.toString());
+                if (file.toString().endsWith(".jar")) {
+                    CodeSources.read(
+                            file, jar -> names.addAll(CodeSources.filesIn(jar).keySet()));
+                }
+            }
+        });
+
+        assertThat(names)
+                .contains("gossipkit/tests/rumour/lab.yaml")
+                .noneMatch(
+                        name -> name.matches(".*hidden-seed|gossipkit/(solution|mutants|tests/\\w+/(hidden|viva))/.*"));
+        assertThat(Platform.CLASSROOM50.keepsSecrets()).isFalse();
+        assertThat(Files.size(bundle.resolve("gossip-kit.zip"))).isLessThan(10_000_000);
+    }
+
+    private JsonNode result() throws Exception {
+        Script script = run(RUNNER);
+        assertThat(script.status()).as(script.lines().toString()).isZero();
+        return new JsonMapper().readTree(checkout.resolve("result.json").toFile());
+    }
+
+    private Script run(Map<String, String> environment) throws Exception {
+        return Script.run(
+                checkout,
+                List.of(
+                        Programs.require("python3").toString(),
+                        bundle.resolve("autograder.py").toString()),
+                environment);
+    }
+}

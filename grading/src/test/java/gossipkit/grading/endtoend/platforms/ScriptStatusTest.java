@@ -1,0 +1,190 @@
+package gossipkit.grading.endtoend.platforms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The scripts end with status 1 only if the kit says "not passed". A shell script stands in for Java. */
+@EnabledOnOs(OS.LINUX)
+class ScriptStatusTest {
+
+    private static final String KIT = "grading/kit";
+    private static final String GRADE = "grade.sh";
+    private static final String ANSWERS_CHECKS = """
+            case "$1" in
+              -version) echo 'openjdk version "17.0.9"' >&2; exit 0 ;;
+              --describe-module) exit 0 ;;
+            esac
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void makeAHandout() throws IOException {
+        install(KIT, Files.readString(Path.of("kit")));
+        install(
+                GRADE,
+                Files.readString(Path.of(
+                        "instructor/src/main/resources/gossipkit/grading/instructor/publish/runtime/grade.sh")));
+        install("grading/jars/kit.jar", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,0", "101,1", "102,2", "103,3", "104,4"})
+    void theStatusOfTheKitIsPassedOn(int ofJava, int expected) throws Exception {
+        java(ANSWERS_CHECKS + "exit " + ofJava);
+
+        assertThat(run(KIT, "labs")).isEqualTo(new Script(expected, List.of()));
+        assertThat(run(GRADE, "in")).isEqualTo(new Script(expected, List.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exit 1", "exit 2", "exit 3", "exit 134", "kill -KILL $$"})
+    void aJvmThatDoesNotStartOrDiesIsAFault(String end) throws Exception {
+        java(ANSWERS_CHECKS + end);
+
+        for (Script script : List.of(run(KIT, "grade"), run(KIT, "node"), run(GRADE, "in"))) {
+            assertThat(script.status()).as(script.toString()).isEqualTo(4);
+            assertThat(script.lines()).last().asString().contains(": Java ", "had a result");
+        }
+    }
+
+    @Test
+    void aJavaThatOnlyFailsIsNamedWithWhatItSaid() throws Exception {
+        java("echo 'No runtime is installed.' >&2; exit 1");
+
+        Script script = run(KIT, "grade");
+
+        assertThat(script.status()).isEqualTo(4);
+        assertThat(script.lines())
+                .containsExactly(
+                        "No runtime is installed.",
+                        "kit: " + folder.resolve("bin/java")
+                                + " does not start: install a JDK, 17 or newer, or set JAVA_HOME to one");
+    }
+
+    /** Root may write anywhere, but not into a file as if it were a folder. */
+    @Test
+    void aHandoutThatCannotBeWrittenToWorks() throws Exception {
+        java(ANSWERS_CHECKS + "echo graded");
+        install("grading/target", "");
+
+        assertThat(run(KIT, "grade")).isEqualTo(new Script(0, List.of("graded")));
+    }
+
+    @Test
+    void aKitThatCannotBeBuiltForLackOfAPlaceSaysSoAtOnce() throws Exception {
+        java(ANSWERS_CHECKS);
+        install("bin/mvn", "#!/bin/sh\n");
+        Files.delete(folder.resolve("grading/jars/kit.jar"));
+        install("grading/target", "");
+
+        Script script = run(KIT, "grade");
+
+        assertThat(script.status()).isEqualTo(4);
+        assertThat(script.lines()).singleElement().asString().contains("must be built first, but cannot write to");
+    }
+
+    @Test
+    void anyOtherFailureOfTheScriptIsAFault() throws Exception {
+        java(ANSWERS_CHECKS);
+        install("bin/cksum", "#!/bin/sh\nexit 1\n");
+
+        assertThat(run(KIT, "labs")).isEqualTo(new Script(4, List.of("kit: the script grading/kit failed: see above")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {KIT, GRADE})
+    void javaGetsALocaleThatIsInstalledAndTheTemporaryFolder(String script) throws Exception {
+        java(ANSWERS_CHECKS + "locale charmap; printf '%s\\n' \"$@\"");
+        Path temporary = Files.createDirectory(folder.resolve("my temp"));
+
+        Script said = run(script, "labs", Map.of("LANG", "xx_XX.UTF-8", "TMPDIR", temporary.toString()));
+
+        assertThat(said.lines()).startsWith("UTF-8").contains("-Djava.io.tmpdir=" + temporary);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {KIT, GRADE})
+    void theWaitingScriptDoesNotShowTheHiddenSeed(String script) throws Exception {
+        java(ANSWERS_CHECKS + "tr '\\0' '\\n' </proc/$PPID/environ");
+
+        Script said = run(script, "labs", Map.of("GOSSIPKIT_HIDDEN_SEED", "a secret of some length"));
+
+        assertThat(said.lines()).contains("HOME=" + folder).noneMatch(line -> line.contains("a secret"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"due 12:30", "at last!"})
+    void jarsThatJavaCannotLoadFromTheirPathAreCopiedForTheRun(String name) throws Exception {
+        java(ANSWERS_CHECKS + "ls \"${@: -3:1}\"");
+        Files.move(
+                folder.resolve("grading"),
+                Files.createDirectory(folder.resolve(name)).resolve("grading"));
+        Path temporary = Files.createDirectory(folder.resolve("tmp"));
+
+        Script said = run(name + "/" + KIT, "labs", Map.of("TMPDIR", temporary.toString()));
+
+        assertThat(said.status()).as(said.toString()).isZero();
+        assertThat(said.lines())
+                .singleElement()
+                .asString()
+                .startsWith(temporary + "/")
+                .endsWith("/kit.jar");
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    @Test
+    void javaGetsTheInputAndTheSignalsOfTheScript() throws Exception {
+        java(ANSWERS_CHECKS + "trap 'echo stopping; exit 143' TERM; read -r line; echo \"$line\"; read -r never");
+        ProcessBuilder builder = new ProcessBuilder(folder.resolve(KIT).toString(), "labs");
+        builder.environment().put("JAVA_HOME", folder.toString());
+        Process kit = builder.start();
+        try (BufferedReader said = kit.inputReader()) {
+            kit.outputWriter().append("typed\n").flush();
+            assertThat(said.readLine()).isEqualTo("typed");
+
+            kit.toHandle().destroy();
+
+            assertThat(said.readLine()).isEqualTo("stopping");
+            assertThat(kit.waitFor()).isEqualTo(143);
+        } finally {
+            kit.destroyForcibly();
+        }
+    }
+
+    private void java(String body) throws IOException {
+        install("bin/java", "#!/usr/bin/env bash\n" + body + "\n");
+    }
+
+    private Script run(String script, String argument) throws Exception {
+        return run(script, argument, Map.of());
+    }
+
+    private Script run(String script, String argument, Map<String, String> more) throws Exception {
+        Map<String, String> environment = new HashMap<>(more);
+        environment.put("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
+        return Script.run(folder, List.of(folder.resolve(script).toString(), argument, "out"), environment);
+    }
+
+    private void install(String path, String text) throws IOException {
+        Path file = folder.resolve(path);
+        Files.createDirectories(file.getParent());
+        assertThat(Files.writeString(file, text).toFile().setExecutable(true)).isTrue();
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs the packages for platforms with their own scripts. */
+package gossipkit.grading.endtoend.platforms;
