@@ -7,7 +7,7 @@
   <parent>
     <groupId>gossipkit</groupId>
     <artifactId>gossipkit</artifactId>
-    <version>1.0.0</version>
+    <version>1.1.0</version>
   </parent>
 
   <artifactId>gossipkit-grading</artifactId>
@@ -117,7 +117,7 @@
   <build>
     <finalName>gossipkit-grading</finalName>
     <plugins>
-      <!-- This module has no classes, but a checkout that release 1.0.0 was built in has some here. -->
+      <!-- What an earlier release leaves in a checkout: classes, though this module has none, and its own jars. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
@@ -137,6 +137,16 @@
                   <includes>
                     <include>*/**</include>
                   </includes>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>lib/gossipkit-*.jar</include>
+                    <include>gossip-kit-*.zip</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/*-${project.version}.*</exclude>
+                  </excludes>
                 </fileset>
               </filesets>
             </configuration>
