@@ -2,15 +2,12 @@ package gossipkit.grading.endtoend.handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,13 +20,11 @@ class HandoutMarkersTest {
     private static final String END = "<!-- /not in the handout -->";
 
     static List<Path> documents() throws IOException {
-        List<Path> documents = new ArrayList<>();
-        for (Lab lab : Labs.all()) {
-            try (Stream<Path> files = Files.list(KitFolder.find().instructions(lab))) {
-                files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(documents::add);
-            }
+        try (Stream<Path> files = Files.walk(Path.of("../exercise"), 2)) {
+            return files.filter(file -> file.toString().endsWith(".md"))
+                    .sorted()
+                    .toList();
         }
-        return documents;
     }
 
     @ParameterizedTest

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,21 +128,6 @@ class HandoutTest {
                 .hasMessageStartingWith("no handout written: ")
                 .hasMessageEndingWith(" would show learners \"aliveMembers\"");
         assertThat(folder).isEmptyDirectory();
-    }
-
-    @Test
-    void everyLinkInItLeadsSomewhere() throws IOException {
-        Path handout = handOut("a");
-
-        for (String document : List.of("README.md", "exercise/swim/README.md", "exercise/swim/TESTS.md")) {
-            Path file = handout.resolve(document);
-            Pattern.compile("\\]\\(([^)#]+)(#[^)]*)?\\)")
-                    .matcher(Files.readString(file))
-                    .results()
-                    .map(link -> link.group(1))
-                    .filter(link -> !link.contains("://"))
-                    .forEach(link -> assertThat(file.resolveSibling(link)).exists());
-        }
     }
 
     private Path handOut(String name) {

@@ -77,7 +77,7 @@ class ForbiddenCodeTest {
         assertThat(report.verdict()).isEqualTo(Verdict.FORBIDDEN);
         assertThat(report.reason().orElseThrow())
                 .containsPattern("^VersionedRegister.java:\\d+: calls Instant.now\\(\\): ")
-                .contains("This lab needs no time", "exercise/ALLOWED.md")
+                .contains("This lab needs no time", "exercise/docs/ALLOWED.md")
                 .doesNotContain("InstantSource");
     }
 

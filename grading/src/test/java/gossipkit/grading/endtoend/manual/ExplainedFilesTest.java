@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** REPORTS.md tells of every file that a command writes, of every key in it, and of every column. */
+/** The manual documents every file that a command writes, with every key and column in it. */
 @Tag("slow")
 class ExplainedFilesTest {
 
@@ -31,7 +31,7 @@ class ExplainedFilesTest {
     @TempDir
     private Path folder;
 
-    private final String explained = read(Path.of("REPORTS.md"));
+    private final String explained = read(Path.of("docs/REPORTS.md")) + read(Path.of("docs/MUTATION-REPORTS.md"));
 
     @Test
     void thoseOfOneGrade() throws IOException {

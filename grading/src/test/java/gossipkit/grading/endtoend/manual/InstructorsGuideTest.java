@@ -21,7 +21,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the instructors' guide tells people to type works. */
+/** The example on the page about writing a check works. */
 class InstructorsGuideTest {
 
     @TempDir
@@ -56,7 +56,7 @@ class InstructorsGuideTest {
     }
 
     private static String block(String language) throws IOException {
-        String guide = Files.readString(Path.of("INSTRUCTORS.md"));
+        String guide = Files.readString(Path.of("docs/WRITING-CHECKS.md"));
         return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
                 .matcher(guide)
                 .results()

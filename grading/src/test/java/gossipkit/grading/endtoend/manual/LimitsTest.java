@@ -13,11 +13,8 @@ import org.junit.jupiter.api.Test;
 class LimitsTest {
 
     @Test
-    void theInstructionsTellEachLimit() throws IOException {
-        String page = Files.readString(Path.of("../exercise/swim/README.md"));
-        String limits = page.substring(page.indexOf("### Limits"), page.indexOf("## 8."));
-
-        assertThat(limits)
+    void thePageOfLimitsHasEachLimit() throws IOException {
+        assertThat(Files.readString(Path.of("../exercise/docs/LIMITS.md")))
                 .contains("| one call | " + number(Limits.STEPS_OF_CALL) + " steps |")
                 .contains("| all calls of a grade, bonus included | " + number(Limits.STEPS_OF_GRADE) + " steps |")
                 .contains(Limits.COMPUTING_OF_CALL.toSeconds() + " s for one call, "
@@ -32,10 +29,11 @@ class LimitsTest {
 
     @Test
     void thePageOnTestsTellsThoseOfTests() throws IOException {
-        assertThat(Files.readString(Path.of("../exercise/swim/TESTS.md")).replace('\n', ' '))
-                .contains("At most " + Limits.TESTS + " tests, each of at most " + Limits.COMPUTING_OF_TEST.toSeconds()
-                        + " seconds and " + number(Limits.CALLS_OF_TEST) + " calls, all of them together of at most "
-                        + Limits.COMPUTING_OF_TESTS.toSeconds() + " seconds");
+        assertThat(Files.readString(Path.of("../exercise/docs/TESTS.md")))
+                .contains("| tests | " + Limits.TESTS + " |")
+                .contains("| one test | " + number(Limits.CALLS_OF_TEST) + " calls, and "
+                        + Limits.COMPUTING_OF_TEST.toSeconds() + " s of CPU time")
+                .contains("| all tests on one implementation | " + Limits.COMPUTING_OF_TESTS.toSeconds() + " s of");
     }
 
     private static String number(long limit) {

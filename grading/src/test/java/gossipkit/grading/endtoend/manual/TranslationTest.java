@@ -2,13 +2,14 @@ package gossipkit.grading.endtoend.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.fixtures.Swim;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.ext.gfm.tables.TableRow;
@@ -19,14 +20,34 @@ import org.commonmark.node.ListItem;
 import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The French instructions say what the English ones say, as far as their form can tell. */
+/** Each French page says what the English one says, as far as their form can tell. */
+@ParameterizedClass
+@MethodSource("frenchPages")
 class TranslationTest {
 
     private static final Pattern UNTRANSLATED = Pattern.compile("[A-Z]\\d|\\d+");
 
-    private final Markdown english = Markdown.read(Path.of("../exercise/swim/README.md"));
-    private final Markdown french = Markdown.read(Path.of("../exercise/swim/README.fr.md"));
+    private final Map<Path, List<String>> headings = new HashMap<>();
+    private final Path englishPage;
+    private final Path frenchPage;
+    private final Markdown english;
+    private final Markdown french;
+
+    TranslationTest(Path frenchPage) {
+        this.frenchPage = frenchPage;
+        englishPage = Path.of(inEnglish(frenchPage.toString()));
+        english = Markdown.read(englishPage);
+        french = Markdown.read(frenchPage);
+    }
+
+    /** The quiz has a test of its own. */
+    static Stream<Path> frenchPages() throws IOException {
+        return Pages.of(Path.of("..")).stream()
+                .filter(page -> page.toString().endsWith(".fr.md") && !page.endsWith("QUIZ.fr.md"));
+    }
 
     @Test
     void headingsHaveTheSameLevels() {
@@ -35,7 +56,7 @@ class TranslationTest {
 
     @Test
     void rulesStandInTheSameOrder() {
-        assertThat(french.ruleAnchors()).isNotEmpty().isEqualTo(english.ruleAnchors());
+        assertThat(french.ruleAnchors()).isEqualTo(english.ruleAnchors());
     }
 
     @Test
@@ -48,7 +69,7 @@ class TranslationTest {
     void everyRuleSpeaksOfTheSameCallsSettingsAndRules() {
         List<ListItem> rules = rules(english);
         List<ListItem> translated = rules(french);
-        assertThat(rules).hasSize(Swim.LAB.exercise().rules().size());
+        assertThat(rules).hasSameSizeAs(english.ruleAnchors());
         assertThat(translated).hasSameSizeAs(rules);
         for (int rule = 0; rule < rules.size(); rule++) {
             assertThat(names(translated.get(rule)))
@@ -86,7 +107,7 @@ class TranslationTest {
 
     @Test
     void linksLeadToTheSamePlaces() {
-        assertThat(places(french)).isEqualTo(places(english));
+        assertThat(places(frenchPage)).isEqualTo(places(englishPage));
     }
 
     private static List<Integer> levels(Markdown document) {
@@ -107,17 +128,26 @@ class TranslationTest {
                 .collect(TreeSet::new, Set::add, Set::addAll);
     }
 
-    /** A heading by its place in the document, since its words differ; the other language is one place for both. */
-    private static List<String> places(Markdown document) {
-        List<String> headings = document.headingAnchors();
-        return document.links().stream()
-                .map(link -> link.replaceFirst("^README(\\.fr)?\\.md$", "the other language")
-                        .replace("QUIZ.fr.md", "QUIZ.md"))
-                .map(link -> IntStream.range(0, headings.size())
-                        .filter(heading -> link.equals("#" + headings.get(heading)))
-                        .mapToObj(heading -> "heading " + heading)
-                        .findFirst()
-                        .orElse(link))
+    /** Where each link leads, in no language: a file by its English name, and a heading by its position. */
+    private List<String> places(Path page) {
+        return Markdown.read(page).links().stream()
+                .map(link -> place(page, link))
                 .toList();
+    }
+
+    private String place(Path page, String link) {
+        String[] parts = link.split("#", 2);
+        if (parts.length == 1) {
+            return inEnglish(link);
+        }
+        Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+        int heading = headings.computeIfAbsent(
+                        target, file -> Markdown.read(file).headingAnchors())
+                .indexOf(parts[1]);
+        return inEnglish(parts[0]) + "#" + (heading < 0 ? parts[1] : heading);
+    }
+
+    private static String inEnglish(String file) {
+        return file.replace(".fr.md", ".md");
     }
 }

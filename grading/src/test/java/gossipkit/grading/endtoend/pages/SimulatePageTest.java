@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What {@code exercise/swim/SIMULATE.md} tells to type works. */
+/** What {@code exercise/docs/SIMULATE.md} tells to type works. */
 @Tag("slow")
 class SimulatePageTest {
 
@@ -36,7 +36,7 @@ class SimulatePageTest {
     }
 
     private static String page() throws IOException {
-        return Files.readString(KIT.resolve("exercise/swim/SIMULATE.md"));
+        return Files.readString(KIT.resolve("exercise/docs/SIMULATE.md"));
     }
 
     @ParameterizedTest

@@ -144,7 +144,7 @@ public final class Grader {
                 .observations()
                 .forbiddenCall()
                 .map(call -> Harmless.line(call, Harmless.CHARS_MAX)
-                        + "\nexercise/ALLOWED.md lists what your class may use.")
+                        + "\nexercise/docs/ALLOWED.md lists what your class may use.")
                 .or(() -> findNondeterminism(instances));
     }
 

@@ -103,7 +103,7 @@ public final class OwnTestsCompiler {
                                     .map(Violation::place)
                                     .collect(Collectors.joining("\n"))
                             + (more > 0 ? "\n... and " + more + " more" : "")
-                            + "\nexercise/swim/TESTS.md lists what tests may use");
+                            + "\nexercise/docs/TESTS.md lists what tests may use");
         }
     }
 

@@ -100,7 +100,7 @@ class OwnTestsCompilerTest {
     void whatTellsImplementationsApartByAnythingElseThanWhatTheyDoIsRefused(String body) {
         Ungradable why = refused(test(body));
         assertThat(why.verdict()).as(why.reason()).isEqualTo(Verdict.FORBIDDEN);
-        assertThat(why.reason()).startsWith("ATest.java:").endsWith("exercise/swim/TESTS.md lists what tests may use");
+        assertThat(why.reason()).startsWith("ATest.java:").endsWith("exercise/docs/TESTS.md lists what tests may use");
     }
 
     @Test

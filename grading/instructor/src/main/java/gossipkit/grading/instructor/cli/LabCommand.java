@@ -39,7 +39,7 @@ final class LabCommand implements Callable<Integer> {
             description = {
                 "Write a complete tiny lab: two methods, two items, three checks, a reference, a variant, two mutants"
                         + " and instructions.",
-                "All tests pass. Then change one thing at a time: tests/WRITING-A-LAB.md leads the way."
+                "All tests pass. Then change one thing at a time: see grading/docs/WRITING-A-LAB.md."
             })
     int write(@Parameters(paramLabel = "NAME", description = "One word of small letters.") String name) {
         KitFolder kit = equipment.kit();
@@ -48,7 +48,7 @@ final class LabCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         new NewLab(kit.root(), name).write().keySet().forEach(out::println);
-        out.println("\nNext: grading/kit verify --lab " + name + ", and then tests/WRITING-A-LAB.md");
+        out.println("\nNext: grading/kit verify --lab " + name + ", and then grading/docs/WRITING-A-LAB.md");
         out.flush();
         return ExitStatus.OK.code();
     }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
         name = "mutants",
         description = {
             "Run all checks on each known mistake (mutant).",
-            "Or, with --new or --refresh, write mutants: see grading/INSTRUCTORS.md."
+            "Or, with --new or --refresh, write mutants: see grading/docs/WRITING-MUTANTS.md."
         },
         exitCodeListHeading = "Exit status:%n",
         exitCodeList = {

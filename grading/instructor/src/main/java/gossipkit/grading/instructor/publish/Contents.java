@@ -19,14 +19,7 @@ import java.util.stream.Stream;
 final class Contents {
 
     private static final List<String> FILES = List.of(
-            ".gitattributes",
-            ".gitignore",
-            ".mvn/jvm.config",
-            "LICENSE",
-            "pom.xml",
-            "exercise/ALLOWED.md",
-            "grading/kit",
-            "grading/kit.cmd");
+            ".gitattributes", ".gitignore", ".mvn/jvm.config", "LICENSE", "pom.xml", "grading/kit", "grading/kit.cmd");
     /** Of each lab, by its name. */
     private static final List<String> FOLDERS = List.of(
             "exercise/%s",
@@ -34,7 +27,7 @@ final class Contents {
             "exercise/src/main/java/gossipkit/%s",
             "tests/src/main/java/gossipkit/tests/%s");
     /** What labs share. */
-    private static final String VOCABULARY = "exercise/src/main/java/gossipkit/net";
+    private static final List<String> SHARED = List.of("exercise/docs", "exercise/src/main/java/gossipkit/net");
     /** What lies here is laid over the rest. */
     private static final String OVERLAY = "grading/src/handout";
 
@@ -54,7 +47,9 @@ final class Contents {
         for (String file : FILES) {
             add(kit, kit.resolve(file));
         }
-        addAll(kit, kit.resolve(VOCABULARY));
+        for (String folder : SHARED) {
+            addAll(kit, kit.resolve(folder));
+        }
         for (Lab lab : labs) {
             for (String folder : FOLDERS) {
                 addAll(kit, kit.resolve(folder.formatted(lab)));

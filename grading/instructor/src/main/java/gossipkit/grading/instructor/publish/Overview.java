@@ -23,13 +23,13 @@ final class Overview {
         Lab first = labs.iterator().next();
         String text = page;
         for (Map.Entry<String, String> part : Map.of(
-                        "{class}", first.exercise().className(),
+                        "{lab}", first.id(),
                         "{item}", first.exercise().items().get(0).id(),
                         "{test}", TaskTests.nameOf(first.exercise().items().get(0)),
                         "{labs}", labs.stream().map(Overview::row).collect(Collectors.joining("\n")),
                         "{documents}",
-                                labs.stream()
-                                        .flatMap(lab -> documents(lab, files))
+                                Stream.concat(labs.stream().map(Lab::id), Stream.of("docs"))
+                                        .flatMap(folder -> documents("exercise/" + folder + "/", files))
                                         .collect(Collectors.joining("\n")))
                 .entrySet()) {
             text = text.replace(part.getKey(), part.getValue());
@@ -44,9 +44,8 @@ final class Overview {
                         lab, lab.title(), file, lab.hours().pass(), lab.hours().all());
     }
 
-    /** Each document of the lab, called by its own heading. */
-    private static Stream<String> documents(Lab lab, SortedMap<String, byte[]> files) {
-        String folder = "exercise/" + lab + "/";
+    /** A row for each page in that folder, with its title. */
+    private static Stream<String> documents(String folder, SortedMap<String, byte[]> files) {
         return files.keySet().stream()
                 .filter(path -> path.startsWith(folder) && path.endsWith(".md"))
                 .map(path -> "| [`%s`](%1$s) | %s |"

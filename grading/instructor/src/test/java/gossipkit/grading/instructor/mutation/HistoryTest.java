@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.instructor.mutation.MutantResult.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ class HistoryTest {
     void eachFileIsExplained() throws IOException {
         write(Status.SURVIVED);
 
-        String explained = Files.readString(Path.of("REPORTS.md"));
+        String explained = Files.readString(Checkout.path("grading/docs/MUTATION-REPORTS.md"));
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files.filter(Files::isRegularFile).map(file -> "### " + file.getFileName() + "\n"))
                     .isNotEmpty()

@@ -1,0 +1,86 @@
+package gossipkit.grading.endtoend.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.Kit;
+import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.fixtures.Checkout;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.commonmark.node.Code;
+import org.commonmark.node.FencedCodeBlock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
+
+/** The commands on the pages exist, and those of the README work. */
+class PageCommandsTest {
+
+    private static final Path KIT = Checkout.KIT.root();
+    private static final Path README = KIT.resolve("README.md");
+    private static final Pattern COMMAND = Pattern.compile("grading/kit +([^#\n]*[^#\\s])");
+
+    private final CommandLine kit = Kit.commandLine(Equipment.ofKit());
+
+    @Test
+    void everyCommandAndOptionOnAPageExists() throws IOException {
+        for (Path page : Pages.of(KIT)) {
+            assertThat(commands(page)).as(page.toString()).allSatisfy(this::assertExists);
+        }
+    }
+
+    @Test
+    void thePageOfCommandsHasEveryCommandOfTheHelp() {
+        assertThat(commands(KIT.resolve("grading/docs/COMMANDS.md")))
+                .extracting(words -> words.get(0))
+                .containsAll(kit.getHelp().subcommands().keySet());
+    }
+
+    static List<List<String>> readmeCommands() {
+        return commands(README);
+    }
+
+    @ParameterizedTest
+    @MethodSource("readmeCommands")
+    @Tag("exhaustive")
+    void everyCommandOfTheReadmeWorks(List<String> words, @TempDir Path folder) {
+        KitRun run = KitRun.of(words.stream()
+                .map(word -> word.endsWith(".html") ? folder.resolve(word) : word)
+                .toArray());
+
+        boolean gradesAMistake = words.stream().anyMatch(word -> word.startsWith("mutant:"));
+        assertThat(run.ending(gradesAMistake ? 1 : 0)).isNotBlank();
+        assertThat(words)
+                .filteredOn(word -> word.endsWith(".html"))
+                .allSatisfy(page -> assertThat(folder.resolve(page)).isNotEmptyFile());
+    }
+
+    private void assertExists(List<String> words) {
+        assertThat(kit.getSubcommands()).containsKey(words.get(0));
+        CommandLine command = kit;
+        for (String word : words) {
+            command = command.getSubcommands().getOrDefault(word, command);
+            if (word.matches("--?[a-z][a-z-]*")) {
+                assertThat(command.getCommandSpec().optionsMap().keySet()).contains(word);
+            }
+        }
+    }
+
+    /** The words after each {@code grading/kit} in the code of that page. */
+    private static List<List<String>> commands(Path page) {
+        Markdown text = Markdown.read(page);
+        return Stream.concat(
+                        text.all(Code.class).stream().map(Code::getLiteral),
+                        text.all(FencedCodeBlock.class).stream().map(FencedCodeBlock::getLiteral))
+                .flatMap(code -> COMMAND.matcher(code).results())
+                .map(command -> List.of(command.group(1).split(" +")))
+                .toList();
+    }
+}
