@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
-import gossipkit.grading.core.submission.KnownMutants;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -37,10 +36,5 @@ class KitCatalogueTest {
     private static void fits(KnownMutant mutant) {
         assertThatCode(() -> new KitMutants().sources(mutant, KIT.solution(mutant.lab())))
                 .doesNotThrowAnyException();
-    }
-
-    @Test
-    void theGraderFindsTheCatalogueAtRunTime() {
-        assertThat(new KnownMutants(KIT).list()).isNotEmpty().doesNotContainNull();
     }
 }

@@ -15,7 +15,7 @@ import net.jqwik.api.Example;
 
 /** A check that every subject passes which does not throw. */
 @Checks("bootstrap")
-final class BootstrapSpecimens {
+public final class BootstrapSpecimens {
 
     @Check(rules = "J1")
     @Swim.Told(

@@ -96,8 +96,9 @@ class KitTest {
         assertMisuse("--hint is 1, 2 or 3", "replay", token(), "--hint", "all");
         assertMisuse("damaged", "replay", "leave.x~1~AAAAAAAA");
         assertMisuse("Missing required parameter", "replay");
-        assertMisuse("cannot watch mutant:x: name exercise, ", "watch", "mutant:x");
-        assertMisuse("cannot watch a.zip", "watch", "a.zip");
+        assertMisuse("cannot watch mutant:no-indirect-probe: name exercise, ", "watch", "mutant:no-indirect-probe");
+        Path zip = Files.writeString(specimens.resolve("a.zip"), "");
+        assertMisuse("cannot watch " + zip, "watch", zip.toString());
         assertMisuse("no file or folder \"nowhere\"", "watch", "nowhere");
         assertMisuse("no command given");
         assertMisuse("this kit has no command \"nonsense\": ", "nonsense");
@@ -197,7 +198,7 @@ class KitTest {
                 .contains("\n  more hints: --hint 3\n  score ");
         assertThat(folder.resolve("report.txt"))
                 .as("what its author reads, who has it at home")
-                .hasContent(out.toString().replaceAll("(replay \\S*) .*throwing'?", "$1 exercise"));
+                .hasContent(out.toString().replaceAll("(kit replay \\S*) .*throwing'?", "$1 exercise"));
     }
 
     @Test

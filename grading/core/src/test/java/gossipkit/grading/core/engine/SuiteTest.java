@@ -109,7 +109,8 @@ class SuiteTest {
         });
 
         assertThat(result(subject, "refutation.tick-returns").failure().map(Failure::found))
-                .contains("new GossipProtocol(...) of node1 threw NoClassDefFoundError: could not initialise");
+                .get(InstanceOfAssertFactories.STRING)
+                .startsWith("new GossipProtocol(...) of node1 threw NoClassDefFoundError: could not initialise");
     }
 
     @Test

@@ -33,6 +33,6 @@ class KitFolderTest {
     @Test
     void isFoundFromATestOfThisModule() {
         assertThat(KitFolder.find().root())
-                .isEqualTo(Path.of("").toAbsolutePath().getParent());
+                .isEqualTo(Path.of("").toAbsolutePath().getParent().getParent());
     }
 }

@@ -1,8 +1,11 @@
-package gossipkit.grading.cli;
+package gossipkit.grading.instructor.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.exercise.swim.Specimen;
+import gossipkit.grading.cli.BootstrapSpecimens;
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;

@@ -1,7 +1,10 @@
-package gossipkit.grading.cli;
+package gossipkit.grading.instructor.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.cli.BootstrapSpecimens;
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Checkout;

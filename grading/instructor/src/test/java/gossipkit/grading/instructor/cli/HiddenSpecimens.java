@@ -1,4 +1,4 @@
-package gossipkit.grading.cli;
+package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.tests.Check;
