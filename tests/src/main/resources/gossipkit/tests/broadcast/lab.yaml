@@ -18,6 +18,7 @@ passMark: 70
 exercise:
   class: BroadcastTree
   implements: gossipkit.broadcast.BroadcastProtocol
+  queries: [eagerPeers, lazyPeers]
   # Checks call it after most other calls, so its result comes along with them. It changes nothing.
   view: eagerPeers
   determinism:

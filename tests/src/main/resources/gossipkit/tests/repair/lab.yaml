@@ -13,6 +13,7 @@ passMark: 70
 exercise:
   class: MerkleReplica
   implements: gossipkit.repair.Replica
+  queries: [entries, root]
   # Checks call it after most other calls, so its result comes along with them. It changes nothing.
   view: entries
   determinism:

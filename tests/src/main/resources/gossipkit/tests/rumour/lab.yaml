@@ -16,6 +16,7 @@ passMark: 70
 exercise:
   class: RumourProtocol
   implements: gossipkit.rumour.Rumours
+  queries: [held, hot]
   # Checks call it after most other calls, so its result comes along with them. It changes nothing.
   view: held
   determinism:

@@ -13,6 +13,7 @@ passMark: 70
 exercise:
   class: ReplicatedSet
   implements: gossipkit.sets.SetReplica
+  queries: [elements, counter, state]
   determinism:
     rule: R2
     check: one_replica.the-same-calls-give-equal-results

@@ -17,6 +17,7 @@ passMark: 70
 exercise:
   class: GossipProtocol
   implements: gossipkit.swim.MembershipProtocol
+  queries: [aliveMembers, allMembers, clusterSize, isAlive, metadata]
   # Checks call it after most other calls, so its result comes along with them. It changes nothing.
   view: allMembers
   determinism:
@@ -867,6 +868,7 @@ bonus:
   # Only these items make calls that the exercise does not have. Until one is written, nobody has begun with the bonus.
   calls: [anti_entropy, auto_tune]
   implements: gossipkit.swim.AdvancedMembershipProtocol
+  queries: [aliveMembers, allMembers, clusterSize, isAlive, metadata, suspicionTimeout, config, convergenceStats]
   view: allMembers
   constructor:
     - gossipkit.swim.MemberId

@@ -13,6 +13,7 @@ passMark: 70
 exercise:
   class: VersionedRegister
   implements: gossipkit.versions.Register
+  queries: [read, state]
   constructor:
     - java.lang.String
   rules:

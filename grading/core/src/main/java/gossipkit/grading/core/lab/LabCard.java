@@ -1,6 +1,7 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.UsageError;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Reads the card of a lab. */
 final class LabCard {
@@ -65,17 +67,28 @@ final class LabCard {
             item.get("hints").entries().forEach((check, texts) -> hints.put(id + "." + check, texts.texts()));
         });
         CardNode constructor = part.get("constructor");
+        Class<?> type = type(part.get("implements"), part.get("implements").text());
         return new Part(
                 part.get("class").text(),
-                type(part.get("implements"), part.get("implements").text()),
+                type,
                 constructor.texts().stream()
                         .<Class<?>>map(name -> type(constructor, name))
                         .toList(),
                 rules,
                 List.copyOf(items),
+                part.find("queries").map(node -> methods(node, type)).orElse(List.of()),
                 part.find("calls").map(CardNode::texts).orElse(List.of()),
                 part.find("view").map(CardNode::text),
                 part.find("determinism").map(node -> determinism(node, rules)));
+    }
+
+    private static List<String> methods(CardNode names, Class<?> type) {
+        for (String name : names.texts()) {
+            if (Stream.of(type.getMethods()).map(Method::getName).noneMatch(name::equals)) {
+                throw names.wrong("names a method that " + type.getSimpleName() + " does not have: " + name);
+            }
+        }
+        return names.texts();
     }
 
     private Part.Determinism determinism(CardNode node, List<Rule> rules) {

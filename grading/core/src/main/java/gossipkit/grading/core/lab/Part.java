@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param rules the rules that it has to follow, in the order of the instructions
  * @param items what it is marked by, in that order
  * @param view the method that checks ask after most calls, if there is one: it takes no arguments and changes nothing
+ * @param queries the names of the methods that only read an object's state
  * @param calls the ids of those items that call what only this part of the lab has
  * @param determinism empty if no rule demands equal answers in every JVM
  */
@@ -22,6 +23,7 @@ public record Part(
         List<Class<?>> constructor,
         List<Rule> rules,
         List<Item> items,
+        List<String> queries,
         List<String> calls,
         Optional<String> view,
         Optional<Determinism> determinism) {

@@ -12,6 +12,8 @@ passMark: 70
 exercise:
   class: @Lab@Member
   implements: gossipkit.@lab@.@Lab@
+  # Optional: the methods that only read. A debugger stops in the last call of another method.
+  queries: [highest]
   constructor:
     - java.lang.String
   rules:
