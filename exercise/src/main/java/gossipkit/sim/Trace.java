@@ -139,4 +139,9 @@ public final class Trace {
     public long dropped() {
         return laps == 0 ? 0 : (laps - 1) * capacity + next;
     }
+
+    /** How many events were added, including those that are no longer kept. */
+    public long count() {
+        return laps * capacity + next;
+    }
 }

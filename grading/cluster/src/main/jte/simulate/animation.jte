@@ -5,11 +5,17 @@
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
 <h1><span class="quoted">${page.title()}</span></h1>
+@if(page.replay().isPresent())
+@template.piece.verdict(replay = page.replay().get())
+@endif
 </header>
-<main class="film">
+<main class="film" data-opens-at-end="${page.hasFailed()}">
 @template.simulate.stage()
 @template.simulate.axis(informed = page.picture().informed())
 @template.simulate.side()
+@if(page.replay().isPresent())
+@template.piece.log(replay = page.replay().get())
+@endif
 @template.simulate.about(notes = page.notes(), about = page.picture().about())
 </main>
 <script type="application/json" id="run">$unsafe{page.data()}</script>

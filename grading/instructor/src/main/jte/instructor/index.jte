@@ -22,6 +22,7 @@
 <th scope="col">open survivors</th>
 <th scope="col">rules without a check</th>
 <th scope="col">since the last report</th>
+<th scope="col">first failure names the rule</th>
 </tr></thead>
 <tbody>
 @for(InstructorReport report : page.reports())
@@ -34,6 +35,7 @@
 <td><a href="${link}#survivors">${report.openSurvivorsText()}</a></td>
 <td>${report.unguardedText()}</td>
 <td><a href="${link}#changes">${report.changesText()}</a></td>
+<td><a href="${link}#first-failures">${report.matrix().firstFailures().toString()}</a></td>
 </tr>
 @endfor
 </tbody>
@@ -50,6 +52,7 @@
 <dt>PIT on the reference</dt><dd>Small automatic changes of the reference: killed / (all - proven equivalent). The checks were improved until none survived, so this score flatters them.</dd>
 <dt>PIT on the variants</dt><dd>The same for other correct implementations. This is the better estimate, and a lower bound: some survivors change no behaviour, but have no proof.</dd>
 <dt>open survivors</dt><dd>Mutants that no check notices, without a proof that none can.</dd>
+<dt>first failure names the rule</dt><dd>Known mutants whose report begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
 </dl>
 </section>
 </main>

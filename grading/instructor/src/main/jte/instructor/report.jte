@@ -25,6 +25,13 @@
 <p><a href="mutation-report.html">All mutants in the source code of the reference</a>, with the checks that kill them</p>
 </section>
 @template.instructor.survivors(page = page)
+<section class="card stack" id="first-failures">
+<h2>First failures</h2>
+<p>The first failure that a learner would read names the mutant's rule: ${report.matrix().firstFailures().toString()}.</p>
+@for(var result : report.matrix().misleading())
+<p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.firstFailureText()}</p>
+@endfor
+</section>
 <section class="card stack" id="changes">
 <h2>Since the last report</h2>
 @if(report.changes().isEmpty())

@@ -23,19 +23,11 @@
 @if(check.essential())
 <p class="soft">Essential: if this fails, the item scores 0.</p>
 @endif
-@template.report.parts(message = check.message())
+@template.piece.failure(check = check)
 @if(check.diagram().isPresent())
 @template.report.drawing(drawing = Drawing.of(check.diagram().get()), name = check.inWords())
 @endif
-@if(!check.hints(page.hintSteps()).isEmpty())
-<div><p class="eyebrow">${check.hints(page.hintSteps()).size() == 1 ? "Hint" : "Hints"}</p>
-<ol class="hints">
-@for(var hint : check.hints(page.hintSteps()))
-<li>${hint}</li>
-@endfor
-</ol>
-</div>
-@endif
+@template.piece.hints(hints = check.hints(page.hintSteps()))
 @if(check.replayCommand(page.subject()).isPresent())
 <div><p class="eyebrow">Run it again</p>
 @template.piece.command(line = check.replayCommand(page.subject()).get())

@@ -11,7 +11,7 @@
 </figcaption>
 <div class="scroll" tabindex="0" role="group" aria-label="The run that breaks: ${name}">
 <svg width="${drawing.width()}" height="${drawing.height()}" viewBox="0 0 ${drawing.width()} ${drawing.height()}" role="group" aria-label="Space-time diagram, time downwards">
-<text class="when" x="60" y="14">ms</text>
+<text class="when" x="60" y="14">${drawing.diagram().unit()}</text>
 @for(var line : drawing.lifelines())
 <text class="member" x="${line.x()}" y="14">${line.name()}</text>
 <path class="life" d="${line.path()}"/>
@@ -22,8 +22,11 @@
 @for(var step : drawing.steps())
 @template.report.step(step = step)
 @endfor
+@for(var printed : drawing.printed())
+<text class="when" x="60" y="${printed.y() + 4}">${printed.line().at()}</text><text class="printed" x="84" y="${printed.y() + 4}">&gt; ${printed.line().text()}</text>
+@endfor
 </svg>
 </div>
 <p class="told soft quoted">Point at a message, or go to it with the Tab key, to read all of it.</p>
-<p class="legend soft"><span class="mono">o</span> call · <span class="mono">!</span> belief changed · <span class="mono">#</span> crashed · <span class="mono">X</span> lost · <span class="mono">*</span> done to the cluster</p>
+<p class="legend soft"><span class="mono">o</span> call · <span class="mono">!</span> changed · <span class="mono">#</span> crashed · <span class="mono">X</span> lost · <span class="mono">*</span> done by the check · <span class="mono">&gt;</span> printed</p>
 </figure>

@@ -1,11 +1,12 @@
-@import gossipkit.grading.core.result.CheckReport
-@import gossipkit.grading.core.result.ItemReport
+@import gossipkit.grading.core.result.FailureGroup
 
-@param ItemReport item
-@param CheckReport check
+@param FailureGroup group
 
 <section class="card stack first" aria-labelledby="first">
 <h2 id="first">What broke first</h2>
-<p><span class="soft">${item.item().id()}:</span> <a href="#${check.id()}">${check.inWords()}</a></p>
-@template.report.parts(message = check.message())
+<p><span class="soft">${group.item().item().id()}:</span> <a href="#${group.first().id()}">${group.first().inWords()}</a></p>
+@template.piece.failure(check = group.first())
+@if(group.repeatsInWords().isPresent())
+<p class="soft">${group.repeatsInWords().get()}.</p>
+@endif
 </section>

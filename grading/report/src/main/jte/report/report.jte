@@ -21,8 +21,8 @@
 @endif
 <div class="answer">
 @template.report.score(page = page)
-@if(page.worst().isPresent())
-@template.report.first(item = page.worst().get(), check = page.worst().get().writtenFailures().get(0))
+@if(page.report().firstFailure().isPresent())
+@template.report.first(group = page.report().firstFailure().get())
 @endif
 @if(!page.todos().isEmpty())
 @template.report.todos(todos = page.todos(), next = page.next())
@@ -43,10 +43,10 @@
 @if(files.isPresent())
 @template.report.files(files = files.get())
 @endif
-@if(!page.report().printed().isBlank())
+@if(!page.report().printedElsewhere().isBlank())
 <section class="card stack" aria-labelledby="printed">
 <h2 id="printed">Your program printed</h2>
-<pre class="wrapped quoted">${page.report().printed()}</pre>
+<pre class="wrapped quoted">${page.report().printedElsewhere()}</pre>
 </section>
 @endif
 </main>

@@ -5,9 +5,11 @@ import gossipkit.sim.TraceEvent;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Message;
 import gossipkit.tests.story.Message.Claim;
+import gossipkit.tests.story.Moment;
 import gossipkit.tests.story.Story;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -72,6 +74,27 @@ public record TracedRun(Trace trace, Words words) implements Run {
                 trace.dropped(),
                 trace.endMillis(),
                 trace.dropped() == 0 ? words.prelude(events) : Story.Prelude.NONE);
+    }
+
+    @Override
+    public Supplier<Moment> bookmark() {
+        long count = trace.count();
+        long lasted = trace.endMillis();
+        return () -> moment(count - trace.dropped(), lasted);
+    }
+
+    private Moment moment(long kept, long lasted) {
+        if (kept <= 0) {
+            return new Moment(trace.dropped() == 0 ? 0 : -1, lasted);
+        }
+        List<TraceEvent> before = trace.events().subList(0, (int) kept);
+        long untold = before.stream()
+                .filter(event -> event instanceof TraceEvent.Told told
+                        && words.told(told).isEmpty())
+                .count();
+        return new Moment(
+                (int) (kept - untold),
+                Math.max(lasted, before.get(before.size() - 1).atMillis()));
     }
 
     private Stream<Event> told(TraceEvent event) {

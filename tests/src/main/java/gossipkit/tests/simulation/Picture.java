@@ -100,4 +100,9 @@ public record Picture(
         curves = List.copyOf(curves);
         messages = List.copyOf(messages);
     }
+
+    /** The same for a run of which only the trace is left: other looks of members, and no links or curves. */
+    public Picture ofTrace(List<MemberLook> looks, String description) {
+        return new Picture(looks, links.subList(0, 1), List.of(), informed, List.of(), messages, description);
+    }
 }

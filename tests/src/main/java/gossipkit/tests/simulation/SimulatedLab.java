@@ -52,6 +52,14 @@ public interface SimulatedLab<P> {
         return this;
     }
 
+    /**
+     * The same lab for the page of a check's run. That run does not follow {@link #script}, and only its trace is left:
+     * {@link Watcher#called} is never called.
+     */
+    default SimulatedLab<P> forReplay() {
+        return this;
+    }
+
     /** One round, in which each member has its turn once. */
     Duration round(Record settings);
 

@@ -1,12 +1,8 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.cluster.output.AnimationPage;
-import gossipkit.grading.cluster.simulation.Recording;
-import gossipkit.grading.cluster.simulation.SimulatedLabs;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.engine.PrintedOutput;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.SuiteResult;
@@ -22,8 +18,6 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.PrintedText;
-import gossipkit.sim.Trace;
-import gossipkit.tests.TracedRun;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,7 +68,7 @@ final class ReplayCommand implements Callable<Integer> {
             description = "As for kit grade (default: exercise).")
     private String argument;
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Also write an HTML page that plays the run.")
+    @Option(names = "--html", paramLabel = "FILE", description = "Also write an HTML page of the run, step by step.")
     private Path html;
 
     @Mixin
@@ -104,7 +98,7 @@ final class ReplayCommand implements Callable<Integer> {
         try {
             Told told = isolation.with(equipment, subject, replay);
             if (html != null) {
-                writePage(told);
+                OutputFolder.writeFile(html, ReplayHtml.of(argument, told.result(), told.seedIsHidden(), hintSteps));
             }
             return show(told, hintSteps);
         } catch (Ungradable why) {
@@ -145,26 +139,6 @@ final class ReplayCommand implements Callable<Integer> {
         };
     }
 
-    private void writePage(Told told) {
-        String check = told.result().check().id();
-        Trace trace = told.result()
-                .run()
-                .filter(TracedRun.class::isInstance)
-                .map(run -> ((TracedRun) run).trace())
-                .orElseThrow(
-                        () -> new UsageError("no page written: " + check + " has no run to play; leave out --html"));
-        List<String> notes = Recording.notes(trace);
-        OutputFolder.writeFile(
-                html,
-                AnimationPage.of(
-                        argument + ": " + check,
-                        SimulatedLabs.of(lab),
-                        trace,
-                        told.seedIsHidden()
-                                ? notes.stream().map(Diagram::withoutSeed).toList()
-                                : notes));
-    }
-
     private int show(Told told, int hintSteps) {
         CheckResult result = told.result();
         PrintWriter screen = spec.commandLine().getOut();
@@ -179,7 +153,7 @@ final class ReplayCommand implements Callable<Integer> {
             screen.print(text.full(check));
             text.furtherHints(List.of(check)).ifPresent(screen::println);
         }
-        screen.print(PrintedText.of(told.printed()));
+        screen.print(PrintedText.of(check.showsPrinted() ? "" : told.printed()));
         if (html != null) {
             screen.println("written: " + html);
         }

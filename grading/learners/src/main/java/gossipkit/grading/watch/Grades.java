@@ -3,13 +3,16 @@ package gossipkit.grading.watch;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -49,11 +52,13 @@ record Grades(Optional<GradeReport> newest, Set<Item> fresh, Optional<GradeRepor
         return newest.map(GradeReport::items).orElse(List.of());
     }
 
-    /** Failures worth reading: what is known of the newest sources comes first; then the order is that of a report. */
+    /** One failure for each cause: what is known of the newest sources comes first; then the order is that of a report. */
     List<CheckReport> failures() {
-        return ItemReport.worstFirst(items()).stream()
-                .sorted(Comparator.comparing(item -> !fresh.contains(item.item())))
-                .flatMap(item -> item.writtenFailures().stream())
+        Map<Boolean, List<ItemReport>> byAge =
+                items().stream().collect(Collectors.partitioningBy(item -> fresh.contains(item.item())));
+        return Stream.of(byAge.get(true), byAge.get(false))
+                .flatMap(items -> FailureGroup.of(items).stream())
+                .map(FailureGroup::first)
                 .toList();
     }
 

@@ -158,10 +158,12 @@ class KitTest {
     }
 
     @Test
-    void replayOfACheckWithoutARunHasNothingToPlay() {
-        String file = folder.resolve("run.html").toString();
-        assertMisuse("no page written: bootstrap.tick-returns has no run", "replay", token(), "--html", file);
-        assertThat(folder).isEmptyDirectory();
+    void replayOfACheckWithoutAClusterWritesAPageOfItsSteps() {
+        Path file = folder.resolve("run.html");
+
+        assertThat(kit("replay", token(), "throwing", "--html", file.toString())).isOne();
+
+        assertThat(file).content().containsSubsequence("CRASHED", "tick()", "the check fails here");
     }
 
     @Test

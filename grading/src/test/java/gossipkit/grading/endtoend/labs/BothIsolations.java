@@ -49,8 +49,9 @@ final class BothIsolations implements AutoCloseable {
         try (LoadedSubject here = home.load(compiled);
                 LoadedSubject there = batch.load(compiled)) {
             GradeReport report = grader.grade(here, SEED, item);
-            assertThat(JsonReport.of(grader.grade(there, SEED, item).withIsolation(Isolation.NONE)))
-                    .isEqualTo(JsonReport.of(report));
+            GradeReport isolated = grader.grade(there, SEED, item).withIsolation(Isolation.NONE);
+            assertThat(JsonReport.of(isolated)).isEqualTo(JsonReport.of(report));
+            assertThat(isolated.allFailures()).isEqualTo(report.allFailures());
             return report;
         }
     }

@@ -38,17 +38,20 @@ class ReplayPageTest {
 
     @Test
     @Tag("exhaustive")
-    void theRunThatFailsIsPlayed() throws Exception {
+    void theRunOfOneMemberIsListedAndOpensAtTheFailingStep() throws Exception {
         Path page = folder.resolve("new/run.html");
 
         assertThat(kit("replay", token, MUTANT, "--html", page.toString())).isOne();
-        assertThat(out.toString()).contains("rule G1").endsWith("written: " + page + "\n");
 
+        assertThat(out.toString()).contains("rule G1").endsWith("written: " + page + "\n");
         try (Browser browser = Browser.start()) {
             browser.open(page);
             assertThat(browser.find("h1").getText()).isEqualTo(MUTANT + ": " + token.replaceAll("~.*", ""));
-            assertThat(browser.find(".about").getText()).contains("maxPiggyback");
-            assertThat(browser.all("#member option")).hasSizeGreaterThan(5);
+            assertThat(browser.find(".verdict").getText()).contains("rule G1", "expected", "found");
+            assertThat(browser.run("""
+                    const log = document.querySelector(".log"), row = log.querySelector(".failing");
+                    return row.getBoundingClientRect().bottom <= log.getBoundingClientRect().bottom;
+                    """)).isEqualTo(true);
             assertThat(browser.consoleErrors()).isEmpty();
         }
     }
@@ -69,7 +72,10 @@ class ReplayPageTest {
         assertThat(kit("replay", check, "solution:versions")).isZero();
         assertThat(out.toString()).contains(check + "  PASSED", "|--merge--->|");
 
-        assertThat(kit("replay", check, "mutant:merge-keeps-everything")).isOne();
+        Path page = folder.resolve("calls.html");
+        assertThat(kit("replay", check, "mutant:merge-keeps-everything", "--html", page.toString()))
+                .isOne();
+        assertThat(page).content().containsSubsequence("rule V1", "merge to ", "the check fails here");
         assertThat(out.toString()).contains("rule V1");
     }
 

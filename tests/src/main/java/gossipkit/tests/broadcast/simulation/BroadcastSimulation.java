@@ -37,6 +37,24 @@ public final class BroadcastSimulation implements SimulatedLab<BroadcastProtocol
                     + " are cut, and a tree is left. When a member on it crashes, others ask for what they miss, and so mend the"
                     + " tree. Point at a member to see its own links; click to keep it selected.";
 
+    private static final String ABOUT_REPLAY = "A full circle has delivered the newest message.";
+
+    private final boolean replay;
+
+    /** For runs that are watched while they happen. */
+    public BroadcastSimulation() {
+        this(false);
+    }
+
+    private BroadcastSimulation(boolean replay) {
+        this.replay = replay;
+    }
+
+    @Override
+    public SimulatedLab<BroadcastProtocol> forReplay() {
+        return new BroadcastSimulation(true);
+    }
+
     @Override
     public Record settings() {
         return BroadcastSettings.defaults();
@@ -92,7 +110,7 @@ public final class BroadcastSimulation implements SimulatedLab<BroadcastProtocol
 
     @Override
     public Picture picture() {
-        return new Picture(
+        Picture live = new Picture(
                 List.of(
                         new MemberLook("lacks it", Sign.RING, Colour.LEFT, true, false),
                         new MemberLook("has it", Sign.DISC, Colour.RUNNING, true, true),
@@ -112,5 +130,6 @@ public final class BroadcastSimulation implements SimulatedLab<BroadcastProtocol
                         new MessageLook(List.of("Graft"), Colour.HELP),
                         new MessageLook(List.of("Prune"), Colour.SYNC)),
                 ABOUT);
+        return replay ? live.ofTrace(live.members(), ABOUT_REPLAY) : live;
     }
 }

@@ -38,20 +38,30 @@ public final class RumourSimulation implements SimulatedLab<Rumours> {
             + " it, blue ones tell it only to those who ask. A line leads from each member to the one that it heard the"
             + " news from. Point at a member to see its own lines; click to keep it selected.";
 
+    private static final String ABOUT_REPLAY = "A full circle has delivered every rumour that was published so far, and"
+            + " a question mark some of them. A member that restarts begins with none.";
+
     private final boolean inStep;
+    private final boolean replay;
 
     /** Each member ticks at times of its own. */
     public RumourSimulation() {
-        this(false);
+        this(false, false);
     }
 
-    private RumourSimulation(boolean inStep) {
+    private RumourSimulation(boolean inStep, boolean replay) {
         this.inStep = inStep;
+        this.replay = replay;
     }
 
     @Override
     public SimulatedLab<Rumours> inStep() {
-        return new RumourSimulation(true);
+        return new RumourSimulation(true, replay);
+    }
+
+    @Override
+    public SimulatedLab<Rumours> forReplay() {
+        return new RumourSimulation(inStep, true);
     }
 
     @Override
@@ -104,6 +114,9 @@ public final class RumourSimulation implements SimulatedLab<Rumours> {
 
     @Override
     public Watcher<Rumours> watcher(List<String> members, Board board) {
+        if (replay) {
+            return new DeliveryWatcher(members, board);
+        }
         return new RumourWatcher(NEWS.id(), new Members(picture().members(), members, board), members.size(), board);
     }
 
@@ -119,7 +132,7 @@ public final class RumourSimulation implements SimulatedLab<Rumours> {
 
     @Override
     public Picture picture() {
-        return new Picture(
+        Picture live = new Picture(
                 List.of(
                         new MemberLook("has not heard it", Sign.RING, Colour.LEFT, true, false),
                         new MemberLook("tells it", Sign.DISC, Colour.GOSSIP, true, true),
@@ -137,5 +150,6 @@ public final class RumourSimulation implements SimulatedLab<Rumours> {
                         new MessageLook(List.of("Known"), Colour.SYNC),
                         new MessageLook(List.of("Pull"), Colour.HELP)),
                 ABOUT);
+        return replay ? live.ofTrace(DeliveryWatcher.LOOKS, ABOUT_REPLAY) : live;
     }
 }

@@ -4,11 +4,13 @@ import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.report.html.Asset;
 import gossipkit.grading.report.html.Page;
+import gossipkit.grading.report.html.ReplayPage;
 import gossipkit.grading.report.html.Templates;
 import gossipkit.sim.Trace;
 import gossipkit.tests.simulation.Picture;
 import gossipkit.tests.simulation.SimulatedLab;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,8 +21,10 @@ import java.util.stream.Stream;
  * @param notes what else there is to know of it, a line each
  * @param picture how members are shown
  * @param data what the scripts play, as JSON that can stand in a script element
+ * @param replay the check whose run it is, if it is a check's
  */
-public record AnimationPage(String title, List<String> notes, Picture picture, String data) {
+public record AnimationPage(
+        String title, List<String> notes, Picture picture, String data, Optional<ReplayPage> replay) {
 
     private static final List<String> SCRIPTS = List.of(
             "data",
@@ -52,6 +56,16 @@ public record AnimationPage(String title, List<String> notes, Picture picture, S
      */
     public static String of(
             String title, Recording<?> recording, long periodMillis, long endMillis, List<String> notes) {
+        return html(title, recording, periodMillis, endMillis, notes, Optional.empty());
+    }
+
+    private static String html(
+            String title,
+            Recording<?> recording,
+            long periodMillis,
+            long endMillis,
+            List<String> notes,
+            Optional<ReplayPage> replay) {
         Animation animation = Animation.of(recording, periodMillis, endMillis);
         Stream<String> left = animation.withContents() ? Stream.of() : Stream.of(WITHOUT_CONTENTS);
         List<String> shown = Stream.concat(notes.stream(), left)
@@ -60,13 +74,25 @@ public record AnimationPage(String title, List<String> notes, Picture picture, S
         return Templates.fill(
                 "simulate/animation.jte",
                 new AnimationPage(
-                        Harmless.line(title, Harmless.CHARS_MAX), shown, animation.picture(), animation.json()));
+                        Harmless.line(title, Harmless.CHARS_MAX),
+                        shown,
+                        animation.picture(),
+                        animation.json(),
+                        replay));
     }
 
     /** The same of what a trace still knows. Who takes part is whoever is named in it. */
     public static String of(String title, SimulatedLab<?> lab, Trace trace, List<String> notes) {
         long periodMillis = Math.max(1, lab.roundOf(trace.header()).toMillis());
         return of(title, Recording.of(lab, trace), periodMillis, trace.endMillis(), notes);
+    }
+
+    /** The page of a check's run: it shows the failure and the steps too, and opens at the end of a run that failed. */
+    public static String of(ReplayPage replay, SimulatedLab<?> lab, Trace trace, List<String> notes) {
+        Recording<?> recording = Recording.of(lab.forReplay(), trace);
+        long periodMillis = Math.max(1, lab.roundOf(trace.header()).toMillis());
+        long endMillis = Math.max(trace.endMillis(), recording.lastMillis());
+        return html(replay.title(), recording, periodMillis, endMillis, notes, Optional.of(replay));
     }
 
     /** @throws gossipkit.grading.core.base.UsageError if so many members are too much for a page */
@@ -76,7 +102,13 @@ public record AnimationPage(String title, List<String> notes, Picture picture, S
 
     /** What the layout needs to know. */
     public Page page() {
-        return Page.of(title).withStyle(Asset.text("simulate.css")).withScript(script());
+        Page page = Page.of(title).withStyle(Asset.text("simulate.css")).withScript(script());
+        return replay.map(check -> check.addTo(page)).orElse(page);
+    }
+
+    /** Whether it is the run of a check that failed. */
+    public boolean hasFailed() {
+        return replay.filter(run -> !run.check().passed()).isPresent();
     }
 
     private static String script() {

@@ -28,5 +28,8 @@ new ResizeObserver(() => {
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => film.resize());
 if (film.charts.roundsPerBar > 1) byId("load-what").textContent = `messages / ${film.charts.roundsPerBar} rounds`;
 placeMembers();
+// The run of a check that failed opens where it failed, unless the link names a time.
+const opensAtEnd = !location.hash && document.querySelector("main").dataset.opensAtEnd === "true";
 readLink();
+if (opensAtEnd) film.seek(film.run.end);
 film.ask();

@@ -62,6 +62,11 @@ final class Canvas {
         return (new String(line) + Harmless.line(ascii(text), WIDTH_MAX - line.length)).stripTrailing();
     }
 
+    /** A printed line crosses the columns, and keeps its characters. */
+    static String draw(PrintedLine printed) {
+        return String.format("%" + (TIME_WIDTH - 2) + "s  > %s", printed.at(), printed.text());
+    }
+
     /** Returns whether its label fits, or there is no need of one. */
     private boolean drawArrow(char[] line, DiagramArrow arrow) {
         if (arrow.isToItself()) {

@@ -17,11 +17,18 @@ import java.util.regex.Pattern;
  * @param notes what is left out, a line each
  * @param rows from the beginning of the run to its end
  * @param rowsInAll how many rows the run has, those that are left out included
+ * @param printed the last lines that the subject printed in the run
  */
 public record Diagram(
-        String header, String unit, List<String> members, List<String> notes, List<DiagramRow> rows, int rowsInAll) {
+        String header,
+        String unit,
+        List<String> members,
+        List<String> notes,
+        List<DiagramRow> rows,
+        int rowsInAll,
+        List<PrintedLine> printed) {
 
-    /** How many lines a diagram has at most, drawn as text. */
+    /** How many lines a diagram has at most, drawn as text, apart from those that the subject printed. */
     public static final int LINES_MAX = 30;
 
     private static final Pattern SEED = Pattern.compile(", seed -?\\d+(, random stream -?\\d+)?");
@@ -35,6 +42,19 @@ public record Diagram(
         members = members.stream().map(name -> Harmless.part(name, CHARS_MAX)).toList();
         notes = notes.stream().map(note -> Harmless.part(note, CHARS_MAX)).toList();
         rows = List.copyOf(rows);
+        // A stored grade may lack the field.
+        printed = printed == null ? List.of() : List.copyOf(printed);
+    }
+
+    /** One in which nothing was printed. */
+    public Diagram(
+            String header,
+            String unit,
+            List<String> members,
+            List<String> notes,
+            List<DiagramRow> rows,
+            int rowsInAll) {
+        this(header, unit, members, notes, rows, rowsInAll, List.of());
     }
 
     /**
@@ -43,12 +63,27 @@ public record Diagram(
      * @param about the member whose story it tells, or none if it tells all
      */
     public static Optional<Diagram> of(Story story, Optional<String> about) {
-        return new DiagramReader(story).read(about);
+        return of(story, about, List.of());
+    }
+
+    /** The same with what the subject printed. */
+    public static Optional<Diagram> of(Story story, Optional<String> about, List<Print> prints) {
+        return new DiagramReader(story, prints).read(about);
+    }
+
+    /** The same without what the subject printed. */
+    public Diagram withoutPrinted() {
+        return new Diagram(header, unit, members, notes, rows, rowsInAll);
+    }
+
+    /** What was printed just above that row; below the last row, for the number of rows. */
+    List<PrintedLine> printedBefore(int row) {
+        return printed.stream().filter(line -> line.rowsBefore() == row).toList();
     }
 
     /** The same without the seed in its header. */
     public Diagram withoutSeed() {
-        return new Diagram(withoutSeed(header), unit, members, notes, rows, rowsInAll);
+        return new Diagram(withoutSeed(header), unit, members, notes, rows, rowsInAll, printed);
     }
 
     /** What is told of a run above it, without the seed. */
@@ -64,6 +99,6 @@ public record Diagram(
     /** How many lines it has as text. */
     public int height() {
         long gaps = rows.stream().filter(row -> row.leftOutBefore() > 0).count();
-        return (header.isBlank() ? 0 : 1) + 1 + notes.size() + (int) gaps + rows.size();
+        return (header.isBlank() ? 0 : 1) + 1 + notes.size() + (int) gaps + rows.size() + printed.size();
     }
 }

@@ -16,10 +16,14 @@ final class DiagramReader {
     /** A shorter prelude is drawn: its note would save nothing. */
     private static final int PRELUDE_MIN = 2;
 
-    private final Story story;
+    private static final int PRINTED_LINES_MAX = 10;
 
-    DiagramReader(Story story) {
+    private final Story story;
+    private final List<Print> prints;
+
+    DiagramReader(Story story, List<Print> prints) {
         this.story = story;
+        this.prints = prints;
     }
 
     Optional<Diagram> read(Optional<String> about) {
@@ -48,7 +52,33 @@ final class DiagramReader {
         List<DiagramRow> rows = IntStream.range(0, selection.rows().size())
                 .mapToObj(i -> row(selection.rows().get(i), selection.gapBefore(i), selection.members()))
                 .toList();
-        return new Diagram(story.header(), story.unit(), selection.members(), notes, rows, rowsInAll);
+        return new Diagram(
+                story.header(), story.unit(), selection.members(), notes, rows, rowsInAll, printed(selection));
+    }
+
+    /** The last calls that printed, of the members that are drawn. */
+    private List<PrintedLine> printed(Selection selection) {
+        List<PrintedLine> lines = new ArrayList<>();
+        for (int index = prints.size() - 1; index >= 0; index--) {
+            Print print = prints.get(index);
+            if (!print.memberIn(story).map(selection.members()::contains).orElse(true)) {
+                continue;
+            }
+            List<PrintedLine> ofCall = print.lines(story, selection.rows());
+            if (lines.size() + ofCall.size() > PRINTED_LINES_MAX) {
+                if (lines.isEmpty()) {
+                    lines.addAll(ofCall.subList(0, PRINTED_LINES_MAX));
+                }
+                PrintedLine first = lines.get(0);
+                lines.add(
+                        0,
+                        new PrintedLine(
+                                first.rowsBefore(), first.at(), "... more was printed: replay --html shows it"));
+                break;
+            }
+            lines.addAll(0, ofCall);
+        }
+        return lines;
     }
 
     private static Stream<String> note(String label, String text) {

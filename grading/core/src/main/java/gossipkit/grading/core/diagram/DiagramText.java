@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A diagram as text: {@code o} a call, {@code !} a changed belief, {@code #} a crash, {@code X} a lost message,
- * {@code *} something done to the cluster.
+ * A diagram as text: {@code o} a call, {@code !} a change in a member, {@code #} a crash, {@code X} a lost message,
+ * {@code *} something done to the cluster, {@code >} a printed line.
  */
 final class DiagramText {
 
@@ -24,12 +24,15 @@ final class DiagramText {
         }
         lines.add(canvas.head());
         diagram.notes().forEach(this::note);
-        for (DiagramRow row : diagram.rows()) {
+        for (int number = 0; number < diagram.rows().size(); number++) {
+            DiagramRow row = diagram.rows().get(number);
             if (row.leftOutBefore() > 0) {
                 note(row.leftOutBefore() + " more lines");
             }
+            diagram.printedBefore(number).forEach(line -> lines.add(Canvas.draw(line)));
             lines.add(canvas.draw(row));
         }
+        diagram.printedBefore(diagram.rows().size()).forEach(line -> lines.add(Canvas.draw(line)));
         return Harmless.block(String.join("\n", lines));
     }
 

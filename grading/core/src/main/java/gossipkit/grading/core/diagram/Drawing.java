@@ -13,9 +13,16 @@ import java.util.stream.IntStream;
  * @param lifelines a column for each member
  * @param gaps where lines are left out
  * @param steps the rows
+ * @param printed what the subject printed
  */
 public record Drawing(
-        Diagram diagram, int width, int height, List<Lifeline> lifelines, List<Gap> gaps, List<Step> steps) {
+        Diagram diagram,
+        int width,
+        int height,
+        List<Lifeline> lifelines,
+        List<Gap> gaps,
+        List<Step> steps,
+        List<Printed> printed) {
 
     /**
      * A member's column.
@@ -34,6 +41,13 @@ public record Drawing(
      */
     public record Gap(int y, String text) {}
 
+    /**
+     * A line that the subject printed.
+     *
+     * @param y of its middle
+     */
+    public record Printed(int y, PrintedLine line) {}
+
     /** That diagram, with a place for everything. */
     public static Drawing of(Diagram diagram) {
         Scale scale = new Scale(diagram);
@@ -47,11 +61,18 @@ public record Drawing(
                         .toList(),
                 IntStream.range(0, rows.size())
                         .filter(row -> rows.get(row).leftOutBefore() > 0)
-                        .mapToObj(row ->
-                                new Gap(scale.y(row) - Scale.ROW, rows.get(row).leftOutBefore() + " more lines"))
+                        .mapToObj(row -> new Gap(
+                                scale.y(row)
+                                        - Scale.ROW
+                                        - diagram.printedBefore(row).size() * Scale.PRINTED,
+                                rows.get(row).leftOutBefore() + " more lines"))
                         .toList(),
                 IntStream.range(0, rows.size())
                         .mapToObj(row -> Step.of(diagram, scale, row))
+                        .toList(),
+                IntStream.range(0, diagram.printed().size())
+                        .mapToObj(line -> new Printed(
+                                scale.printedY(line), diagram.printed().get(line)))
                         .toList());
     }
 

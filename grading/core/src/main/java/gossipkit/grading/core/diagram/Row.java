@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /**
  * One line of a diagram before it is drawn.
  *
+ * @param event the number of its first event in the story
  * @param at when
  * @param member whose column carries the mark, if any does
  * @param mark what stands in that column
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param down whose process is down, so that no line is drawn for it
  */
 record Row(
+        int event,
         long at,
         Optional<String> member,
         char mark,
@@ -49,7 +51,7 @@ record Row(
         Optional<Arrow> both = arrow.map(first -> first.and(next.arrow.orElseThrow()));
         List<Event.Changed> all = new ArrayList<>(changes);
         all.addAll(next.changes);
-        return new Row(at, member, mark, both, all, call, done, down);
+        return new Row(event, at, member, mark, both, all, call, done, down);
     }
 
     boolean isQuiet() {

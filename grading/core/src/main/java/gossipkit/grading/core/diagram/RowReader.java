@@ -22,6 +22,8 @@ final class RowReader {
     private final List<Row> rows = new ArrayList<>();
     private Set<String> down = Set.of();
     private Event.Called pending;
+    private int pendingNumber;
+    private int number;
 
     private RowReader(Fates fates) {
         this.fates = fates;
@@ -34,7 +36,9 @@ final class RowReader {
      */
     static List<Row> rows(Story story, int first) {
         RowReader reader = new RowReader(new Fates(story.events()));
-        story.events().subList(first, story.events().size()).forEach(reader::read);
+        for (reader.number = first; reader.number < story.events().size(); reader.number++) {
+            reader.read(story.events().get(reader.number));
+        }
         reader.settlePending(true);
         reader.end(story.end());
         return reader.rows;
@@ -47,6 +51,7 @@ final class RowReader {
             Event.Called call = takePending(changed.member(), changed.at());
             Optional<String> believer = Optional.of(changed.member());
             add(new Row(
+                    firstNumber(call),
                     changed.at(),
                     believer,
                     DiagramRow.BELIEF,
@@ -64,6 +69,7 @@ final class RowReader {
     private void addOther(Event event) {
         if (event instanceof Event.Called called) {
             pending = called;
+            pendingNumber = number;
         } else if (event instanceof Event.Crashed crashed) {
             add(event, Optional.of(crashed.member()), DiagramRow.CRASH, "crashed");
             markDown(crashed.member(), true);
@@ -78,6 +84,7 @@ final class RowReader {
         Arrow arrow = fates.arrow(sent);
         char mark = call == NOTHING && !arrow.isToItself() ? DiagramRow.LIFE : DiagramRow.CALL;
         add(new Row(
+                firstNumber(call),
                 sent.at(),
                 Optional.of(sent.from()),
                 mark,
@@ -89,7 +96,7 @@ final class RowReader {
     }
 
     private void add(Event event, Optional<String> member, char mark, String text) {
-        add(new Row(event.at(), member, mark, Optional.empty(), List.of(), text, true, down));
+        add(new Row(number, event.at(), member, mark, Optional.empty(), List.of(), text, true, down));
     }
 
     private void add(Row row) {
@@ -97,6 +104,10 @@ final class RowReader {
         Optional<Row> joined =
                 rows.isEmpty() ? Optional.empty() : rows.get(last).and(row);
         joined.ifPresentOrElse(both -> rows.set(last, both), () -> rows.add(row));
+    }
+
+    private int firstNumber(Event.Called call) {
+        return call == NOTHING ? number : pendingNumber;
     }
 
     /** The call of that member which has just been made, or {@link #NOTHING}. */
@@ -115,6 +126,7 @@ final class RowReader {
         if (pending != null && (last || !pending.routine())) {
             Optional<String> called = Optional.of(pending.member());
             add(new Row(
+                    pendingNumber,
                     pending.at(),
                     called,
                     DiagramRow.CALL,
@@ -131,7 +143,15 @@ final class RowReader {
     private void end(long at) {
         if (!rows.isEmpty() && rows.get(rows.size() - 1).at() < at) {
             rows.add(new Row(
-                    at, Optional.empty(), DiagramRow.NOTE, Optional.empty(), List.of(), "the run ends", true, down));
+                    number,
+                    at,
+                    Optional.empty(),
+                    DiagramRow.NOTE,
+                    Optional.empty(),
+                    List.of(),
+                    "the run ends",
+                    true,
+                    down));
         }
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.diagram;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -8,6 +9,9 @@ final class Scale {
 
     /** The height of a row. */
     static final int ROW = 30;
+    /** The height of a printed line. */
+    static final int PRINTED = 20;
+
     /** The height of the columns' heads. */
     static final int HEAD = 32;
     /** How much of a row's text is shown; all of it is told in its title. */
@@ -25,6 +29,8 @@ final class Scale {
     private final int textLengthMax;
     private final int[] ys;
     private final int height;
+    private final int printedLengthMax;
+    private final List<Integer> printedYs = new ArrayList<>();
 
     Scale(Diagram diagram) {
         rows = diagram.rows();
@@ -40,10 +46,26 @@ final class Scale {
         ys = new int[rows.size()];
         int y = HEAD;
         for (int row = 0; row < ys.length; row++) {
-            y += rows.get(row).leftOutBefore() > 0 ? 2 * ROW : ROW;
+            y = placePrinted(diagram.printedBefore(row), y + (rows.get(row).leftOutBefore() > 0 ? ROW : 0)) + ROW;
             ys[row] = y - ROW / 2;
         }
-        height = y + ROW / 4;
+        height = placePrinted(diagram.printedBefore(ys.length), y) + ROW / 4;
+        printedLengthMax = diagram.printed().stream()
+                .mapToInt(line -> line.text().length())
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns where they end. */
+    private int placePrinted(List<PrintedLine> lines, int top) {
+        for (int line = 0; line < lines.size(); line++) {
+            printedYs.add(top + line * PRINTED + PRINTED / 2);
+        }
+        return top + lines.size() * PRINTED;
+    }
+
+    int printedY(int line) {
+        return printedYs.get(line);
     }
 
     int x(int column) {
@@ -60,7 +82,8 @@ final class Scale {
     }
 
     int width() {
-        return textX() + width(Math.min(textLengthMax, TEXT_CHARS_MAX)) + MARGIN;
+        return Math.max(textX() + width(Math.min(textLengthMax, TEXT_CHARS_MAX)), TIME_WIDTH + width(printedLengthMax))
+                + MARGIN;
     }
 
     int height() {

@@ -15,14 +15,14 @@ import java.lang.reflect.Proxy;
 public final class Binding implements Subject.Maker {
 
     private final LoadedSubject subject;
-    private final CallStory story;
+    private final RunRecorder recorder;
     private final CallSample sample;
     private volatile GraderFault fault;
 
-    private Binding(LoadedSubject subject, CallStory story, CallSample sample) {
+    private Binding(LoadedSubject subject, RunRecorder recorder, CallSample sample) {
         this.sample = sample;
         this.subject = subject;
-        this.story = story;
+        this.recorder = recorder;
     }
 
     /**
@@ -41,9 +41,9 @@ public final class Binding implements Subject.Maker {
         return binding;
     }
 
-    /** @param story is told of each call */
-    static void bind(LoadedSubject subject, long seed, CallStory story) {
-        bind(new Binding(subject, story, new CallSample()), seed);
+    /** @param recorder is told of each call */
+    static void bind(LoadedSubject subject, long seed, RunRecorder recorder) {
+        bind(new Binding(subject, recorder, new CallSample()), seed);
     }
 
     private static void bind(Binding binding, long seed) {
@@ -63,15 +63,21 @@ public final class Binding implements Subject.Maker {
                 ? subject.instances()
                 : subject.bonus().instances().orElseThrow();
         String name = CallName.nameOf(arguments);
-        InvocationHandler object = GuardedObject.guarded(
-                () -> makeNotingFaults(part, instances, arguments),
-                () -> part.constructorCall() + " of " + name,
-                subject.budget());
-        if (story != null) {
-            story.made(name);
+        InvocationHandler object;
+        try {
+            object = GuardedObject.guarded(
+                    () -> makeNotingFaults(part, recorder == null ? instances : instances.callByCall(), arguments),
+                    () -> part.constructorCall() + " of " + name,
+                    subject.budget());
+        } finally {
+            if (recorder != null) {
+                recorder.made(name, part.constructorCall());
+            }
         }
         return Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, new GuardedObject(object, name, subject.budget(), story));
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                new GuardedObject(object, name, subject.budget(), recorder));
     }
 
     /**

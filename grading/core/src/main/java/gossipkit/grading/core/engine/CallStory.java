@@ -1,33 +1,39 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.tests.Run;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Message;
 import gossipkit.tests.story.Message.Claim;
+import gossipkit.tests.story.Moment;
 import gossipkit.tests.story.Story;
 import java.lang.reflect.Method;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * The calls of a run as a story, for checks that tell none of their own: a line for each call, and an arrow where an
  * object is given what another has returned.
  */
-final class CallStory {
+final class CallStory implements Run {
 
     private static final int CALLS_MAX = 5_000;
     private static final String UNIT = "call";
 
-    private final List<Call> calls = new ArrayList<>();
+    private final Deque<Call> calls = new ArrayDeque<>();
     private final Map<Object, String> owners = new IdentityHashMap<>();
     private final Set<String> successors = new HashSet<>();
+    private long dropped;
 
     /**
      * A call.
@@ -49,6 +55,11 @@ final class CallStory {
             return given.isPresent() && arguments.size() == 1;
         }
 
+        /** How many events tell it. */
+        int events() {
+            return (first ? 1 : 0) + (given.isPresent() ? 2 : 0) + (isArrow() ? 0 : 1);
+        }
+
         private String outcome() {
             if (result instanceof Throwable thrown) {
                 return " threw " + Thrown.of(thrown).text();
@@ -67,15 +78,17 @@ final class CallStory {
         }
     }
 
-    /** An object was called. */
+    /** An object was called. The newest calls are kept: the failure is among them. */
     void add(String object, Method method, Object[] arguments, Object result) {
-        if (calls.size() < CALLS_MAX) {
-            List<Object> values = arguments == null ? List.of() : Arrays.asList(arguments);
-            boolean first = successors.remove(object);
-            calls.add(new Call(object, method.getName(), values, asItIsNow(result), given(object, values), first));
-            if (result != null) {
-                owners.put(result, object);
-            }
+        if (calls.size() == CALLS_MAX) {
+            calls.removeFirst();
+            dropped++;
+        }
+        List<Object> values = arguments == null ? List.of() : Arrays.asList(arguments);
+        boolean first = successors.remove(object);
+        calls.add(new Call(object, method.getName(), values, asItIsNow(result), given(object, values), first));
+        if (result != null) {
+            owners.put(result, object);
         }
     }
 
@@ -105,15 +118,30 @@ final class CallStory {
     }
 
     /** The story so far. What the subject returned is asked for its text, so only a guarded thread may call it. */
-    Story tell() {
+    @Override
+    public Story story() {
         List<Event> events = new ArrayList<>();
-        for (int number = 1; number <= calls.size(); number++) {
-            tell(calls.get(number - 1), number, events);
+        long number = dropped;
+        for (Call call : calls) {
+            tell(call, ++number, events);
         }
-        return new Story("", UNIT, events, 0, calls.size(), Story.Prelude.NONE);
+        return new Story("", UNIT, events, dropped, number, Story.Prelude.NONE);
     }
 
-    private static void tell(Call call, int number, List<Event> events) {
+    @Override
+    public Supplier<Moment> bookmark() {
+        long number = dropped + calls.size();
+        return () -> new Moment(
+                number < dropped
+                        ? -1
+                        : calls.stream()
+                                .limit(number - dropped)
+                                .mapToInt(Call::events)
+                                .sum(),
+                number);
+    }
+
+    private static void tell(Call call, long number, List<Event> events) {
         if (call.first()) {
             events.add(new Event.Noted(number, Optional.of(call.object()), "a new object takes its place", true));
         }

@@ -13,19 +13,20 @@ record DiagnosedTry(TryExecutionResult result, Optional<Diagnosis> diagnosis) {
 
     /** Runs the try: for the worker thread. */
     static DiagnosedTry of(TryExecutor executor, List<Object> sample) {
+        long before = GuardedObject.calls();
         try {
             TryExecutionResult result = executor.execute(sample);
             if (!result.isFalsified()) {
                 return new DiagnosedTry(result, Optional.empty());
             }
-            return failed(result.throwable().orElseGet(() -> new AssertionError("the property is false")));
+            return failed(result.throwable().orElseGet(() -> new AssertionError("the property is false")), before);
         } catch (Throwable thrown) {
-            return failed(thrown);
+            return failed(thrown, before);
         }
     }
 
-    private static DiagnosedTry failed(Throwable thrown) {
-        Diagnosis diagnosis = Diagnosis.of(thrown);
+    private static DiagnosedTry failed(Throwable thrown, long callsBefore) {
+        Diagnosis diagnosis = Diagnosis.of(thrown).after((int) (GuardedObject.calls() - callsBefore));
         return new DiagnosedTry(TryExecutionResult.falsified(new CheckFailed(diagnosis)), Optional.of(diagnosis));
     }
 

@@ -3,6 +3,7 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.Mismatch;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.remote.host.EndlessCall;
@@ -65,7 +66,8 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
     }
 
     private static Failure failure(RuleBroken broken) {
-        return Failure.ofRule(broken.rule(), safe(broken.expected()), safe(broken.found()), broken.about());
+        Mismatch texts = Mismatch.of(broken.expected(), broken.found()).within(CHARS_MAX, CHARS_MAX);
+        return Failure.ofRule(broken.rule(), texts.expected(), texts.found(), broken.about());
     }
 
     private static Diagnosis byOrigin(Throwable thrown) {
@@ -101,6 +103,11 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
             case GIVEN_UP -> Outcome.NOT_RUN;
         };
         return of(outcome, Failure.of(safe(gone.getMessage())), LOST);
+    }
+
+    /** The same, found after so many calls. */
+    Diagnosis after(int calls) {
+        return new Diagnosis(outcome, failure.after(calls), kind, fault);
     }
 
     /** Whether the subject's process was lost: nothing is worth losing another one. */

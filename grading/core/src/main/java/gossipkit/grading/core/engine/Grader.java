@@ -176,7 +176,7 @@ public final class Grader {
     }
 
     private static CheckResult notRun(CheckInfo check) {
-        return new CheckResult(check, Outcome.NOT_RUN, Optional.empty(), Optional.empty(), Optional.empty());
+        return CheckResult.of(check, Outcome.NOT_RUN);
     }
 
     private GradeReport graded(

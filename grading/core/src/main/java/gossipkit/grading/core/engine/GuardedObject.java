@@ -16,11 +16,12 @@ import java.util.function.Supplier;
 final class GuardedObject implements InvocationHandler {
 
     private static Crash lastCrash;
+    private static long calls;
 
     private final InvocationHandler object;
     private final String name;
     private final Budget budget;
-    private final CallStory story;
+    private final RunRecorder recorder;
 
     /** A call that threw, and what. */
     private record Crash(Throwable thrown, Supplier<String> call) {}
@@ -29,13 +30,13 @@ final class GuardedObject implements InvocationHandler {
      * @param object what the calls go to
      * @param name what it is called
      * @param budget what it may use up
-     * @param story is told of each call; null if nobody wants to know
+     * @param recorder is told of each call; null if nobody wants to know
      */
-    GuardedObject(InvocationHandler object, String name, Budget budget, CallStory story) {
+    GuardedObject(InvocationHandler object, String name, Budget budget, RunRecorder recorder) {
         this.object = object;
         this.name = name;
         this.budget = budget;
-        this.story = story;
+        this.recorder = recorder;
     }
 
     /** A call of the subject. */
@@ -47,6 +48,11 @@ final class GuardedObject implements InvocationHandler {
     /** Another run begins. */
     static void forgetRun() {
         lastCrash = null;
+    }
+
+    /** How many calls all objects have got so far, their constructors included. */
+    static long calls() {
+        return calls;
     }
 
     /** The call that threw this, if it was one of the subject's, and the last that threw. */
@@ -61,15 +67,15 @@ final class GuardedObject implements InvocationHandler {
         if (ObjectMethods.have(method)) {
             return ObjectMethods.answer(proxy, name, method, arguments);
         }
-        if (story == null) {
+        if (recorder == null) {
             return call(proxy, method, arguments);
         }
         try {
             Object result = call(proxy, method, arguments);
-            story.add(name, method, arguments, result);
+            recorder.called(name, method, arguments, result);
             return result;
         } catch (Throwable thrown) {
-            story.add(name, method, arguments, thrown);
+            recorder.called(name, method, arguments, thrown);
             throw thrown;
         }
     }
@@ -91,6 +97,7 @@ final class GuardedObject implements InvocationHandler {
     static <T> T guarded(Call<T> call, Supplier<String> name, Budget budget) {
         T result = null;
         Throwable thrown = null;
+        calls++;
         Steps.begin();
         try {
             result = call.make();

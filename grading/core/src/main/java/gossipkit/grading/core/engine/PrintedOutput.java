@@ -32,10 +32,10 @@ public final class PrintedOutput extends OutputStream implements AutoCloseable {
     }
 
     @Override
-    public void write(byte[] bytes, int from, int length) {
-        for (int i = from; i < from + length; i++) {
-            write(bytes[i]);
-        }
+    public synchronized void write(byte[] bytes, int from, int length) {
+        int room = Math.min(length, BYTES_MAX - kept.size());
+        kept.write(bytes, from, room);
+        cut |= room < length;
     }
 
     /** What was printed so far, as it came: not yet safe to print. */

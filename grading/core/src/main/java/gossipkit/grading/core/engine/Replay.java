@@ -2,17 +2,17 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.diagram.Print;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.SampleJson;
+import gossipkit.grading.core.result.StateTable;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.tests.Run;
-import gossipkit.tests.Subject;
-import gossipkit.tests.story.Story;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -43,11 +43,9 @@ public final class Replay {
         CheckInfo check =
                 catalogue.check(token.checkId()).orElseThrow(() -> new UsageError("no such check: " + token.checkId()));
         List<Object> arguments = SampleJson.read(token.sample(), check.method());
-        CallStory calls = new CallStory();
-        Binding.bind(subject, token.seed(), calls);
-        try {
-            Ran ran = killSwitch.call(
-                    () -> new Ran(invoke(check, arguments), Subject.lastRun().orElseGet(() -> told(calls))));
+        try (RunRecorder recorder = new RunRecorder()) {
+            Binding.bind(subject, token.seed(), recorder);
+            Ran ran = killSwitch.call(() -> Ran.of(invoke(check, arguments), recorder));
             subject.endRun();
             return result(check, ran).withToken(token);
         } catch (TimedOut e) {
@@ -58,12 +56,15 @@ public final class Replay {
     }
 
     /** What went wrong, if anything did, and what had happened. */
-    private record Ran(Optional<Diagnosis> diagnosis, Run run) {}
+    private record Ran(Optional<Diagnosis> diagnosis, Run run, List<Print> prints, Optional<StateTable> state) {
 
-    /** Told now: what the subject returned may do anything when it is asked for its text. */
-    private static Run told(CallStory calls) {
-        Story story = calls.tell();
-        return () -> story;
+        /** After an exception the model has not seen the last call, so there is no state to compare. */
+        static Ran of(Optional<Diagnosis> diagnosis, RunRecorder recorder) {
+            boolean ruleBroken =
+                    diagnosis.filter(found -> found.outcome() == Outcome.FAILED).isPresent();
+            return new Ran(
+                    diagnosis, recorder.finish(), recorder.prints(), ruleBroken ? recorder.state() : Optional.empty());
+        }
     }
 
     private static CheckResult result(CheckInfo check, Ran ran) {
@@ -73,9 +74,10 @@ public final class Replay {
         return new CheckResult(
                 check,
                 ran.diagnosis().map(Diagnosis::outcome).orElse(Outcome.PASSED),
-                ran.diagnosis().map(Diagnosis::failure),
+                ran.diagnosis().map(found -> found.failure().withState(ran.state())),
                 Optional.empty(),
-                Optional.of(ran.run()));
+                Optional.of(ran.run()),
+                ran.prints());
     }
 
     private static Optional<Diagnosis> invoke(CheckInfo check, List<Object> arguments) {

@@ -124,7 +124,7 @@ public final class Suite {
             return CheckResult.of(check, first.outcome(), first.failure().withNote(note))
                     .withToken(token);
         }
-        return again;
+        return again.after(first.failure().calls());
     }
 
     private CheckResult again(LoadedSubject subject, Token token) {

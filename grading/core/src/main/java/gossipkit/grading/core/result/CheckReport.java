@@ -65,7 +65,7 @@ public record CheckReport(
                 wrong && !unwritten ? check.hints() : List.of(),
                 result.token().map(Token::toString),
                 story.filter(run -> result.outcome() != Outcome.NOT_RUN)
-                        .flatMap(run -> Diagram.of(run, result.failure().flatMap(Failure::about))),
+                        .flatMap(run -> Diagram.of(run, result.failure().flatMap(Failure::about), result.prints())),
                 story.map(CheckReport::isAlone).orElse(false));
     }
 
@@ -101,6 +101,16 @@ public record CheckReport(
     /** The TODO that stopped it, if one did. */
     public Optional<Todo> todo() {
         return message.flatMap(told -> told.failure().todo());
+    }
+
+    /** What the member held when the check failed, if the lab tells it. */
+    public Optional<StateTable> state() {
+        return message.flatMap(told -> told.failure().state());
+    }
+
+    /** Whether its diagram has lines that the subject printed. */
+    public boolean showsPrinted() {
+        return diagram.filter(run -> !run.printed().isEmpty()).isPresent();
     }
 
     /** As many of the hints as are to be shown. */
@@ -147,6 +157,12 @@ public record CheckReport(
                 Optional.empty(),
                 diagram.map(Diagram::withoutSeed),
                 alone);
+    }
+
+    /** The same with the name of the check in place of its token, for a command that is short enough to type. */
+    public CheckReport replayedByName() {
+        return new CheckReport(
+                id, essential, hidden, rules, outcome, broken, message, hints, replay.map(token -> id), diagram, alone);
     }
 
     /** The same without the drawing of the run, for where there is no room for it. */

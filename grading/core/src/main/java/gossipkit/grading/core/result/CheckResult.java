@@ -1,7 +1,9 @@
 package gossipkit.grading.core.result;
 
+import gossipkit.grading.core.diagram.Print;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.tests.Run;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,23 +14,39 @@ import java.util.Optional;
  * @param failure why, unless it passed
  * @param token names the smallest failing run, if there is one
  * @param run what happened in it
+ * @param prints what the subject printed in it, call by call
  */
 public record CheckResult(
-        CheckInfo check, Outcome outcome, Optional<Failure> failure, Optional<Token> token, Optional<Run> run) {
+        CheckInfo check,
+        Outcome outcome,
+        Optional<Failure> failure,
+        Optional<Token> token,
+        Optional<Run> run,
+        List<Print> prints) {
+
+    /** The check has that outcome, and there is nothing more to say. */
+    public static CheckResult of(CheckInfo check, Outcome outcome) {
+        return new CheckResult(check, outcome, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+    }
 
     /** The check held. */
     public static CheckResult passed(CheckInfo check) {
-        return new CheckResult(check, Outcome.PASSED, Optional.empty(), Optional.empty(), Optional.empty());
+        return of(check, Outcome.PASSED);
     }
 
     /** The check did not pass, and there is no run to show. */
     public static CheckResult of(CheckInfo check, Outcome outcome, Failure failure) {
-        return new CheckResult(check, outcome, Optional.of(failure), Optional.empty(), Optional.empty());
+        return new CheckResult(check, outcome, Optional.of(failure), Optional.empty(), Optional.empty(), List.of());
     }
 
     /** This, with the name of its failing run. */
     public CheckResult withToken(Token name) {
-        return new CheckResult(check, outcome, failure, Optional.of(name), run);
+        return new CheckResult(check, outcome, failure, Optional.of(name), run, prints);
+    }
+
+    /** This, with its failure first found after so many calls. */
+    public CheckResult after(int calls) {
+        return new CheckResult(check, outcome, failure.map(found -> found.after(calls)), token, run, prints);
     }
 
     /** Whether it earns points. */

@@ -3,6 +3,7 @@ package gossipkit.grading.core.result;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.ShortHashes;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Why a check did not pass, in words for a learner. All text in it is safe to print.
@@ -13,6 +14,8 @@ import java.util.Optional;
  * @param about the member whose story explains it, if it is one member's
  * @param todo the TODO that the class threw at, if it did
  * @param place the line of the class that threw, if one did
+ * @param calls how many calls the check made in the first try that failed; 0 if that is not known
+ * @param state what the member held then, if the lab tells it
  */
 public record Failure(
         Optional<String> rule,
@@ -20,7 +23,9 @@ public record Failure(
         String found,
         Optional<String> about,
         Optional<Todo> todo,
-        Optional<Place> place) {
+        Optional<Place> place,
+        int calls,
+        Optional<StateTable> state) {
 
     /** A line of the subject. */
     public record Place(String file, int line) {
@@ -34,8 +39,10 @@ public record Failure(
 
     /** Makes the text safe to print, and hashes in it short. */
     public Failure {
-        expected = expected.map(ShortHashes::in).map(Harmless::block);
-        found = Harmless.block(ShortHashes.in(found));
+        UnaryOperator<String> shortened =
+                ShortHashes.collideIn(expected.orElse("") + " " + found) ? UnaryOperator.identity() : ShortHashes::in;
+        expected = expected.map(shortened).map(Harmless::block);
+        found = Harmless.block(shortened.apply(found));
     }
 
     /** A failure that one text tells completely. */
@@ -45,16 +52,35 @@ public record Failure(
 
     /** The subject threw. */
     public static Failure thrown(String found, Optional<Todo> todo, Optional<Place> place) {
-        return new Failure(Optional.empty(), Optional.empty(), found, Optional.empty(), todo, place);
+        return new Failure(
+                Optional.empty(), Optional.empty(), found, Optional.empty(), todo, place, 0, Optional.empty());
     }
 
     /** A rule is broken. */
     public static Failure ofRule(String rule, String expected, String found, Optional<String> about) {
-        return new Failure(Optional.of(rule), Optional.of(expected), found, about, Optional.empty(), Optional.empty());
+        return new Failure(
+                Optional.of(rule),
+                Optional.of(expected),
+                found,
+                about,
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                Optional.empty());
     }
 
     /** This, with a sentence added to what was found. */
     public Failure withNote(String note) {
-        return new Failure(rule, expected, found + "\n" + note, about, todo, place);
+        return new Failure(rule, expected, found + "\n" + note, about, todo, place, calls, state);
+    }
+
+    /** This, found after so many calls. */
+    public Failure after(int count) {
+        return new Failure(rule, expected, found, about, todo, place, count, state);
+    }
+
+    /** This, with what the member held. */
+    public Failure withState(Optional<StateTable> table) {
+        return new Failure(rule, expected, found, about, todo, place, calls, table);
     }
 }

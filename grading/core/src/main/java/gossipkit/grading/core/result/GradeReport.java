@@ -196,10 +196,27 @@ public record GradeReport(
 
     /** The failures of code that was written and has run, the one to read first at the beginning. */
     public List<CheckReport> mistakes() {
-        return ItemReport.worstFirst(items).stream()
-                .flatMap(item -> item.writtenFailures().stream())
+        return FailureGroup.checksOf(FailureGroup.of(items)).stream()
                 .filter(check -> check.outcome() != Outcome.NOT_RUN)
                 .toList();
+    }
+
+    /** The failure to read first, with those of the same cause; one of the bonus only if there is no other. */
+    public Optional<FailureGroup> firstFailure() {
+        return failureGroups().stream().findFirst();
+    }
+
+    /** The failures of code that is written, by cause; those of the bonus last. None if there is no grade. */
+    public List<FailureGroup> failureGroups() {
+        return Stream.of(items, bonusItems)
+                .filter(part -> verdict == Verdict.GRADED)
+                .flatMap(part -> FailureGroup.of(part).stream())
+                .toList();
+    }
+
+    /** What the subject printed in all runs; nothing if the first failure shows what it printed in its own. */
+    public String printedElsewhere() {
+        return firstFailure().filter(group -> group.first().showsPrinted()).isPresent() ? "" : printed;
     }
 
     /** The checks that did not pass, with those of the bonus. */

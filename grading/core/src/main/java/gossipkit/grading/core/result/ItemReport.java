@@ -1,8 +1,6 @@
 package gossipkit.grading.core.result;
 
-import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.lab.Item;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -13,12 +11,6 @@ import java.util.List;
  * @param checks its checks, in the catalogue's order
  */
 public record ItemReport(Item item, Points points, List<CheckReport> checks) {
-
-    private static final Comparator<CheckReport> PLAINEST_FIRST = Comparator.comparing(
-                    (CheckReport check) -> !check.essential())
-            .thenComparing(check -> check.diagram().isEmpty())
-            .thenComparing(check -> !check.alone())
-            .thenComparing(check -> check.diagram().map(Diagram::rowsInAll).orElse(0));
 
     /** Whether it earned all that it is worth. */
     public boolean isFull() {
@@ -35,15 +27,9 @@ public record ItemReport(Item item, Points points, List<CheckReport> checks) {
         return items.stream().flatMap(item -> item.failures().stream()).toList();
     }
 
-    /**
-     * Those that did not stop at a TODO, the plainest first: the essential check, then the one with the shortest run,
-     * of one member before those of whole clusters. The less there is to understand, the nearer it is to the mistake.
-     */
+    /** Those that did not stop at a TODO, in the order of {@link FailureGroup}. */
     public List<CheckReport> writtenFailures() {
-        return failures().stream()
-                .filter(check -> !check.isUnwritten())
-                .sorted(PLAINEST_FIRST)
-                .toList();
+        return FailureGroup.checksOf(FailureGroup.of(List.of(this)));
     }
 
     /** Whether it failed by itself, and does not only wait for TODOs of other tasks. */
@@ -52,21 +38,9 @@ public record ItemReport(Item item, Points points, List<CheckReport> checks) {
                 .anyMatch(check -> check.todo().map(todo -> todo.isOf(item)).orElse(true));
     }
 
-    /**
-     * In the order in which their failures are worth reading: what cost most comes first. But as long as something is
-     * not written yet, the tasks keep their order: those that are not begun cost most, and nothing is wrong with them.
-     */
-    public static List<ItemReport> worstFirst(List<ItemReport> items) {
-        boolean finished = failures(items).stream().noneMatch(CheckReport::isUnwritten);
-        return finished
-                ? items.stream()
-                        .sorted(Comparator.comparing(ItemReport::lost).reversed())
-                        .toList()
-                : items;
-    }
-
-    private Points lost() {
-        return Points.of(item.points()).minus(points);
+    /** Whether a check stops at a TODO, or not even the essential check passes: not every TODO throws. */
+    boolean isNotBegun() {
+        return failures().stream().anyMatch(check -> check.isUnwritten() || check.essential());
     }
 
     /** How many checks failed, in words; empty if none did. */

@@ -1,6 +1,5 @@
 package gossipkit.grading.core.result;
 
-import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.lab.Rule;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +14,8 @@ import java.util.stream.Collectors;
  */
 public record Message(Optional<Rule> rule, Failure failure) {
 
-    /** So much of what was expected is always told. */
-    private static final int EXPECTED_CHARS_MIN = 40;
+    /** So much of what was expected, and of what was found, is always told. */
+    private static final int PART_CHARS_MIN = 40;
 
     /**
      * One part.
@@ -50,16 +49,21 @@ public record Message(Optional<Rule> rule, Failure failure) {
 
     /**
      * {@code S1, expected ALIVE at incarnation 4, found nothing}: the rule by its number only, and of what was found the
-     * first line, since a drawing may follow. If that is too long, what was expected is shortened first: the rule tells it
-     * too, but nothing else tells what was found.
+     * first line, since a drawing may follow. If that is too long, both are shortened, but keep the place where they
+     * part.
      */
     public String inOneLine(int charsMax) {
         if (parts().size() == 1) {
             return found();
         }
         String start = rule.map(broken -> broken + ", ").orElse("") + "expected ";
-        String end = ", found " + found().lines().findFirst().orElse("");
-        int room = Math.max(EXPECTED_CHARS_MIN, charsMax - start.length() - end.length());
-        return start + Harmless.line(failure.expected().orElse(""), room) + end;
+        String middle = ", found ";
+        Mismatch whole = new Mismatch(
+                failure.expected().orElse("").replace('\n', ' '),
+                found().lines().findFirst().orElse(""));
+        int room = Math.max(2 * PART_CHARS_MIN, charsMax - start.length() - middle.length());
+        int foundMax = Math.max(room / 2, room - whole.expected().length());
+        Mismatch shown = whole.within(room - Math.min(foundMax, whole.found().length()), foundMax);
+        return start + shown.expected() + middle + shown.found();
     }
 }

@@ -13,7 +13,6 @@ import gossipkit.grading.remote.host.Contract;
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Observations;
 import gossipkit.grading.remote.host.Protocol;
-import java.lang.reflect.InvocationHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,10 +64,15 @@ final class RemoteInstances implements Instances {
     }
 
     @Override
-    public InvocationHandler make(Object... arguments) {
+    public RemoteObject make(Object... arguments) {
         Place place = new Place(living(), made, recording());
         made++;
         return new RemoteObject(place, contract, part.constructorCall(), arguments);
+    }
+
+    @Override
+    public Instances callByCall() {
+        return arguments -> make(arguments).callByCall();
     }
 
     @Override

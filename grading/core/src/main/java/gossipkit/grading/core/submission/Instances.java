@@ -43,6 +43,11 @@ public interface Instances extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Makes objects of the same class that get exactly the calls that are made: none is made ahead, or saved. */
+    default Instances callByCall() {
+        return this;
+    }
+
     /** What the objects have done so far, apart from their answers. */
     default Observations observations() {
         return Observations.NONE;

@@ -104,6 +104,6 @@ class CallStoryTest {
     }
 
     private static String drawn(CallStory story) {
-        return Diagram.of(story.tell(), Optional.empty()).orElseThrow().text().stripIndent();
+        return Diagram.of(story.story(), Optional.empty()).orElseThrow().text().stripIndent();
     }
 }

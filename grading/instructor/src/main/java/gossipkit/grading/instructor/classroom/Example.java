@@ -29,18 +29,23 @@ public record Example(String check, String message, Optional<Diagram> run, boole
 
     /** Of whatever rule. */
     static Example of(CheckReport failure) {
-        return new Example(failure.id(), message(failure), failure.diagram(), failure.outcome() == Outcome.FAILED);
+        return new Example(failure.id(), message(failure), run(failure), failure.outcome() == Outcome.FAILED);
     }
 
     static Example of(CheckReport failure, Rule rule) {
         boolean ofThatRule = failure.outcome() == Outcome.FAILED
                 && failure.message().flatMap(Message::rule).filter(rule::equals).isPresent();
-        return new Example(failure.id(), message(failure), failure.diagram(), ofThatRule);
+        return new Example(failure.id(), message(failure), run(failure), ofThatRule);
     }
 
     /** The run as text, if there is one. */
     public Optional<String> diagram() {
         return run.map(Diagram::text);
+    }
+
+    /** What was printed may tell who the author is. */
+    private static Optional<Diagram> run(CheckReport failure) {
+        return failure.diagram().map(Diagram::withoutPrinted);
     }
 
     /** What was thrown are the author's own words, and may tell who that is. */

@@ -20,18 +20,26 @@ record CachedMatrix(long seed, int seeds, GradeReport reference, List<Row> rows)
             Points score,
             Optional<Points> bonus,
             List<Loss> losses,
-            List<String> killedBy) {
+            List<String> killedBy,
+            Optional<FirstFailure> first) {
 
         static Row of(MutantResult result) {
             List<Loss> losses = result.lost().entrySet().stream()
                     .map(lost -> new Loss(lost.getKey(), lost.getValue()))
                     .toList();
-            return new Row(result.mutant(), result.status(), result.score(), result.bonus(), losses, result.killedBy());
+            return new Row(
+                    result.mutant(),
+                    result.status(),
+                    result.score(),
+                    result.bonus(),
+                    losses,
+                    result.killedBy(),
+                    result.first());
         }
 
         MutantResult result() {
             Map<Item, Points> lost = losses.stream().collect(Collectors.toMap(Loss::item, Loss::points));
-            return new MutantResult(mutant, status, score, bonus, lost, killedBy);
+            return new MutantResult(mutant, status, score, bonus, lost, killedBy, first);
         }
     }
 

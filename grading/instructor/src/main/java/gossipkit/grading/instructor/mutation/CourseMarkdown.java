@@ -15,8 +15,8 @@ final class CourseMarkdown {
                 # How good the checks are
 
                 | lab | known mutants killed | PIT, reference | PIT, variants | open survivors | rules without a check \
-                | since the last report |
-                |---|---|---|---|---|---|---|
+                | since the last report | first failure names the rule |
+                |---|---|---|---|---|---|---|---|
                 """);
         reports.forEach(report -> text.append(row(report)));
         text.append('\n').append(InstructorMarkdown.of(main));
@@ -40,7 +40,8 @@ final class CourseMarkdown {
                 report.pit().variantsText(),
                 report.openSurvivorsText(),
                 report.unguardedText(),
-                report.changesText());
+                report.changesText(),
+                report.matrix().firstFailures().toString());
         return "| " + String.join(" | ", cells) + " |\n";
     }
 }

@@ -23,6 +23,7 @@ public final class InstructorMarkdown {
                 + " points, bonus " + reference.bonus() + " of " + reference.bonusMax() + ".\n\n"
                 + scores(report)
                 + survivors(report)
+                + firstFailures(report.matrix())
                 + changes(report)
                 + rules(report)
                 + checks(report);
@@ -60,6 +61,14 @@ public final class InstructorMarkdown {
                 ? "None that is not proven equivalent.\n"
                 : "None is known, but PIT's results are " + (report.pit().isStale() ? "stale" : "missing") + ".\n";
         return "## Survivors\n\n" + (open.isEmpty() ? none : list(open)) + "\n";
+    }
+
+    private static String firstFailures(KillMatrix matrix) {
+        List<String> misleading = matrix.misleading().stream()
+                .map(result -> "`mutant:" + result.mutant().id() + "` " + result.firstFailureText())
+                .toList();
+        return "## First failures\n\nThe first failure names the mutant's rule: " + matrix.firstFailures() + ".\n\n"
+                + (misleading.isEmpty() ? "" : list(misleading) + "\n");
     }
 
     private static String changes(InstructorReport report) {

@@ -20,6 +20,16 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
                 .count();
     }
 
+    /** The share of the mutants whose first failure names the rule in their header. */
+    public Score firstFailures() {
+        return new Score(mutants.size() - misleading().size(), mutants.size());
+    }
+
+    /** The mutants whose first failure does not name their rule. */
+    public List<MutantResult> misleading() {
+        return mutants.stream().filter(result -> !result.leadsToItsRule()).toList();
+    }
+
     /** What each check is good for, in the catalogue's order. */
     public List<CheckKills> checks() {
         return reference.allItems().stream()

@@ -51,6 +51,10 @@ public final class MatrixJson {
         result.lost().forEach((item, points) -> lost.put(item.id(), points.value()));
         ArrayNode killedBy = mutant.putArray("killedBy");
         result.killedBy().forEach(killedBy::add);
+        result.first().ifPresent(first -> {
+            ObjectNode failure = mutant.putObject("firstFailure").put("item", first.item());
+            first.rule().ifPresent(rule -> failure.put("rule", rule));
+        });
         return mutant;
     }
 }

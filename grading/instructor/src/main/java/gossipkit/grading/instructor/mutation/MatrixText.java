@@ -40,6 +40,9 @@ public final class MatrixText {
         text.append("  kills  check, and the mutants that only this check kills\n");
         matrix.checks().forEach(check -> text.append(line(check, paint)));
         text.append("\n");
+        text.append("  first failure names the mutant's rule: " + matrix.firstFailures() + "\n");
+        matrix.misleading()
+                .forEach(result -> text.append("    " + result.mutant().id() + " " + result.firstFailureText() + "\n"));
         return text.append(summary(matrix, paint)).toString();
     }
 

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param bonus the best bonus that it got with any seed; only of mutants of the bonus
  * @param lost the items that it lost points at with some seed, in their order, and the most that it lost there
  * @param killedBy the ids of the checks that failed with every seed, in the catalogue's order
+ * @param first the first failure of its report with the first seed, if it has one
  */
 public record MutantResult(
         KnownMutant mutant,
@@ -25,12 +26,24 @@ public record MutantResult(
         Points score,
         Optional<Points> bonus,
         Map<Item, Points> lost,
-        List<String> killedBy) {
+        List<String> killedBy,
+        Optional<FirstFailure> first) {
 
     /** Copies the collections. */
     public MutantResult {
         lost = Collections.unmodifiableMap(new TreeMap<>(lost));
         killedBy = List.copyOf(killedBy);
+    }
+
+    /** One without a first failure. */
+    public MutantResult(
+            KnownMutant mutant,
+            Status status,
+            Points score,
+            Optional<Points> bonus,
+            Map<Item, Points> lost,
+            List<String> killedBy) {
+        this(mutant, status, score, bonus, lost, killedBy, Optional.empty());
     }
 
     /** What can become of a mutant. */
@@ -53,5 +66,17 @@ public record MutantResult(
         return status == Status.KILLED
                 && (!mutant.bonus() || lost.keySet().stream().allMatch(Item::bonus))
                 && killedBy.stream().anyMatch(check -> check.startsWith(mutant.declared() + "."));
+    }
+
+    /** Whether its first failure names the rule in its header. */
+    public boolean leadsToItsRule() {
+        return first.flatMap(FirstFailure::rule).filter(mutant.rule()::equals).isPresent();
+    }
+
+    /** {@code breaks M1, but its first failure names P4 in ping_ack}. */
+    public String firstFailureText() {
+        return "breaks " + mutant.rule()
+                + first.map(failure -> ", but its first failure names " + failure)
+                        .orElse(", but has no failure");
     }
 }

@@ -108,7 +108,8 @@ public final class MutantRun {
             Optional<Points> bonus =
                     Optional.of(best(reports, GradeReport::bonus)).filter(points -> mutant.bonus());
             Points score = best(reports, GradeReport::score);
-            return new MutantResult(mutant, status(reports), score, bonus, lost(reports), killers(reports));
+            Optional<FirstFailure> first = reports.get(0).firstFailure().map(FirstFailure::of);
+            return new MutantResult(mutant, status(reports), score, bonus, lost(reports), killers(reports), first);
         } catch (Ungradable why) {
             if (why.verdict() != Verdict.NOT_COMPILED) {
                 throw why.asFault();

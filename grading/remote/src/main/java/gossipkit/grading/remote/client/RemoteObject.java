@@ -28,6 +28,7 @@ public final class RemoteObject implements InvocationHandler {
     private final Contract contract;
     private final String name;
     private final InstantSource clock;
+    private boolean shortcuts = true;
     private boolean viewAsked;
     private Result<Object> view;
     private long viewAsOf;
@@ -63,13 +64,19 @@ public final class RemoteObject implements InvocationHandler {
         call(call, () -> constructorCall, request -> contract.writeNew(request, arguments), answer -> null);
     }
 
+    /** From now on the view is fetched exactly when it is asked for, so that each call prints what it prints at home. */
+    public RemoteObject callByCall() {
+        shortcuts = false;
+        return this;
+    }
+
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) {
         if (ObjectMethods.have(method)) {
             return ObjectMethods.answer(proxy, name, method, arguments);
         }
         Operation operation = contract.operation(method);
-        if (operation != contract.view()) {
+        if (operation != contract.view() || !shortcuts) {
             return call(operation, arguments);
         }
         viewAsked = true;

@@ -5,6 +5,9 @@ import java.lang.reflect.Method;
 /** How calls are named in messages. */
 public final class CallName {
 
+    /** The name of an object whose constructor takes none. */
+    public static final String NAMELESS = "the member";
+
     private CallName() {}
 
     /** {@code tick()}, {@code handleMessage(Ping)}, {@code write(...)}. */
@@ -24,7 +27,7 @@ public final class CallName {
 
     /** What an object is called: by the first argument of its constructor, unless that is a record of settings. */
     public static String nameOf(Object... arguments) {
-        String name = arguments.length == 0 ? "it" : String.valueOf(arguments[0]);
-        return arguments.length > 0 && name.startsWith(arguments[0].getClass().getSimpleName() + "[") ? "it" : name;
+        String name = arguments.length == 0 ? NAMELESS : String.valueOf(arguments[0]);
+        return arguments.length > 0 && name.startsWith(arguments[0].getClass().getSimpleName() + "[") ? NAMELESS : name;
     }
 }

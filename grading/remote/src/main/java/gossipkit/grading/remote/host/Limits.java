@@ -34,6 +34,9 @@ public final class Limits {
     /** How much of what a submission prints is kept. */
     public static final int PRINTED_BYTES = 20_000;
 
+    /** After that, how much of what each call prints is kept: a failure shows it beside the call. */
+    public static final int PRINTED_BYTES_OF_CALL = 2_000;
+
     /** How many source files there may be. */
     public static final int SOURCE_FILES = 200;
 

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 public final class Printed extends OutputStream {
 
     private final ByteArrayOutputStream recent = new ByteArrayOutputStream();
-    private int taken;
+    private long taken;
 
     /** Takes the place of both standard streams. */
     public static Printed install() {
@@ -22,7 +22,7 @@ public final class Printed extends OutputStream {
 
     @Override
     public synchronized void write(int b) {
-        if (taken < Limits.PRINTED_BYTES) {
+        if (room() > 0) {
             taken++;
             recent.write(b);
         }
@@ -30,11 +30,15 @@ public final class Printed extends OutputStream {
 
     @Override
     public synchronized void write(byte[] bytes, int from, int length) {
-        int room = Math.min(length, Limits.PRINTED_BYTES - taken);
+        int room = Math.min(length, room());
         if (room > 0) {
             taken += room;
             recent.write(bytes, from, room);
         }
+    }
+
+    private int room() {
+        return (int) Math.max(Limits.PRINTED_BYTES - taken, Limits.PRINTED_BYTES_OF_CALL - recent.size());
     }
 
     /** What was printed since this was last asked. */

@@ -11,7 +11,7 @@ class CallNameTest {
     @Test
     void anObjectIsCalledByItsNameAndNotByItsSettings() {
         assertThat(CallName.nameOf(new MemberId("node1"), 7)).isEqualTo("node1");
-        assertThat(CallName.nameOf(RumourSettings.defaults(), 7)).isEqualTo("it");
-        assertThat(CallName.nameOf()).isEqualTo("it");
+        assertThat(CallName.nameOf(RumourSettings.defaults(), 7)).isEqualTo("the member");
+        assertThat(CallName.nameOf()).isEqualTo("the member");
     }
 }

@@ -1,8 +1,8 @@
 package gossipkit.grading.report.html;
 
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
@@ -27,7 +27,7 @@ import java.util.Optional;
 public record ReportPage(GradeReport report, String subject, int hintSteps, List<String> feedback) {
 
     /** So much of a failure is told where it is folded. */
-    public static final int BRIEF_CHARS_MAX = 160;
+    public static final int BRIEF_CHARS_MAX = 400;
 
     /** The whole page. */
     public String html() {
@@ -37,7 +37,8 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, List
     /** What the layout needs to know. */
     public Page page() {
         String title = isGraded() ? report.score() + " of " + report.maxScore() : result();
-        return Page.of(title + " - " + report.subject()).withStyle(Asset.text("report.css"));
+        return Page.of(title + " - " + report.subject())
+                .withStyle(Asset.text("report.css") + Asset.text("failure.css"));
     }
 
     /** Whether there is a grade. */
@@ -90,25 +91,19 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, List
 
     /** The items in the rubric's order. */
     public List<ItemView> items() {
-        Optional<Item> worst = worst().map(ItemReport::item);
-        return report.items().stream()
-                .map(item -> new ItemView(item, this, worst.equals(Optional.of(item.item()))))
-                .toList();
+        return views(report.items());
     }
 
     /** The items of the bonus, if there is something in it. */
     public List<ItemView> bonusItems() {
-        return report.bonusItems().stream()
-                .map(item -> new ItemView(item, this, false))
-                .toList();
+        return views(report.bonusItems());
     }
 
-    /** The item that cost most, of those with a failure to read. */
-    public Optional<ItemReport> worst() {
-        List<ItemReport> graded = isGraded() ? report.items() : List.of();
-        return ItemReport.worstFirst(graded).stream()
-                .filter(item -> !item.writtenFailures().isEmpty())
-                .findFirst();
+    private List<ItemView> views(List<ItemReport> items) {
+        Optional<ItemReport> first = report.firstFailure().map(FailureGroup::item);
+        return items.stream()
+                .map(item -> new ItemView(item, this, first.equals(Optional.of(item))))
+                .toList();
     }
 
     /** Each TODO at which checks stop, with their number. */

@@ -2,6 +2,7 @@ package gossipkit.grading.report.platform;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.report.text.FailureText;
@@ -14,14 +15,14 @@ import java.util.List;
 
 /**
  * {@code report.md}, for the summary of a GitHub job: the items as a table, what there is to say of the whole, the
- * bonus if there is something in it, then each failure in full. All that a submission says is in fenced code.
+ * bonus if there is something in it, then the first failure, and the others folded. All that a submission says is in fenced code.
  */
 final class MarkdownReport {
 
     /** Above 1,024 KiB, GitHub drops the whole summary; there may be others in the same job. */
     static final int BYTES_MAX = 900 * 1024;
 
-    private static final int NOTE_BYTES_MAX = 200;
+    private static final int NOTE_BYTES_MAX = 300;
     private static final String FENCE = "```";
     private static final String NO_FENCE = "'''";
 
@@ -81,18 +82,22 @@ final class MarkdownReport {
     private void writeFailures() {
         int taken = text.toString().getBytes(StandardCharsets.UTF_8).length;
         Room room = new Room(BYTES_MAX - NOTE_BYTES_MAX - taken);
-        ItemReport.worstFirst(report.allItems()).forEach(item -> writeFailures(item, room));
+        List<CheckReport> checks = FailureGroup.checksOf(report.failureGroups());
+        if (!checks.isEmpty()) {
+            write("\n## First failure\n\n" + fenced(failures.full(checks.get(0))), room);
+        }
+        if (checks.size() > 1) {
+            line("\n<details><summary>Other failures, which may follow from the first: " + (checks.size() - 1)
+                    + "</summary>");
+            checks.stream().skip(1).forEach(check -> write("\n" + fenced(failures.full(check)), room));
+            line("\n</details>");
+        }
         text.append(room.note());
     }
 
-    private void writeFailures(ItemReport item, Room room) {
-        String heading = "\n## `" + item.item().id() + "`: " + item.remark() + "\n";
-        for (CheckReport check : item.writtenFailures()) {
-            String section = heading + "\n" + fenced(failures.full(check));
-            if (room.take(section)) {
-                text.append(section);
-                heading = "";
-            }
+    private void write(String section, Room room) {
+        if (room.take(section)) {
+            text.append(section);
         }
     }
 

@@ -1,19 +1,22 @@
 package gossipkit.grading.report.text;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.ShellWord;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.FailureGroup;
+import gossipkit.grading.core.result.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** One check that did not pass: in full, or in short. */
 public final class FailureText {
 
     private static final int LINE_CHARS_MAX = 120;
-    private static final int REASON_CHARS_MIN = 30;
+    private static final int REPEATS_MAX = 4;
     private static final int COLUMNS_MIN = 20;
-    private static final String REASON_INDENT = "    ";
 
     private final Paint paint;
     private final String subject;
@@ -44,6 +47,7 @@ public final class FailureText {
         check.message()
                 .ifPresent(message -> message.parts()
                         .forEach(part -> lines.addAll(Labelled.lines(part.label(), part.text(), columns))));
+        check.state().ifPresent(table -> lines.addAll(StateText.lines(table, columns)));
         lines.addAll(drawing(check));
         List<String> hints = check.hints(hintSteps);
         for (int i = 0; i < hints.size(); i++) {
@@ -93,19 +97,35 @@ public final class FailureText {
         return "  " + paint.strong(check.id()) + "  " + paint.bad(word(check)) + essential;
     }
 
-    /** Its name, and what was expected and found: in one line, or in a second one if there is no room for it. */
+    /** Its name, and what was expected and found: in one line, or in several if nothing else would show all of it. */
     public String brief(CheckReport check) {
-        String reason = reason(check, LINE_CHARS_MAX - REASON_INDENT.length());
-        boolean fits = name(check).length() + reason.length() <= LINE_CHARS_MAX;
-        return fits ? name(check) + reason : name(check).replaceFirst(": $", "\n") + REASON_INDENT + reason;
+        String line = name(check) + reason(check, Harmless.CHARS_MAX);
+        if (line.length() <= LINE_CHARS_MAX) {
+            return line;
+        }
+        Optional<Message> message = check.message();
+        List<String> lines = new ArrayList<>(List.of("  " + check.id() + "  " + word(check)
+                + message.flatMap(Message::rule).map(rule -> ": " + rule).orElse("")));
+        message.map(Message::parts).orElse(List.of()).stream()
+                .filter(part -> !part.label().startsWith("rule"))
+                .forEach(part -> lines.addAll(Labelled.lines(
+                        part.label(), part.text().lines().findFirst().orElse(""), columns)));
+        return String.join("\n", lines);
     }
 
-    /** The same in one line, whatever has to be left out. */
-    public String inOneLine(CheckReport check) {
-        return name(check)
-                + reason(
-                        check,
-                        Math.max(REASON_CHARS_MIN, LINE_CHARS_MAX - name(check).length()));
+    /** The other checks that fail for the same cause, by name; no line if there are none. */
+    public List<String> repeats(FailureGroup group) {
+        String names =
+                group.repeats().stream().limit(REPEATS_MAX).map(CheckReport::id).collect(Collectors.joining(", "));
+        String rest = group.repeats().size() > REPEATS_MAX ? ", ..." : "";
+        return group.repeatsInWords()
+                .map(words -> Labelled.lines("also", words + ": " + names + rest, columns))
+                .orElse(List.of());
+    }
+
+    /** How to get a failure in full that is only shown in short. */
+    public String howToUnfold() {
+        return paint.weak("  to see one in full: grading/kit replay CHECK " + ShellWord.of(subject));
     }
 
     private static String name(CheckReport check) {

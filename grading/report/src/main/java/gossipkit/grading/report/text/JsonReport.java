@@ -102,7 +102,8 @@ public final class JsonReport {
         putIfPresent(check, "message", report.message().map(Message::text));
         putIfPresent(check, "hint", report.hints().stream().findFirst());
         putIfPresent(check, "replay", report.replay());
-        putIfPresent(check, "trace", report.diagram().map(Diagram::text));
+        putIfPresent(
+                check, "trace", report.diagram().map(Diagram::withoutPrinted).map(Diagram::text));
         return check;
     }
 

@@ -30,8 +30,13 @@ public final class Labelled {
         return lines;
     }
 
+    /** How many characters fit beside the label. */
+    static int room(int columns) {
+        return Math.max(LABEL_WIDTH, Math.min(WIDTH_MAX, columns) - INDENT - LABEL_WIDTH);
+    }
+
     private static List<String> wrapped(String text, int columns) {
-        int room = Math.max(LABEL_WIDTH, Math.min(WIDTH_MAX, columns) - INDENT - LABEL_WIDTH);
+        int room = room(columns);
         List<String> pieces = new ArrayList<>();
         String rest = text;
         while (rest.length() > room) {

@@ -2,14 +2,15 @@ package gossipkit.grading.report.text;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * What a learner reads: the result, the items, then the plainest failure of each item in full and the others in short,
- * what cost most first; the same of the bonus, if there is something in it; then what is not written yet, then the
- * score.
+ * What a learner reads: the result, the items, then the first failure in full and the others in short; the same of the
+ * bonus, if there is something in it; then what is not written yet, then the score.
  */
 public final class TextReport {
 
@@ -46,7 +47,7 @@ public final class TextReport {
         if (report.verdict() == Verdict.GRADED) {
             line("");
             text.append(new ItemTable(paint).lines(report.items()));
-            ItemReport.worstFirst(report.items()).forEach(this::failuresOf);
+            failuresOf(report.items());
             bonus(report.bonusItems());
         }
         return finish(report);
@@ -74,7 +75,7 @@ public final class TextReport {
             line("");
             line(paint.bad(NotGraded.text(report)));
         }
-        text.append(PrintedText.of(report.printed()));
+        text.append(PrintedText.of(report.printedElsewhere()));
         end(report);
         return text.toString();
     }
@@ -84,18 +85,27 @@ public final class TextReport {
             line("");
             line("  " + paint.strong("bonus"));
             text.append(new ItemTable(paint).lines(items));
-            items.forEach(this::failuresOf);
+            failuresOf(items);
         }
     }
 
-    private void failuresOf(ItemReport item) {
-        List<CheckReport> wrong = item.writtenFailures();
-        if (wrong.isEmpty()) {
+    private void failuresOf(List<ItemReport> items) {
+        List<FailureGroup> groups = FailureGroup.of(items);
+        if (groups.isEmpty()) {
             return;
         }
         line("");
-        text.append(failures.full(wrong.get(0)));
-        wrong.stream().skip(1).forEach(check -> line(failures.brief(check)));
+        text.append(failures.full(groups.get(0).first()));
+        failures.repeats(groups.get(0)).forEach(this::line);
+        if (groups.size() > 1) {
+            line("");
+            line("  " + paint.strong("Other failures") + ": they may follow from the first, so fix that one first");
+            for (FailureGroup group : groups.subList(1, groups.size())) {
+                line(failures.brief(group.first()));
+                failures.repeats(group).forEach(this::line);
+            }
+            line(failures.howToUnfold());
+        }
     }
 
     private void end(GradeReport report) {
@@ -105,8 +115,9 @@ public final class TextReport {
         if (report.verdict() == Verdict.GRADED && report.items().size() == 1) {
             line("  only the item " + report.items().get(0).item().id() + " was graded");
         }
-        List<CheckReport> inFull = report.allItems().stream()
-                .flatMap(item -> item.writtenFailures().stream().limit(1))
+        List<CheckReport> inFull = Stream.of(report.items(), report.bonusItems())
+                .flatMap(items -> FailureGroup.of(items).stream().limit(1))
+                .map(FailureGroup::first)
                 .toList();
         failures.furtherHints(inFull).ifPresent(this::line);
         report.bonusProblem()

@@ -79,7 +79,7 @@ class BonusInReportsTest {
         assertThat(files.get("report.md"))
                 .contains("\n## Bonus: 37.5 of 100\n")
                 .contains("\n| B2 | `piggyback_priority` | Expert | 12.5 | 25 | 1 of 2 checks failed |\n")
-                .contains("\n## `piggyback_priority`: 1 of 2 checks failed\n");
+                .contains("\n  piggyback_priority.crashed  CRASHED\n");
         assertThat(files.get("report.html"))
                 .contains("<h2 id=\"bonus\">Bonus</h2>", "<strong data-item=\"piggyback_priority\">12.5</strong>");
         assertThat(files.get("junit.xml"))

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.Node;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class MarkdownReportTest {
 
-    /** No HTML, no links, no pictures. */
+    /** No HTML but the fold, no links, no pictures. */
     private static final Set<String> ALLOWED = Set.of(
             "Document",
             "Heading",
@@ -58,6 +59,9 @@ class MarkdownReportTest {
         assertThat(code(markdown).get(1))
                 .startsWith("  refutation.failed  FAILED")
                 .contains("hint", "replay");
+        assertThat(markdown)
+                .containsSubsequence(
+                        "## First failure", "refutation.failed", "<details>", "refutation.crashed", "</details>");
     }
 
     @ParameterizedTest
@@ -79,7 +83,9 @@ class MarkdownReportTest {
             String markdown = MarkdownReport.of(report, "exercise'`[x](y)<b>", 1);
             assertThat(code(markdown)).anyMatch(text -> text.contains("<script>hostile()</script>"));
             assertThat(nodes(markdown))
-                    .allMatch(node -> ALLOWED.contains(node.getClass().getSimpleName()));
+                    .allMatch(node -> node instanceof HtmlBlock html
+                            ? html.getLiteral().matches("<details><summary>[\\w ,:]+</summary>|</details>")
+                            : ALLOWED.contains(node.getClass().getSimpleName()));
             assertThat(nodes(markdown).stream().filter(Text.class::isInstance).map(node -> ((Text) node).getLiteral()))
                     .noneMatch(text -> text.contains("hostile") || text.contains("77.7"));
         }

@@ -83,29 +83,41 @@ class ReportTest {
     }
 
     @Test
-    void theShortestFailureOfOneMemberIsToldInFullUnlessTheEssentialOneFails() {
+    void ofOneRuleTheShortestRunOfOneMemberIsToldUnlessTheEssentialOneFails() {
         CheckReport cluster = drawn("leave.cluster", false, false, "a");
         CheckReport far = drawn("leave.far", false, true, "a", "b", "c");
         CheckReport near = drawn("leave.near", false, true, "a", "b");
-        CheckReport silent = check("leave.silent", false, Outcome.FAILED, Messages.found("nothing"));
         CheckReport essential = drawn("leave.essential", true, false, "a", "b", "c", "d");
 
-        assertThat(ids(cluster, far, silent, near))
-                .containsExactly("leave.near", "leave.far", "leave.cluster", "leave.silent");
-        assertThat(ids(near, essential)).containsExactly("leave.essential", "leave.near");
+        assertThat(ids(cluster, far, near)).containsExactly("leave.near");
+        assertThat(ids(near, essential)).containsExactly("leave.essential");
     }
 
     @Test
-    void whatCostMostIsToldFirst() {
-        ItemReport little = new ItemReport(Swim.item("ping_ack"), Points.of(9), List.of(failed("ping_ack.a")));
-        ItemReport most = new ItemReport(Swim.item("leave"), Points.ZERO, List.of(failed("leave.b")));
+    void theRuleThatBreaksAfterTheFewestCallsIsToldFirstAndTheRestIsFolded() {
+        GradeReport report = report(
+                new ItemReport(Swim.item("ping_ack"), Points.of(2), List.of(broken("ping_ack.a", "P4", 40))),
+                new ItemReport(Swim.item("leave"), Points.of(2), List.of(broken("leave.b", "M1", 3))),
+                new ItemReport(Swim.item("refutation"), Points.of(14), List.of(broken("refutation.c", "M1", 90))));
 
-        assertThat(ids(little, most)).containsExactly("leave.b", "ping_ack.a");
-        assertThat(new ReportPage(report(little, most), "exercise", 1, List.of())
-                        .worst()
-                        .orElseThrow()
-                        .item())
-                .isEqualTo(Swim.item("leave"));
+        assertThat(TextReport.of(report, Paint.PLAIN, "exercise", 1))
+                .containsSubsequence("  refutation.c  FAILED\n    rule M1", """
+                            also      1 more check fails on rule M1: leave.b
+
+                          Other failures: they may follow from the first, so fix that one first
+                          ping_ack.a  FAILED: P4, expected one, found another
+                          to see one in full: grading/kit replay CHECK exercise
+                        """);
+        assertThat(new ReportPage(report, "exercise", 1, List.of()).html())
+                .containsSubsequence("What broke first", "#refutation.c", "1 more check fails on rule M1");
+    }
+
+    @Test
+    void aTaskThatIsNotBegunNeedNotThrowToKeepTheOrder() {
+        ItemReport begun = new ItemReport(Swim.item("ping_ack"), Points.of(9), List.of(broken("ping_ack.a", "P4", 40)));
+        ItemReport later = new ItemReport(Swim.item("leave"), Points.ZERO, List.of(drawn("leave.b", true, true, "a")));
+
+        assertThat(ids(begun, later)).containsExactly("ping_ack.a", "leave.b");
     }
 
     @Test
@@ -123,7 +135,8 @@ class ReportTest {
         ItemReport item = new ItemReport(Swim.item("leave"), Points.ZERO, List.of(failed("leave.a"), brief));
 
         assertThat(TextReport.of(report(item), Paint.PLAIN, "exercise", 1).lines())
-                .anyMatch(line -> line.startsWith("    L1, expected something") && line.endsWith("..., found 7"))
+                .contains("  leave.b  FAILED: L1", "    found     7")
+                .anyMatch(line -> line.endsWith("or more"))
                 .allMatch(line -> line.length() <= 120);
     }
 
@@ -141,6 +154,15 @@ class ReportTest {
 
     private static String next(ItemReport... items) {
         return TextReport.of(report(items), Paint.PLAIN, "exercise", 1).replaceAll("(?s).*\n  Next: (.*?)\n.*", "$1");
+    }
+
+    private static CheckReport broken(String id, String rule, int calls) {
+        Message message = Messages.broken(Swim.rule(rule), "one", "another");
+        return check(
+                id,
+                false,
+                Outcome.FAILED,
+                new Message(message.rule(), message.failure().after(calls)));
     }
 
     private static CheckReport failed(String id) {
@@ -180,7 +202,7 @@ class ReportTest {
                 List.of(Swim.rule("L1")),
                 Outcome.FAILED,
                 List.of(Swim.rule("L1")),
-                Optional.of(Messages.found("nothing")),
+                Optional.of(broken(id, "L1", 1).message().orElseThrow()),
                 List.of(),
                 Optional.empty(),
                 Optional.of(Diagrams.of(diagram)),

@@ -1,0 +1,62 @@
+package gossipkit.grading.core.diagram;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.ShortHashes;
+import gossipkit.tests.story.Names;
+import gossipkit.tests.story.Story;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The steps of a run as a list, with what the subject printed between them. Unlike a {@link Diagram}, it leaves out
+ * only the beginning of a very long run.
+ *
+ * @param unit what the numbers of time count
+ * @param leftOut how many earlier steps are not listed
+ * @param lines oldest first
+ */
+public record RunLog(String unit, long leftOut, List<Line> lines) {
+
+    private static final int STEPS_MAX = 2_000;
+
+    /**
+     * A step, or a printed line. Its text is safe to print.
+     *
+     * @param member who acts, or nothing
+     * @param last whether the run ended with this step
+     */
+    public record Line(long at, String member, String text, boolean printed, boolean last) {}
+
+    /** The log of that run. */
+    public static RunLog of(Story story, List<Print> prints) {
+        List<Row> all = RowReader.rows(story, 0);
+        int first = Math.max(0, all.size() - STEPS_MAX);
+        Map<Integer, List<PrintedLine>> printed = prints.stream()
+                .flatMap(print -> print.lines(story, all).stream())
+                .collect(Collectors.groupingBy(PrintedLine::rowsBefore));
+        List<Line> lines = new ArrayList<>();
+        for (int row = first; row <= all.size(); row++) {
+            printed.getOrDefault(row, List.of())
+                    .forEach(line -> lines.add(new Line(line.at(), "", line.text(), true, false)));
+            if (row < all.size()) {
+                lines.add(step(all.get(row), row == all.size() - 1));
+            }
+        }
+        return new RunLog(story.unit(), first + story.earlier(), lines);
+    }
+
+    private static Line step(Row row, boolean last) {
+        String sent = row.arrow()
+                .filter(arrow -> !arrow.isToItself())
+                .map(arrow -> arrow.label() + " to " + (arrow.to().isEmpty() ? "nobody" : Names.of(arrow.to())))
+                .orElse("");
+        String text = ShortHashes.in(Row.joined(sent, row.text(List.copyOf(row.members()))));
+        return new Line(row.at(), safe(row.member().orElse("")), safe(text), false, last);
+    }
+
+    private static String safe(String text) {
+        return Harmless.part(text, Diagram.CHARS_MAX);
+    }
+}

@@ -1,0 +1,100 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.diagram.Print;
+import gossipkit.grading.core.result.StateTable;
+import gossipkit.grading.remote.host.CallName;
+import gossipkit.tests.Holdings;
+import gossipkit.tests.Run;
+import gossipkit.tests.Subject;
+import gossipkit.tests.story.Moment;
+import gossipkit.tests.story.Story;
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Takes down a run that is repeated for a reader: its calls, what each printed, and what the member held at the end. */
+final class RunRecorder implements AutoCloseable {
+
+    private static final int PRINTS_MAX = 500;
+
+    private final CallStory calls = new CallStory();
+    private final PrintTap tap = new PrintTap();
+    private final Deque<Taken> prints = new ArrayDeque<>();
+
+    /** @param run a check may begin several, and only the last one is shown */
+    private record Taken(Run run, Supplier<Moment> moment, String object, String call, String text) {}
+
+    RunRecorder() {
+        Holdings.takeOffer();
+    }
+
+    /** A constructor has returned, or thrown. */
+    void made(String object, String call) {
+        Holdings.takeOffer();
+        calls.made(object);
+        takePrinted(object, call);
+    }
+
+    /** A call has returned that result, or thrown it. */
+    void called(String object, Method method, Object[] arguments, Object result) {
+        calls.add(object, method, arguments, result);
+        takePrinted(object, CallName.of(method, arguments));
+    }
+
+    private void takePrinted(String object, String call) {
+        String text = tap.takeRecent();
+        if (!text.isBlank()) {
+            if (prints.size() == PRINTS_MAX) {
+                prints.removeFirst();
+            }
+            prints.add(new Taken(run(), run().bookmark(), object, call, text));
+        }
+    }
+
+    private Run run() {
+        return Subject.lastRun().orElse(calls);
+    }
+
+    /** What has happened. The subject's results are asked for their text, so only a guarded thread may call it. */
+    Run finish() {
+        if (run() != calls) {
+            return run();
+        }
+        Story story = calls.story();
+        return () -> story;
+    }
+
+    /** What the last calls of that run have printed. */
+    List<Print> prints() {
+        return prints.stream()
+                .filter(taken -> taken.run() == run())
+                .map(taken -> new Print(
+                        taken.moment().get(),
+                        Optional.of(taken.object()).filter(name -> !name.equals(CallName.NAMELESS)),
+                        taken.call(),
+                        taken.text()))
+                .filter(print -> print.moment().events() >= 0)
+                .toList();
+    }
+
+    /** What the lab offers to show of the member. This calls the member, so ask it last. */
+    Optional<StateTable> state() {
+        try {
+            return Holdings.takeOffer().map(Supplier::get).flatMap(StateTable::of);
+        } catch (GraderFault fault) {
+            throw fault;
+        } catch (Throwable unanswered) {
+            // The class may throw in a view that is not written yet. Its failure stands without the table.
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        tap.close();
+    }
+}

@@ -1,0 +1,72 @@
+package gossipkit.grading.core.result;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.tests.Holdings;
+import gossipkit.tests.story.Names;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What a member held when a check failed, beside what it should have held. All text in it is safe to print.
+ *
+ * @param member whose state it is
+ * @param compared whether a model has said what it should hold
+ * @param entries the few that matter most: those that differ come first
+ * @param more how many are left out, in words; empty if none is
+ */
+public record StateTable(String member, boolean compared, List<Entry> entries, String more) {
+
+    private static final int ENTRIES_MAX = 6;
+    private static final int CHARS_MAX = 200;
+    private static final String NOTHING = "-";
+
+    /** One thing that the member holds or should hold, or one timer. */
+    public record Entry(String name, String held, String expected, String note, boolean differs) {}
+
+    /** The table of those holdings; empty if there is nothing to show. */
+    public static Optional<StateTable> of(Holdings holdings) {
+        Map<String, String> held = holdings.held();
+        Map<String, String> expected = holdings.expected().orElse(held);
+        Predicate<String> differs = name -> !Objects.equals(held.get(name), expected.get(name));
+        List<String> names = Stream.of(held, expected, holdings.notes())
+                .flatMap(map -> map.keySet().stream())
+                .distinct()
+                .sorted(Comparator.comparing((String name) -> !differs.test(name))
+                        .thenComparing(name -> !holdings.notes().containsKey(name))
+                        .thenComparing(Names.BY_NAME))
+                .toList();
+        List<Entry> entries = names.stream()
+                .limit(ENTRIES_MAX)
+                .map(name -> entry(
+                        name,
+                        held.get(name),
+                        expected.get(name),
+                        holdings.notes().getOrDefault(name, "")))
+                .toList();
+        int rest = names.size() - entries.size();
+        long wrong = names.stream().skip(ENTRIES_MAX).filter(differs).count();
+        String more = rest == 0 ? "" : "and " + rest + " more" + (wrong == 0 ? "" : ", " + wrong + " of them wrong");
+        return Optional.of(new StateTable(
+                        safe(holdings.member()), holdings.expected().isPresent(), entries, more))
+                .filter(table -> !entries.isEmpty());
+    }
+
+    private static Entry entry(String name, String held, String expected, String note) {
+        if (Objects.equals(held, expected)) {
+            String both = held == null ? "" : safe(held);
+            return new Entry(safe(name), both, both, safe(note), false);
+        }
+        Mismatch texts = Mismatch.of(expected == null ? NOTHING : expected, held == null ? NOTHING : held)
+                .within(CHARS_MAX, CHARS_MAX);
+        return new Entry(safe(name), safe(texts.found()), safe(texts.expected()), safe(note), true);
+    }
+
+    private static String safe(String text) {
+        return Harmless.part(text, CHARS_MAX);
+    }
+}

@@ -1,0 +1,35 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.cluster.output.AnimationPage;
+import gossipkit.grading.cluster.simulation.Recording;
+import gossipkit.grading.cluster.simulation.SimulatedLabs;
+import gossipkit.grading.core.diagram.Diagram;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.report.html.ReplayPage;
+import gossipkit.tests.TracedRun;
+import java.util.List;
+
+/** Chooses the page of {@code kit replay --html}: the run of a cluster is played, any other is listed step by step. */
+final class ReplayHtml {
+
+    private ReplayHtml() {}
+
+    /** @param subject the subject as the user has typed it */
+    static String of(String subject, CheckResult result, boolean seedIsHidden, int hintSteps) {
+        CheckReport full = CheckReport.of(result);
+        ReplayPage page = ReplayPage.of(subject, result, seedIsHidden ? full.withoutSeed() : full, hintSteps);
+        Lab lab = result.check().lab();
+        if (lab.simulation().isEmpty()
+                || full.alone()
+                || full.diagram().isEmpty()
+                || !(result.run().orElseThrow() instanceof TracedRun run)) {
+            return page.html();
+        }
+        List<String> notes = Recording.notes(run.trace()).stream()
+                .map(note -> seedIsHidden ? Diagram.withoutSeed(note) : note)
+                .toList();
+        return AnimationPage.of(page, SimulatedLabs.of(lab), run.trace(), notes);
+    }
+}

@@ -1,0 +1,51 @@
+package gossipkit.grading.report.html;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.diagram.RunLog;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.report.text.FailureText;
+import java.util.Optional;
+
+/**
+ * The page of one run of a check: the rule and the failure, every step, and the run as a diagram.
+ *
+ * @param title what it is a run of, safe to print
+ * @param check what came of the run
+ * @param log its steps; empty if none was recorded
+ * @param hintSteps how many of the check's hints to show
+ */
+public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, int hintSteps) {
+
+    /**
+     * The page of that result.
+     *
+     * @param check the same result, as its readers may see it
+     */
+    public static ReplayPage of(String subject, CheckResult result, CheckReport check, int hintSteps) {
+        Optional<RunLog> log = result.run()
+                .map(run -> RunLog.of(run.story(), result.prints()))
+                .filter(steps -> !steps.lines().isEmpty());
+        return new ReplayPage(Harmless.line(subject + ": " + check.id(), Harmless.CHARS_MAX), check, log, hintSteps);
+    }
+
+    /** The whole page. */
+    public String html() {
+        return Templates.fill("report/replay.jte", this);
+    }
+
+    /** What the layout needs to know. */
+    public Page page() {
+        return addTo(Page.of(title).withStyle(Asset.text("report.css")));
+    }
+
+    /** That page, with what it takes to show the failure and the steps on it. */
+    public Page addTo(Page page) {
+        return page.withStyle(Asset.text("failure.css")).withScript(Asset.text("replay.js"));
+    }
+
+    /** What came of the run, in a few words. */
+    public String verdict() {
+        return check.passed() ? "PASSED: no rule is broken" : FailureText.word(check);
+    }
+}

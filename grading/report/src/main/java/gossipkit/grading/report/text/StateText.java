@@ -1,0 +1,65 @@
+package gossipkit.grading.report.text;
+
+import gossipkit.grading.core.result.StateTable;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a member holds beside what it should hold, as lines under a failure. A {@code !} marks what differs. */
+final class StateText {
+
+    private static final String LABEL = "state";
+    private static final String BETWEEN = "   ";
+
+    private StateText() {}
+
+    /** A table; or a sentence for each entry, if the table is too wide for so many columns. */
+    static List<String> lines(StateTable table, int columns) {
+        List<String> rows = aligned(table);
+        boolean fits = rows.stream().allMatch(row -> row.length() <= Labelled.room(columns));
+        List<String> lines = new ArrayList<>(fits ? rows : sentences(table));
+        if (!table.more().isEmpty()) {
+            lines.add("  " + table.more());
+        }
+        return Labelled.lines(LABEL, String.join("\n", lines), columns);
+    }
+
+    private static List<String> aligned(StateTable table) {
+        List<List<String>> cells = new ArrayList<>();
+        cells.add(List.of("", table.member() + " holds", table.compared() ? "should hold" : "", ""));
+        table.entries()
+                .forEach(entry -> cells.add(
+                        List.of(marked(entry), entry.held(), table.compared() ? entry.expected() : "", entry.note())));
+        return cells.stream().map(row -> padded(row, cells)).toList();
+    }
+
+    private static String padded(List<String> row, List<List<String>> all) {
+        StringBuilder line = new StringBuilder();
+        for (int column = 0; column < row.size(); column++) {
+            int index = column;
+            int width = all.stream()
+                    .mapToInt(cells -> cells.get(index).length())
+                    .max()
+                    .orElse(0);
+            if (width > 0) {
+                line.append(String.format("%-" + width + "s", row.get(column))).append(BETWEEN);
+            }
+        }
+        return line.toString().stripTrailing();
+    }
+
+    private static List<String> sentences(StateTable table) {
+        List<String> lines = new ArrayList<>(List.of(table.member() + " holds"));
+        for (StateTable.Entry entry : table.entries()) {
+            String note = entry.note().isEmpty() || entry.held().isEmpty() ? entry.note() : " (" + entry.note() + ")";
+            lines.add(marked(entry) + ": " + entry.held() + note);
+            if (entry.differs()) {
+                lines.add("    should hold: " + entry.expected());
+            }
+        }
+        return lines;
+    }
+
+    private static String marked(StateTable.Entry entry) {
+        return (entry.differs() ? "! " : "  ") + entry.name();
+    }
+}

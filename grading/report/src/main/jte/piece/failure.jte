@@ -1,0 +1,26 @@
+@import gossipkit.grading.core.result.CheckReport
+@import gossipkit.grading.core.result.Message
+@import java.util.List
+
+@param CheckReport check
+
+<dl class="parts">
+@for(var part : check.message().map(Message::parts).orElse(List.of()))
+<div class="part ${part.label().equals("found") ? "found" : ""}"><dt>${part.label()}</dt><dd class="quoted ${part.text().contains("\n") ? "mono" : ""}">${part.text()}</dd></div>
+@endfor
+@if(check.state().isPresent())
+!{var table = check.state().get();}
+<div class="part"><dt>state</dt><dd class="state"><table>
+<thead><tr><td></td><th scope="col"><span class="quoted">${table.member()}</span> holds</th>@if(table.compared())<th scope="col">should hold</th>@endif<td></td></tr></thead>
+<tbody>
+@for(var entry : table.entries())
+<tr class="${entry.differs() ? "differs" : ""}"><th scope="row" class="quoted">${entry.name()}</th><td class="quoted">${entry.held()}</td>@if(table.compared())<td class="quoted">${entry.expected()}</td>@endif<td class="soft quoted">${entry.note()}</td></tr>
+@endfor
+</tbody>
+</table>
+@if(!table.more().isEmpty())
+<p class="soft">${table.more()}</p>
+@endif
+</dd></div>
+@endif
+</dl>

@@ -1,0 +1,50 @@
+package gossipkit.tests;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * What one member holds, beside what the lab's model says that it should hold. A report shows it under a failure.
+ *
+ * @param member the member's name
+ * @param held a short text for each thing that it holds, by the thing's name
+ * @param expected the same for what it should hold; empty if no model watches it
+ * @param notes times that matter, such as {@code expires at 60000 ms}, by the name of a thing or of a timer
+ */
+public record Holdings(
+        String member, Map<String, String> held, Optional<Map<String, String>> expected, Map<String, String> notes) {
+
+    private static Supplier<Holdings> offered;
+
+    /** Of a member that a model watches. Where the rules allow several states, pass the member's own as expected. */
+    public static Holdings of(String member, Map<String, String> held, Map<String, String> expected) {
+        return new Holdings(member, held, Optional.of(expected), Map.of());
+    }
+
+    /** Of a member that no model watches. */
+    public static Holdings of(String member, Map<String, String> held) {
+        return new Holdings(member, held, Optional.empty(), Map.of());
+    }
+
+    /** The same with those notes. */
+    public Holdings withNotes(Map<String, String> times) {
+        return new Holdings(member, held, expected, times);
+    }
+
+    /**
+     * Says what to show if the check fails now. The offer ends with the next one, or when another member is made.
+     *
+     * @param holdings is called only after a failure, and may call the member
+     */
+    public static void offer(Supplier<Holdings> holdings) {
+        offered = holdings;
+    }
+
+    /** For the grader: returns the offer that stands, and ends it. */
+    public static Optional<Supplier<Holdings>> takeOffer() {
+        Optional<Supplier<Holdings>> offer = Optional.ofNullable(offered);
+        offered = null;
+        return offer;
+    }
+}

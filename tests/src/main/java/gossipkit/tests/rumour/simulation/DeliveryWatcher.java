@@ -1,0 +1,77 @@
+package gossipkit.tests.rumour.simulation;
+
+import gossipkit.rumour.RumourAction.Deliver;
+import gossipkit.rumour.Rumours;
+import gossipkit.sim.TraceEvent;
+import gossipkit.tests.simulation.Board;
+import gossipkit.tests.simulation.Members;
+import gossipkit.tests.simulation.Picture.Colour;
+import gossipkit.tests.simulation.Picture.MemberLook;
+import gossipkit.tests.simulation.Picture.Sign;
+import gossipkit.tests.simulation.Watcher;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Who has delivered none, some or all of the rumours of a run. It needs nothing but the trace. */
+final class DeliveryWatcher implements Watcher<Rumours> {
+
+    /** The looks of members, in the order of their numbers. */
+    static final List<MemberLook> LOOKS = List.of(
+            new MemberLook("has heard nothing", Sign.RING, Colour.LEFT, true, false),
+            new MemberLook("has heard some", Sign.QUESTION, Colour.SUSPECT, true, false),
+            new MemberLook("has heard all", Sign.DISC, Colour.RUNNING, true, true),
+            Members.PAUSED,
+            Members.CRASHED);
+
+    private static final int SOME = 1;
+    private static final int ALL = 2;
+
+    private final Members members;
+    private final Set<String> rumours = new HashSet<>();
+    private final Map<String, Set<String>> heard = new LinkedHashMap<>();
+    private OptionalLong newsMillis = OptionalLong.empty();
+
+    DeliveryWatcher(List<String> names, Board board) {
+        members = new Members(LOOKS, names, board);
+    }
+
+    @Override
+    public void accept(TraceEvent event) {
+        members.see(event);
+        if (event instanceof TraceEvent.Noted noted && noted.isRestart()) {
+            heard.remove(noted.member().orElseThrow());
+        } else if (event instanceof TraceEvent.Told told && told.action() instanceof Deliver deliver) {
+            heard.computeIfAbsent(told.member(), member -> new HashSet<>())
+                    .add(deliver.rumour().id());
+            if (rumours.add(deliver.rumour().id())) {
+                newsMillis = OptionalLong.of(told.atMillis());
+            }
+            heard.forEach((member, ids) ->
+                    members.become(told.atMillis(), members.numberOf(member), ids.equals(rumours) ? ALL : SOME));
+        }
+    }
+
+    @Override
+    public void passTo(long atMillis) {
+        members.passTo(atMillis);
+    }
+
+    @Override
+    public OptionalLong newsMillis() {
+        return newsMillis;
+    }
+
+    @Override
+    public int up() {
+        return members.up();
+    }
+
+    @Override
+    public int informed() {
+        return members.informed();
+    }
+}
