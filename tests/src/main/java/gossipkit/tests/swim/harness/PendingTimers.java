@@ -10,7 +10,7 @@ import java.util.PriorityQueue;
 public final class PendingTimers {
 
     /** Longer than any check waits. */
-    static final Duration FOR_EVER = Duration.ofDays(100_000);
+    public static final Duration FOR_EVER = Duration.ofDays(100_000);
 
     /** @param number tells the order of timers that are due at the same instant */
     public record Timer(Duration due, long number, String name) {}

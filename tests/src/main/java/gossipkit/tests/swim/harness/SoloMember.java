@@ -11,6 +11,7 @@ import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.swim.MembershipProtocol;
+import gossipkit.tests.Holdings;
 import gossipkit.tests.Subject;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +42,7 @@ public final class SoloMember {
     private final PendingTimers timers = new PendingTimers();
     private final SoloTrace trace;
     private final MembershipProtocol protocol;
+    private Supplier<Holdings> holdings = () -> ViewText.of(self().id(), allMembers());
     private Duration now = Duration.ZERO;
     private Optional<Duration> lastTick = Optional.empty();
 
@@ -135,6 +137,12 @@ public final class SoloMember {
     public void setClock(Duration sinceBirth) {
         now = sinceBirth;
         trace.lasts(now);
+    }
+
+    /** From now on a failure shows that of its state, and not its view alone. */
+    public void show(Supplier<Holdings> state) {
+        holdings = state;
+        Holdings.offer(state);
     }
 
     /** The timers that it waits for. */
@@ -306,6 +314,7 @@ public final class SoloMember {
     }
 
     <T> T guarded(String text, Supplier<T> call) {
+        Holdings.offer(holdings);
         try {
             return present(call.get());
         } catch (Exception | StackOverflowError thrown) {

@@ -37,6 +37,7 @@ final class WatchedMember {
         this.member = member;
         this.tickFirst = tickFirst;
         this.model = new Model(member.self(), member.config(), result(Actions.NONE), listener);
+        member.show(() -> model.holdings(member.allMembers()));
     }
 
     SoloMember member() {

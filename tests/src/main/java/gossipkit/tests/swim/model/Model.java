@@ -13,8 +13,11 @@ import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.Holdings;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
+import gossipkit.tests.swim.harness.PendingTimers;
+import gossipkit.tests.swim.harness.ViewText;
 import gossipkit.tests.swim.harness.Wording;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +28,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Judges the calls of one member. Its host must run each timer when it is due, and tick at most once in a period.
@@ -74,6 +79,28 @@ public final class Model {
     /** What the member must hold of that member now. */
     public Optional<Member> held(MemberId id) {
         return view.get(id);
+    }
+
+    /** That view beside the model's, with the times at which something is due. */
+    public Holdings holdings(List<Member> found) {
+        Map<String, String> notes = new HashMap<>();
+        List<Member> expected = view.all().stream().map(view::asItIsDue).toList();
+        for (Member member : expected) {
+            String note = Stream.of(probes.note(member.id()), suspicions.note(member.id()), retention(member))
+                    .flatMap(Optional::stream)
+                    .collect(Collectors.joining("; "));
+            if (!note.isEmpty()) {
+                notes.put(member.id().value(), note);
+            }
+        }
+        return ViewText.of(view.self().id(), found, expected).withNotes(notes);
+    }
+
+    private Optional<String> retention(Member member) {
+        return Optional.of(member)
+                .filter(gone -> !View.isActive(gone) && !view.isSelf(gone.id()))
+                .filter(gone -> config.deadRetention().compareTo(PendingTimers.FOR_EVER) < 0)
+                .map(gone -> "kept until " + ViewText.time(gone.lastUpdate().plus(config.deadRetention())));
     }
 
     /** The host has called {@code bootstrap}. */

@@ -8,6 +8,7 @@ import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
+import gossipkit.tests.swim.harness.ViewText;
 import gossipkit.tests.swim.harness.Wording;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -65,6 +66,15 @@ final class Probes {
                 probe.answered = true;
             }
         });
+    }
+
+    /** The times of the oldest open probe of that member, if there is one. */
+    Optional<String> note(MemberId id) {
+        return probes.values().stream()
+                .filter(probe -> !probe.answered && probe.target.id().equals(id))
+                .findFirst()
+                .map(probe -> "probe: timeout " + ViewText.time(probe.start.plus(config.probeTimeout())) + ", end "
+                        + ViewText.time(probe.start.plus(config.probeInterval())));
     }
 
     boolean isProbing(MemberId id) {
@@ -149,11 +159,15 @@ final class Probes {
             boolean alive = open && held(probe).orElseThrow().state() == MemberState.ALIVE;
             if (isTimedOut(probe, call)) {
                 probe.timeoutHandled = true;
+                if (alive && relayCandidates(probe).isEmpty()) {
+                    view.isOverdue(probe.target.id(), MemberState.SUSPECT);
+                }
                 if (alive || open && !relayCandidates(probe).isEmpty()) {
                     findings.add(blame(probe, Clause.P4), expectedRequests(probe), "nothing");
                 }
             }
             if (alive && probe.tickAfterPeriod) {
+                view.isOverdue(probe.target.id(), MemberState.SUSPECT);
                 findings.diverge(
                         blame(probe, Clause.P5),
                         probe.target.id() + " to be SUSPECT, since a period has passed without a valid Ack",

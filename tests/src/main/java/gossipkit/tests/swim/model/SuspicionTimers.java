@@ -6,6 +6,7 @@ import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.swim.Active;
+import gossipkit.tests.swim.harness.ViewText;
 import gossipkit.tests.swim.harness.Wording;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,10 +88,17 @@ final class SuspicionTimers {
                         .anyMatch(old -> old.isDue(call) && old.claim().equals(timer.claim()));
     }
 
+    /** When the suspicion of that member ends, if one runs. */
+    Optional<String> note(MemberId id) {
+        return Optional.ofNullable(running.get(id))
+                .map(timer -> "suspicion ends at " + ViewText.time(timer.start().plus(timer.delay())));
+    }
+
     /** T3: all timers that are due have run. */
     void judgeOverdue(Call call, Findings findings) {
         for (Timer timer : running.values()) {
             if (timer.isDue(call)) {
+                view.isOverdue(timer.claim().id(), MemberState.DEAD);
                 findings.diverge(
                         Clause.T3,
                         timer.claim().id() + " to be DEAD " + timer.delay().toMillis() + " ms after its suspicion",

@@ -27,6 +27,9 @@ final class View {
     /** Those that were DEAD or LEFT when first heard of, and of whom nothing newer is known (M4). */
     private final Set<MemberId> deadStrangers = new HashSet<>();
 
+    /** States that the member should have moved others to by now, and has not. */
+    private final Map<Member, MemberState> overdue = new HashMap<>();
+
     private int clusterSize = 1;
 
     View(Member self) {
@@ -73,6 +76,17 @@ final class View {
 
     boolean isDeadStranger(MemberId id) {
         return deadStrangers.contains(id);
+    }
+
+    /** What is held of that member now should have that state already. */
+    void isOverdue(MemberId id, MemberState state) {
+        overdue.put(members.get(id), state);
+    }
+
+    /** That member, in the state that it should have. */
+    Member asItIsDue(Member held) {
+        MemberState state = overdue.getOrDefault(held, held.state());
+        return new Member(held.id(), state, held.incarnation(), held.address(), held.metadata(), held.lastUpdate());
     }
 
     /** The number n of the rules. */
