@@ -3,6 +3,6 @@
 <div id="members" role="group" aria-label="Members: go from one to the next with the arrow keys, Enter pins"></div>
 <p class="clock"><strong id="clock" class="number">0.000 s</strong><span id="round" class="number"></span></p>
 <ul class="legend" id="legend-members" aria-label="What the members are"></ul>
-<ul class="legend" id="legend-view" aria-label="What this member believes about the others" hidden></ul>
+<ul class="legend" id="legend-view" aria-label="How this member sees the others" hidden></ul>
 <ul class="legend messages" id="legend-messages" aria-label="Messages"></ul>
 </section>

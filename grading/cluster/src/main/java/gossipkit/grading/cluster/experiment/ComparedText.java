@@ -11,8 +11,7 @@ public final class ComparedText {
     private static final String NOTES = """
 
             The median of %d seeds; in brackets, from 5 %% to 95 %% of them.
-            Rounds count from the last news until so many of the members knew it. In SWIM, the members are the news:
-            whenever one comes or goes, all others have to learn it.
+            Rounds count from the last news until so many of the members knew it.
             """;
 
     private ComparedText() {}

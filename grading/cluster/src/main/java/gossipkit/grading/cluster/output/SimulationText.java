@@ -85,7 +85,9 @@ public final class SimulationText {
         boolean watching = run.counts().swim().isPresent();
         String informed = watching ? "agree" : " know";
         String news = watching ? "what happened; suspected or believed dead at the end" : "what happened";
-        line(paint.weak(" round     time     up  " + informed + "  messages    lost  " + news));
+        boolean withNews =
+                run.counts().rounds().stream().anyMatch(round -> !news(round).isEmpty());
+        line(paint.weak(" round     time     up  " + informed + "  messages    lost" + (withNews ? "  " + news : "")));
         for (Round round : run.counts().rounds()) {
             line(String.format(
                             Locale.ROOT,
@@ -141,8 +143,10 @@ public final class SimulationText {
 
     private void statistics() {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("", "run", "theory"));
-        Statistics.of(run).forEach(one -> rows.add(List.of(one.title(), one.measuredText(), one.expectedText())));
+        List<Statistic> statistics = Statistics.of(run);
+        boolean withTheory = statistics.stream().anyMatch(one -> one.expected().isPresent());
+        rows.add(List.of("", "run", withTheory ? "theory" : ""));
+        statistics.forEach(one -> rows.add(List.of(one.title(), one.measuredText(), one.expectedText())));
         List<String> lines = new Columns(Set.of(1)).text(rows).lines().toList();
         line(paint.weak(" " + lines.get(0)));
         lines.subList(1, lines.size()).forEach(one -> line(" " + one));
