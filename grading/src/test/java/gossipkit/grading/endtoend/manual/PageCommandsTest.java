@@ -9,10 +9,6 @@ import gossipkit.grading.core.fixtures.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.commonmark.node.Code;
-import org.commonmark.node.FencedCodeBlock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,26 +21,25 @@ class PageCommandsTest {
 
     private static final Path KIT = Checkout.KIT.root();
     private static final Path README = KIT.resolve("README.md");
-    private static final Pattern COMMAND = Pattern.compile("grading/kit +([^#\n]*[^#\\s])");
 
     private final CommandLine kit = Kit.commandLine(Equipment.ofKit());
 
     @Test
     void everyCommandAndOptionOnAPageExists() throws IOException {
         for (Path page : Pages.of(KIT)) {
-            assertThat(commands(page)).as(page.toString()).allSatisfy(this::assertExists);
+            assertThat(Pages.commands(page)).as(page.toString()).allSatisfy(this::assertExists);
         }
     }
 
     @Test
     void thePageOfCommandsHasEveryCommandOfTheHelp() {
-        assertThat(commands(KIT.resolve("grading/docs/COMMANDS.md")))
+        assertThat(Pages.commands(KIT.resolve("grading/docs/COMMANDS.md")))
                 .extracting(words -> words.get(0))
                 .containsAll(kit.getHelp().subcommands().keySet());
     }
 
     static List<List<String>> readmeCommands() {
-        return commands(README);
+        return Pages.commands(README);
     }
 
     @ParameterizedTest
@@ -71,16 +66,5 @@ class PageCommandsTest {
                 assertThat(command.getCommandSpec().optionsMap().keySet()).contains(word);
             }
         }
-    }
-
-    /** The words after each {@code grading/kit} in the code of that page. */
-    private static List<List<String>> commands(Path page) {
-        Markdown text = Markdown.read(page);
-        return Stream.concat(
-                        text.all(Code.class).stream().map(Code::getLiteral),
-                        text.all(FencedCodeBlock.class).stream().map(FencedCodeBlock::getLiteral))
-                .flatMap(code -> COMMAND.matcher(code).results())
-                .map(command -> List.of(command.group(1).split(" +")))
-                .toList();
     }
 }

@@ -5,10 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.commonmark.node.Code;
+import org.commonmark.node.FencedCodeBlock;
 
 /** Finds the pages of the manual, in the repository or in a handout. */
 final class Pages {
+
+    private static final Pattern COMMAND = Pattern.compile("grading/kit +([^#\n]*[^#\\s])");
 
     private Pages() {}
 
@@ -24,5 +29,16 @@ final class Pages {
             }
         }
         return pages;
+    }
+
+    /** The words after each {@code grading/kit} in the code of that page. */
+    static List<List<String>> commands(Path page) {
+        Markdown text = Markdown.read(page);
+        return Stream.concat(
+                        text.all(Code.class).stream().map(Code::getLiteral),
+                        text.all(FencedCodeBlock.class).stream().map(FencedCodeBlock::getLiteral))
+                .flatMap(code -> COMMAND.matcher(code).results())
+                .map(command -> List.of(command.group(1).split(" +")))
+                .toList();
     }
 }

@@ -1,0 +1,129 @@
+package gossipkit.grading.endtoend.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.Token;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.publish.Handout;
+import gossipkit.grading.instructor.publish.Secrets;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each {@code grading/kit} command on each page of a handout works there. */
+@Tag("exhaustive")
+class HandoutCommandsTest {
+
+    private static final String CHECK = "hear.news-is-delivered-once";
+    private static final Map<String, String> PLACEHOLDERS = Map.of(
+            "LAB", "rumour",
+            "ITEM", "hear",
+            "CHECK", CHECK,
+            "TOKEN", new Token(CHECK, 1, "[]").toString(),
+            "DIR", "out",
+            "FILE", "out.html",
+            "N", "2");
+
+    private final List<String> problems = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void everyCommandOnEveryPageWorks() throws IOException {
+        KitFolder handout = new KitFolder(folder.resolve("handout"));
+        new Handout(Checkout.KIT.root(), Labs.all(), new Secrets(new TreeSet<>(), new TreeSet<>())::search)
+                .write(handout.root());
+        Map<List<String>, Path> commands = commandsIn(handout.root());
+        assertThat(commands).hasSizeGreaterThan(50);
+
+        Process runner = start(handout.root());
+        try (PrintWriter input = new PrintWriter(runner.outputWriter(StandardCharsets.UTF_8), true);
+                BufferedReader output = runner.inputReader(StandardCharsets.UTF_8)) {
+            // Grading a starter is quick, and leaves failures to replay. Only a finished class can form a cluster.
+            run(commands, false, input, output);
+            solve(handout);
+            run(commands, true, input, output);
+        } finally {
+            runner.destroyForcibly();
+        }
+        assertThat(problems).isEmpty();
+    }
+
+    private void run(Map<List<String>, Path> commands, boolean solved, PrintWriter input, BufferedReader output)
+            throws IOException {
+        for (Map.Entry<List<String>, Path> command : commands.entrySet()) {
+            if (command.getKey().get(0).equals("simulate") == solved) {
+                input.println(String.join("\t", command.getKey()));
+                String answer = output.readLine();
+                if (answer == null || !answer.matches(solved ? "0 .*" : "[01] .*")) {
+                    problems.add(command.getValue() + ": " + String.join(" ", command.getKey()) + " -> " + answer);
+                }
+            }
+        }
+    }
+
+    /** Each with the first page that has it. */
+    private static Map<List<String>, Path> commandsIn(Path root) throws IOException {
+        Map<List<String>, Path> commands = new LinkedHashMap<>();
+        for (Path page : Pages.of(root)) {
+            Pages.commands(page).forEach(words -> commands.putIfAbsent(typed(words), root.relativize(page)));
+        }
+        return commands;
+    }
+
+    /** As a shell passes it on, with examples for the placeholders, and with one seed where many only cost time. */
+    private static List<String> typed(List<String> words) {
+        List<String> typed = new ArrayList<>(words.stream()
+                .map(word -> PLACEHOLDERS.getOrDefault(word, word.replaceAll("^(['\"])(.*)\\1$", "$2")))
+                .toList());
+        if (typed.contains("--seeds")) {
+            typed.set(typed.indexOf("--seeds") + 1, "1");
+        } else if (typed.contains("--compare") || typed.contains("--claims")) {
+            typed.addAll(List.of("--seeds", "1"));
+        }
+        return typed;
+    }
+
+    private static Process start(Path root) throws IOException {
+        List<String> command = ThisJava.command();
+        command.addAll(List.of(
+                "-cp",
+                root.resolve("grading/jars/kit.jar") + File.pathSeparator + CodeSources.of(CommandRunner.class),
+                CommandRunner.class.getName()));
+        return new ProcessBuilder(command)
+                .directory(root.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+    }
+
+    private static void solve(KitFolder handout) throws IOException {
+        for (Lab lab : Labs.all()) {
+            try (Stream<Path> files = Files.list(Checkout.KIT.solution(lab))) {
+                for (Path file : files.toList()) {
+                    Files.writeString(
+                            handout.exercise(lab).resolve(file.getFileName()),
+                            Files.readString(file).replace("gossipkit.solution.", "gossipkit.exercise."));
+                }
+            }
+        }
+    }
+}
