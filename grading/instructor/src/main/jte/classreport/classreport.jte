@@ -1,4 +1,3 @@
-@import gossipkit.grading.core.engine.Fingerprint
 @import gossipkit.grading.instructor.classroom.ClassPage
 
 @param ClassPage page
@@ -24,7 +23,6 @@
 @template.classreport.submissions(page = page)
 </main>
 <footer class="page-foot">
-<p>Fingerprint of the checks: ${Fingerprint.of(page.report().setting().lab())}</p>
 <p>Isolation: ${page.report().setting().isolation()}. The same numbers are in class.json, class.md and the CSV files beside this page.</p>
 </footer>
 `)

@@ -1,4 +1,3 @@
-@import gossipkit.grading.core.engine.Fingerprint
 @import gossipkit.grading.report.text.FilesText
 @import gossipkit.grading.report.html.ReportPage
 
@@ -53,7 +52,6 @@
 </main>
 <footer class="page-foot">
 <p>Isolation: ${page.report().isolation().mode()} - ${page.report().isolation().note()}</p>
-<p>Fingerprint of the checks: ${Fingerprint.of(page.report().lab())}</p>
 @if(page.furtherHints().isPresent())
 <p>${page.furtherHints().get()}</p>
 @endif

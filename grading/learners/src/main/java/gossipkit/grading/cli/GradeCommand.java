@@ -24,6 +24,9 @@ import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.TextReport;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -57,9 +60,9 @@ final class GradeCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "SUBJECT",
             arity = "0..1",
-            defaultValue = "exercise",
-            description = "exercise (the default), ${bundle:subjects}or the path of a folder, zip or .java file.")
-    private String argument;
+            description =
+                    "A lab, exercise (the default), ${bundle:subjects}or the path of a folder, zip or .java file.")
+    private Optional<String> argument = Optional.empty();
 
     @Mixin
     private Options.AnySeed seedOption;
@@ -73,7 +76,10 @@ final class GradeCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print only report.json.")
     private boolean json;
 
-    @Option(names = "--item", paramLabel = "ID", description = "Grade only this task, such as ${bundle:task}.")
+    @Option(
+            names = "--item",
+            paramLabel = "ID",
+            description = "Grade only this task, such as ${bundle:task}. Without SUBJECT, the task tells the lab.")
     private String itemId;
 
     @Mixin
@@ -92,7 +98,9 @@ final class GradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Ungradable {
         int hintSteps = hint.steps();
-        Subject subject = equipment.subjects().parse(argument);
+        LabChoice labs = new LabChoice(equipment, spec.commandLine().getErr());
+        Subject subject = argument.map(equipment.subjects()::parse)
+                .orElseGet(() -> itemId == null ? labs.usual() : labs.forItem(itemId));
         Lab lab = subject.lab();
         Optional<Item> item = Optional.ofNullable(itemId).map(id -> item(lab, id));
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
@@ -105,16 +113,37 @@ final class GradeCommand implements Callable<Integer> {
         if (subject instanceof Subject.Starter && item.isEmpty() && full.verdict() == Verdict.GRADED) {
             LastScores.of(equipment.kit()).add(full);
         }
-        folder.ifPresent(
-                files -> ReportFiles.of(report, subject.atHome(), hintSteps).forEach(files::write));
-        show(report, hintSteps);
+        GradeReport local = report.verdict() == Verdict.GRADED
+                ? LastGrades.of(equipment.kit()).remember(subject, report)
+                : report;
+        folder.ifPresent(files -> files(report, local, subject, hintSteps).forEach(files::write));
+        show(json ? report : local, subject, hintSteps);
+        if (argument.isEmpty() && item.isEmpty() && !json) {
+            spec.commandLine().getOut().print(labs.begunInstead(lab));
+            spec.commandLine().getOut().flush();
+        }
         return ExitStatus.of(report).code();
     }
 
+    /** The files for programs and platforms keep their tokens, because they are read where this grade is not stored. */
+    private static Map<String, String> files(GradeReport report, GradeReport local, Subject subject, int hintSteps) {
+        Map<String, String> files = new LinkedHashMap<>(ReportFiles.of(report, subject.atHome(), hintSteps));
+        if (!local.equals(report)) {
+            Map<String, String> byName = ReportFiles.of(local, subject.atHome(), hintSteps);
+            List.of("report.txt", "report.html").forEach(file -> files.put(file, byName.get(file)));
+        }
+        return files;
+    }
+
     private static Item item(Lab lab, String id) {
-        return lab.item(id)
-                .orElseThrow(() -> new UsageError("no such task: " + id + "; choose from "
-                        + lab.items().stream().map(Item::id).collect(Collectors.joining(", "))));
+        return lab.item(id).orElseThrow(() -> {
+            String elsewhere = LabChoice.withItem(id).stream()
+                    .map(other -> ". For the lab " + other + ", run: grading/kit grade " + other + " --item " + id)
+                    .findFirst()
+                    .orElse(" (lab " + lab + ")");
+            return new UsageError("no such task: " + id + "; choose from "
+                    + lab.items().stream().map(Item::id).collect(Collectors.joining(", ")) + elsewhere);
+        });
     }
 
     private GradeReport grade(
@@ -141,13 +170,13 @@ final class GradeCommand implements Callable<Integer> {
         }
     }
 
-    private void show(GradeReport report, int hintSteps) {
+    private void show(GradeReport report, Subject subject, int hintSteps) {
         PrintWriter screen = spec.commandLine().getOut();
         Paint paint = Terminal.paint(spec);
         if (json) {
             screen.print(JsonReport.of(report));
         } else if (report.verdict() == Verdict.GRADED) {
-            screen.print(TextReport.of(report, paint, argument, hintSteps));
+            screen.print(TextReport.of(report, paint, subject.argument(), hintSteps));
         }
         screen.flush();
         if (report.verdict() != Verdict.GRADED) {

@@ -46,10 +46,13 @@ public final class IsolationOption {
         return mode == Mode.NONE;
     }
 
+    boolean runsInsideGrader(Subject subject) {
+        return mode == null ? subject.isOfKit() : mode == Mode.NONE;
+    }
+
     /** Prepares the place, uses it, and clears it away. */
     public <T> T with(Equipment equipment, Subject subject, Use<T> use) throws Ungradable {
-        Mode chosen = mode != null ? mode : subject.isOfKit() ? Mode.NONE : Mode.PROCESS;
-        if (chosen == Mode.NONE) {
+        if (runsInsideGrader(subject)) {
             return use.use(equipment.loader(), Isolation.NONE);
         }
         try (IsolatedSubjects isolated = unsafe.start(equipment.isolated(), !subject.isOfKit())) {

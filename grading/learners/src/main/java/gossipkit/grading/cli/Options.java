@@ -95,6 +95,10 @@ public final class Options {
         @Mixin
         private HiddenSeedOption hidden;
 
+        public boolean isGiven() {
+            return open.isGiven() || hidden.isGiven();
+        }
+
         public Seed seed() {
             if (open.isGiven() && hidden.isGiven()) {
                 throw new UsageError("choose either --seed or a hidden seed (--hidden-seed, or"

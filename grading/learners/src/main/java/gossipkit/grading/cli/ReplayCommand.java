@@ -5,9 +5,9 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.PrintedOutput;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Replay;
 import gossipkit.grading.core.engine.SuiteResult;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.SampleJson;
@@ -15,12 +15,15 @@ import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.debug.DebugSession;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.PrintedText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +35,7 @@ import picocli.CommandLine.Spec;
 /** {@code kit replay}. */
 @Command(
         name = "replay",
-        description = "Repeat exactly one run of a check, and draw it.",
+        description = "Repeat a run of a check, and draw it.",
         exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
             "0:it breaks no rule",
@@ -52,24 +55,31 @@ final class ReplayCommand implements Callable<Integer> {
             index = "0",
             paramLabel = "RUN",
             description = {
-                "The token of a failing run: copy it from the report, after \"kit replay\".",
-                "Or the name of a check, as reports show it."
+                "last: the failures of the last grade.",
+                "The name of a check: its failure in the last grade, or else a new run.",
+                "A token from a report: exactly that run."
             })
     private String run;
 
     private Subject subject;
-    private Lab lab;
+    private ReplayTarget target;
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "SUBJECT",
-            defaultValue = "exercise",
-            description = "As for kit grade (default: exercise).")
-    private String argument;
+            description = "As for kit grade (default: your class of the check's lab; for last, what was graded).")
+    private Optional<String> argument = Optional.empty();
 
     @Option(names = "--html", paramLabel = "FILE", description = "Also write an HTML page of the run, step by step.")
     private Path html;
+
+    @Option(
+            names = "--debug-port",
+            paramLabel = "N",
+            description =
+                    "Then wait for a debugger on 127.0.0.1:N, and stop it in the failing call. 0 picks a free port.")
+    private Optional<Integer> debugPort = Optional.empty();
 
     @Mixin
     private Options.AnySeed seed;
@@ -86,21 +96,30 @@ final class ReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        subject = equipment.subjects().parse(argument);
-        lab = subject.lab();
-        IsolationOption.Use<Told> replay = equipment
-                .checks()
-                .apply(lab)
-                .check(run)
-                .map(check -> play(check, seed.seed()))
-                .orElseGet(() -> repeat(token(), false));
         int hintSteps = hint.steps();
+        Seed chosen = seed.seed();
+        target = ReplayTarget.of(
+                new LabChoice(equipment, spec.commandLine().getErr()),
+                run,
+                argument.map(equipment.subjects()::parse),
+                seed.isGiven());
+        subject = target.subject();
+        Optional<DebugSession> debugger = debugPort.map(port -> debugSession(port, chosen));
+        IsolationOption.Use<List<Told>> replay =
+                target.check().map(check -> play(check, chosen)).orElseGet(() -> repeat(target.tokens(), false));
         try {
-            Told told = isolation.with(equipment, subject, replay);
+            List<Told> runs = isolation.with(equipment, subject, replay);
+            Told told = runs.stream()
+                    .filter(one -> !one.result().passed())
+                    .findFirst()
+                    .orElse(runs.get(0));
             if (html != null) {
-                OutputFolder.writeFile(html, ReplayHtml.of(argument, told.result(), told.seedIsHidden(), hintSteps));
+                OutputFolder.writeFile(
+                        html, ReplayHtml.of(subject.argument(), told.result(), told.seedIsHidden(), hintSteps));
             }
-            return show(told, hintSteps);
+            show(told, runs, hintSteps);
+            debugger.ifPresent(session -> debug(session, told.result()));
+            return (told.result().passed() ? ExitStatus.OK : ExitStatus.BELOW).code();
         } catch (Ungradable why) {
             return NotLoaded.tell(spec, why).code();
         }
@@ -108,44 +127,60 @@ final class ReplayCommand implements Callable<Integer> {
 
     private record Told(CheckResult result, String printed, boolean seedIsHidden) {}
 
-    private Token token() {
-        if (run.indexOf(Token.SEPARATOR) < 0) {
-            throw new UsageError("the lab " + lab + " has no check " + run
-                    + "; if it is one of another lab, add that lab's name: kit replay " + run + " LAB");
+    private DebugSession debugSession(int port, Seed chosen) {
+        if (chosen.hidden()) {
+            throw new UsageError("choose either --debug-port or a hidden seed: a debugger can read the seed");
         }
-        return Token.parse(run);
+        if (!isolation.runsInsideGrader(subject)) {
+            throw new UsageError("--debug-port runs the code without a sandbox: if you trust it, add --isolation none");
+        }
+        return new DebugSession(port);
+    }
+
+    private void debug(DebugSession session, CheckResult result) {
+        Token token = result.token()
+                .orElseThrow(() -> new UsageError(
+                        "nothing to debug: no run of " + result.check().id() + " fails"));
+        session.run(equipment.kit(), subject, token, spec.commandLine().getOut());
     }
 
     /** A check without arguments has one run. Of the others, it takes a grade to find one that fails. */
-    private IsolationOption.Use<Told> play(CheckInfo check, Seed seed) {
+    private IsolationOption.Use<List<Told>> play(CheckInfo check, Seed seed) {
         if (check.method().getParameterCount() == 0) {
-            return repeat(new Token(check.id(), seed.value(), SampleJson.write(List.of())), seed.hidden());
+            return repeat(List.of(new Token(check.id(), seed.value(), SampleJson.write(List.of()))), seed.hidden());
         }
         return (subjects, where) -> {
             try (LoadedSubject loaded = subjects.load(subject.sources())) {
-                SuiteResult result = equipment.suite(lab).run(loaded, seed.value(), List.of(check), Progress.NONE);
-                return new Told(result.checks().get(0), result.printed(), seed.hidden());
+                SuiteResult result =
+                        equipment.suite(subject.lab()).run(loaded, seed.value(), List.of(check), Progress.NONE);
+                return List.of(new Told(result.checks().get(0), result.printed(), seed.hidden()));
             }
         };
     }
 
-    private IsolationOption.Use<Told> repeat(Token token, boolean seedIsHidden) {
+    private IsolationOption.Use<List<Told>> repeat(List<Token> tokens, boolean seedIsHidden) {
         return (subjects, where) -> {
-            try (LoadedSubject loaded = subjects.load(subject.sources());
-                    PrintedOutput printed = new PrintedOutput()) {
-                CheckResult result = equipment.replay(lab).run(loaded, token);
-                return new Told(result, printed.text(), seedIsHidden);
+            Replay replay = equipment.replay(subject.lab());
+            List<Told> runs = new ArrayList<>();
+            try (LoadedSubject loaded = subjects.load(subject.sources())) {
+                for (Token token : tokens) {
+                    try (PrintedOutput printed = new PrintedOutput()) {
+                        runs.add(new Told(replay.run(loaded, token), printed.text(), seedIsHidden));
+                    }
+                }
             }
+            return runs;
         };
     }
 
-    private int show(Told told, int hintSteps) {
+    private void show(Told told, List<Told> runs, int hintSteps) {
         CheckResult result = told.result();
         PrintWriter screen = spec.commandLine().getOut();
         Paint paint = Terminal.paint(spec);
-        FailureText text = new FailureText(paint, argument, hintSteps);
+        FailureText text = new FailureText(paint, subject.argument(), hintSteps);
         CheckReport full = CheckReport.of(result);
-        CheckReport check = told.seedIsHidden() ? full.withoutSeed() : full;
+        CheckReport check =
+                told.seedIsHidden() ? full.withoutSeed() : target.remembered() ? full.replayedByName() : full;
         if (result.passed()) {
             screen.println("  " + check.id() + "  " + paint.good("PASSED") + ": no rule is broken");
             text.drawing(check).forEach(screen::println);
@@ -154,10 +189,25 @@ final class ReplayCommand implements Callable<Integer> {
             text.furtherHints(List.of(check)).ifPresent(screen::println);
         }
         screen.print(PrintedText.of(check.showsPrinted() ? "" : told.printed()));
+        if (runs.size() > 1) {
+            screen.print(summary(runs, paint));
+        }
         if (html != null) {
             screen.println("written: " + html);
         }
         screen.flush();
-        return (result.passed() ? ExitStatus.OK : ExitStatus.BELOW).code();
+    }
+
+    private static String summary(List<Told> runs, Paint paint) {
+        long failing = runs.stream().filter(one -> !one.result().passed()).count();
+        StringBuilder text = new StringBuilder("\n  Of the " + runs.size() + " failing runs of the last grade, "
+                + failing + " still " + (failing == 1 ? "fails" : "fail") + ":\n");
+        for (Told one : runs) {
+            CheckReport check = CheckReport.of(one.result());
+            String outcome = FailureText.word(check);
+            text.append(
+                    "    " + check.id() + "  " + (check.passed() ? paint.good(outcome) : paint.bad(outcome)) + "\n");
+        }
+        return text.toString();
     }
 }

@@ -3,13 +3,14 @@ package gossipkit.grading.cli;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.watch.Display;
+import gossipkit.grading.watch.Event;
 import gossipkit.grading.watch.SourceWatch;
+import gossipkit.grading.watch.Standing;
 import gossipkit.grading.watch.TerminalDisplay;
 import gossipkit.grading.watch.Transcript;
 import gossipkit.grading.watch.Watch;
@@ -69,7 +70,7 @@ final class WatchCommand implements Callable<Integer> {
             throw new UsageError("cannot watch " + argument + ": name exercise, or the path of a folder or .java file");
         }
         look();
-        return isolation.with(equipment, subject, (loader, where) -> watch(subject.lab(), loader, where));
+        return isolation.with(equipment, subject, (loader, where) -> watch(subject, loader, where));
     }
 
     /** The sources, or why there are none. */
@@ -90,16 +91,27 @@ final class WatchCommand implements Callable<Integer> {
         }
     }
 
-    private int watch(Lab lab, SubjectLoader loader, Isolation where) {
+    private int watch(Subject subject, SubjectLoader loader, Isolation where) {
         try (WatchedSubject watched =
                 new WatchedSubject(argument, equipment.subjects(), loader, where, equipment.isolated())) {
-            return watch(new Watch(watched, equipment.grader(lab), seed.value()));
+            Watch watch = new Watch(watched, equipment.grader(subject.lab()), seed.value());
+            watch.follow(new SourceWatch(this::lookAgain));
+            return run(watch, new Remembering(display(watch), LastGrades.of(equipment.kit()), subject));
         }
     }
 
-    private int watch(Watch watch) {
-        watch.follow(new SourceWatch(this::lookAgain));
-        return run(watch, display(watch));
+    /** Stores the failures on the screen for {@code kit replay}. */
+    private record Remembering(Display display, LastGrades grades, Subject subject) implements Display {
+
+        @Override
+        public void show(Event event, Standing standing) {
+            display.show(event, standing.withReport(report -> grades.remember(subject, report)));
+        }
+
+        @Override
+        public void close() {
+            display.close();
+        }
     }
 
     /** Closes the display whatever happens: a fault that is printed on the full screen is gone with it. */

@@ -38,7 +38,7 @@ record Screen(String subject, Paint paint) {
 
     /**
      * All of it, or as much of it as fits: full items go first, then all items but that of the failure and what is not
-     * written yet, then the failing run, then the end of the rest.
+     * written yet, then parts of the failure.
      *
      * @param size of the window
      */
@@ -53,13 +53,27 @@ record Screen(String subject, Paint paint) {
         List<String> fitting = Stream.of(
                         joined(items(grades, grades.items()), body),
                         joined(items(grades, notFull), body),
-                        inShort(standing, size.getColumns(), true),
-                        least)
+                        inShort(standing, size.getColumns(), true))
                 .filter(lines -> lines.size() <= room)
                 .findFirst()
-                .orElseGet(() -> cut(least, room));
+                .or(() -> tight(standing, size.getColumns(), room))
+                .orElseGet(() -> least.size() <= room ? least : cut(least, room));
         List<String> all = joined(fitting, foot);
         return all.subList(Math.max(0, all.size() - size.getRows()), all.size());
+    }
+
+    private Optional<List<String>> tight(Standing standing, int columns, int room) {
+        Grades grades = standing.grades();
+        return standing.shown().filter(check -> grades.refusal().isEmpty()).flatMap(check -> {
+            List<String> head = joined(List.of(title(grades) + position(standing, check)), score(grades));
+            List<String> replay =
+                    check.replayCommand(subject).filter(command -> command.length() + 2 <= columns).stream()
+                            .map(command -> "  " + command)
+                            .toList();
+            return new TightFailure(check, standing.hints(), paint, columns)
+                    .lines(room - head.size() - replay.size())
+                    .map(failure -> joined(head, failure, replay));
+        });
     }
 
     private List<String> cut(List<String> lines, int room) {
@@ -69,7 +83,7 @@ record Screen(String subject, Paint paint) {
     }
 
     private List<String> items(Grades grades, List<ItemReport> shown) {
-        List<String> lines = new ArrayList<>(List.of(title(), ""));
+        List<String> lines = new ArrayList<>(List.of(title(grades), ""));
         lines.addAll(rows(grades, shown));
         if (shown.size() < grades.items().size()) {
             lines.add("  and " + (grades.items().size() - shown.size()) + " in full");
@@ -78,8 +92,11 @@ record Screen(String subject, Paint paint) {
         return lines;
     }
 
-    private String title() {
-        return paint.strong("Gossip Kit") + "  watches " + subject;
+    private String title(Grades grades) {
+        return paint.strong("Gossip Kit") + "  watches "
+                + grades.newest()
+                        .map(report -> TextReport.withLab(subject, report.lab()))
+                        .orElse(subject);
     }
 
     private List<String> rows(Grades grades, List<ItemReport> shown) {
@@ -100,7 +117,7 @@ record Screen(String subject, Paint paint) {
         List<String> body = shown.isEmpty()
                 ? body(standing, columns)
                 : failure(standing, columns, drawn).lines().toList();
-        return joined(List.of(title()), rows(grades, item), score(grades), body);
+        return joined(List.of(title(grades)), rows(grades, item), score(grades), body);
     }
 
     /** Known as soon as each item was graded once. */
@@ -108,8 +125,17 @@ record Screen(String subject, Paint paint) {
         return grades.newest()
                 .filter(report ->
                         report.items().size() == report.lab().exercise().items().size())
-                .map(report -> List.of(TextReport.score(report, paint)))
+                .map(report -> List.of(score(report, grades.fresh().size())))
                 .orElse(List.of());
+    }
+
+    /** A sum with old parts is no score, and neither passes nor fails. */
+    private String score(GradeReport report, int freshItems) {
+        int old = report.items().size() - freshItems;
+        return old == 0
+                ? TextReport.score(report, paint)
+                : "  score " + paint.bad("out of date") + " (" + report.score() + "): " + old + " of "
+                        + report.items().size() + " tasks not graded since this save";
     }
 
     private List<String> body(Standing standing, int columns) {
@@ -120,22 +146,25 @@ record Screen(String subject, Paint paint) {
                         + grades.newest()
                                 .map(report -> OpenTodos.text(report.lab(), grades.items(), paint))
                                 .orElse("")
-                        + PrintedText.of(
-                                grades.newest().map(GradeReport::printed).orElse("")));
+                        + PrintedText.of(grades.newest()
+                                .map(GradeReport::printedElsewhere)
+                                .orElse("")));
         return text.lines().toList();
     }
 
     private String failure(Standing standing, int columns, boolean drawn) {
-        Grades grades = standing.grades();
         FailureText text = new FailureText(paint, subject, standing.hints(), columns);
         return standing.shown()
-                .map(check -> "\n"
-                        + paint.weak("  failure " + (standing.position() + 1) + " of "
-                                + grades.failures().size())
-                        + (grades.fresh().contains(grades.itemOf(check)) ? "" : ", " + paint.bad("from " + EARLIER))
-                        + "\n"
-                        + text.full(drawn ? check : check.withoutDiagram()))
+                .map(check ->
+                        "\n" + position(standing, check) + "\n" + text.full(drawn ? check : check.withoutDiagram()))
                 .orElse("");
+    }
+
+    private String position(Standing standing, CheckReport check) {
+        Grades grades = standing.grades();
+        return paint.weak("  failure " + (standing.position() + 1) + " of "
+                        + grades.failures().size())
+                + (grades.fresh().contains(grades.itemOf(check)) ? "" : ", " + paint.bad("from " + EARLIER));
     }
 
     private List<String> foot(Standing standing) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * All that there is to show.
@@ -40,6 +41,12 @@ public record Standing(Grades grades, String chosen, int hints, String activity,
             return shown().map(check -> pressed(pressed.key(), check)).orElse(this);
         }
         return this;
+    }
+
+    /** The same with a changed report. */
+    public Standing withReport(UnaryOperator<GradeReport> change) {
+        Grades changed = new Grades(grades.newest().map(change), grades.fresh(), grades.refusal());
+        return new Standing(changed, chosen, hints, activity, stuck);
     }
 
     private Standing doing(String now) {

@@ -43,6 +43,15 @@ class ScreenTest {
     }
 
     @Test
+    void aScoreWithOldPartsIsMarkedAndHasNoVerdict() {
+        Standing saved = TWO_FAIL.after(new Event.Saved()).after(new Event.Graded(Reports.full(Swim.item("ping_ack"))));
+        String stale = "  score out of date (95.0): 9 of 10 tasks not graded since this save";
+
+        assertThat(lines(saved, 24, 80)).contains(stale).noneMatch(line -> line.contains("pass mark"));
+        assertThat(SCREEN.afterItems(saved)).contains(stale);
+    }
+
+    @Test
     void showsWhyThereIsNoGradeInPlaceOfTheFailure() {
         Standing broken = TWO_FAIL.after(new Event.Graded(Reports.notCompiled("GossipProtocol.java:7: no ;")));
 

@@ -3,6 +3,7 @@ package gossipkit.grading.endtoend.handout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -73,6 +74,25 @@ class HandoutTest {
         assertThat(git(handout, "fsck", "--unreachable", "--no-reflogs", "--no-progress"))
                 .isEmpty();
         assertThat(git(handout, "ls-files").lines()).contains("README.md").hasSizeLessThan(200);
+    }
+
+    @Test
+    void theRunConfigurationsAreCommittedAndFitTheHandout() throws Exception {
+        Path handout = handOut("a");
+
+        assertThat(git(handout, "ls-files", ".run", ".vscode").lines())
+                .hasSize(4)
+                .allSatisfy(file -> assertThat(handout.resolve(file)).content().contains("5005"));
+        assertThat(git(handout, "ls-files", "--cached", "--ignored", "--exclude-standard", ".run", ".vscode"))
+                .isEmpty();
+        assertThat(handout.resolve(".run/replay.run.xml")).content().contains("$/grading/jars/kit.jar");
+        assertThat(handout.resolve("grading/jars/kit.jar")).exists();
+        assertThat(new ObjectMapper()
+                        .readTree(handout.resolve(".vscode/tasks.json").toFile())
+                        .at("/tasks/0/label"))
+                .isEqualTo(new ObjectMapper()
+                        .readTree(handout.resolve(".vscode/launch.json").toFile())
+                        .at("/configurations/0/preLaunchTask"));
     }
 
     @Test

@@ -83,8 +83,8 @@ class ReplayPageTest {
     void aCheckOfAnotherLabIsAskedForWithItsLab() {
         assertThat(kit("replay", "merge.replicas-agree", "solution")).isEqualTo(2);
         assertThat(err.toString()).isEqualTo("""
-                kit: the lab swim has no check merge.replicas-agree; if it is one of another lab, add that lab's name: \
-                kit replay merge.replicas-agree LAB
+                kit: the lab swim has no check merge.replicas-agree; for the lab versions, run: \
+                grading/kit replay merge.replicas-agree versions
                 """);
     }
 

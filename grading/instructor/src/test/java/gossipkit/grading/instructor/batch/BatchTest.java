@@ -53,7 +53,7 @@ class BatchTest {
         assertThat(report("bob", "report.json").replace("\"bob\"", "\"alice\""))
                 .isEqualTo(report("alice", "report.json"))
                 .contains("\"reason\": \"the text was class A {");
-        assertThat(report("bob", "report.txt")).contains("  bob, seed 1");
+        assertThat(report("bob", "report.txt")).contains("  bob (lab swim), seed 1");
         assertThat(rows()).extracting(row -> row.replaceAll(",.*", "")).containsExactly("alice", "bob", "carol");
     }
 

@@ -17,7 +17,7 @@ public final class SubmissionLoader extends ClassLoader {
 
     /** What the kit makes the classes of a submission call. */
     private static final List<Class<?>> HOOKS =
-            List.of(Steps.class, Branches.class, Statics.class, ForbiddenCall.class);
+            List.of(Steps.class, Branches.class, Statics.class, ForbiddenCall.class, DebugStop.class);
 
     private static final String STAND_INS = MemberJvm.class.getPackageName() + ".";
 

@@ -19,7 +19,7 @@ public final class Labelled {
     }
 
     /** The same on a screen with so many columns. */
-    static List<String> lines(String label, String text, int columns) {
+    public static List<String> lines(String label, String text, int columns) {
         String margin = " ".repeat(INDENT + LABEL_WIDTH);
         List<String> lines = new ArrayList<>();
         for (String part : text.split("\n", -1)) {

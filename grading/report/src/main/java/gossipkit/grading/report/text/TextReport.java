@@ -1,11 +1,13 @@
 package gossipkit.grading.report.text;
 
+import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.submission.SubjectFinder;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -58,8 +60,14 @@ public final class TextReport {
         if (report.verdict() == Verdict.GRADED) {
             line(report.passed() ? paint.good(Result.of(report)) : paint.bad(Result.of(report)));
         }
-        line(paint.strong("Gossip Kit " + report.kit()) + "  " + report.subject() + ", " + report.seedText());
+        line(paint.strong("Gossip Kit " + report.kit()) + "  " + withLab(report.subject(), report.lab()) + ", "
+                + report.seedText());
         text.append(files(report));
+    }
+
+    /** The name of a subject, with its lab unless the name tells it. */
+    public static String withLab(String subject, Lab lab) {
+        return subject.equals(lab.id()) || subject.endsWith(":" + lab) ? subject : subject + " (lab " + lab + ")";
     }
 
     /** Which file was graded and which were passed over, in whole lines; none if there was nothing to choose. */
@@ -111,9 +119,11 @@ public final class TextReport {
 
     private void end(GradeReport report) {
         line("");
-        line(paint.weak("  isolation: " + report.isolation().mode() + " - "
-                + report.isolation().note()));
-        line(paint.weak("  fingerprint of the checks: " + Fingerprint.of(report.lab())));
+        // Code that comes with the kit, or is the learner's own, runs inside the grader as a matter of course.
+        if (!report.isolation().equals(Isolation.NONE) || !SubjectFinder.isOfKit(report.subject())) {
+            line(paint.weak("  isolation: " + report.isolation().mode() + " - "
+                    + report.isolation().note()));
+        }
         if (report.verdict() == Verdict.GRADED && report.items().size() == 1) {
             line("  only the item " + report.items().get(0).item().id() + " was graded");
         }

@@ -50,7 +50,7 @@ class MarkdownReportTest {
 
                 ```text
                 not passed: 13.2 of 25
-                Gossip Kit 1.0.0  exercise, seed 7
+                Gossip Kit 1.0.0  exercise (lab swim), seed 7
                 """);
         assertThat(nodes(markdown).stream().map(node -> node.getClass().getSimpleName()))
                 .contains("TableBlock");

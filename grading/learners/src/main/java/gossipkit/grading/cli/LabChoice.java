@@ -1,0 +1,124 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.SampleJson;
+import gossipkit.grading.core.result.Token;
+import gossipkit.grading.core.submission.Subject;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the learner's class that a command means when it names no subject.
+ *
+ * @param err is told which lab was chosen, if several fit
+ */
+record LabChoice(Equipment equipment, PrintWriter err) {
+
+    /** The id of a check starts with the id of its item. */
+    static String itemOf(String checkId) {
+        return checkId.replaceFirst("\\..*", "");
+    }
+
+    /** The labs that have an item of that name. */
+    static List<Lab> withItem(String itemId) {
+        return Labs.all().stream().filter(lab -> lab.item(itemId).isPresent()).toList();
+    }
+
+    /** The learner's class of the default lab. */
+    Subject usual() {
+        return ownClass(Labs.flagship());
+    }
+
+    Subject forItem(String itemId) {
+        return choose(withItem(itemId), "task " + itemId);
+    }
+
+    Subject forCheck(String checkId) {
+        List<Lab> labs = withCheck(checkId);
+        return choose(lastGraded(labs, grade -> grade.failure(checkId).isPresent()), labs, "check " + checkId);
+    }
+
+    Subject forToken(Token token) {
+        List<Lab> labs = prefer(withCheck(token.checkId()), lab -> fits(token, lab));
+        return choose(
+                lastGraded(labs, grade -> grade.failure(token.checkId()).equals(Optional.of(token))),
+                labs,
+                "check " + token.checkId());
+    }
+
+    /** The command for each lab that the learner has begun, if the graded one is untouched. */
+    String begunInstead(Lab graded) {
+        Starters starters = new Starters(equipment.kit());
+        if (starters.isBegun(graded)) {
+            return "";
+        }
+        String commands = Labs.all().stream()
+                .filter(starters::isBegun)
+                .map(lab -> "    grading/kit grade " + lab + "\n")
+                .collect(Collectors.joining());
+        return commands.isEmpty()
+                ? ""
+                : "\n  This is the lab " + graded + ", which you have not begun. For your own work, run:\n" + commands;
+    }
+
+    private List<Lab> withCheck(String checkId) {
+        return prefer(withItem(itemOf(checkId)), lab -> check(lab, checkId).isPresent());
+    }
+
+    private Optional<CheckInfo> check(Lab lab, String checkId) {
+        return equipment.checks().apply(lab).check(checkId);
+    }
+
+    private boolean fits(Token token, Lab lab) {
+        try {
+            return check(lab, token.checkId())
+                    .map(check -> SampleJson.read(token.sample(), check.method()))
+                    .isPresent();
+        } catch (UsageError otherArguments) {
+            return false;
+        }
+    }
+
+    private Optional<Lab> lastGraded(List<Lab> labs, Predicate<LastGrades.Grade> wanted) {
+        return LastGrades.of(equipment.kit()).all().stream()
+                .filter(grade -> labs.contains(grade.lab()) && wanted.test(grade))
+                .map(LastGrades.Grade::lab)
+                .findFirst();
+    }
+
+    private Subject choose(Optional<Lab> known, List<Lab> labs, String what) {
+        return known.map(this::ownClass).orElseGet(() -> choose(labs, what));
+    }
+
+    /** A begun lab comes first, then the default lab, then the lab that was graded last. */
+    private Subject choose(List<Lab> labs, String what) {
+        if (labs.isEmpty()) {
+            return usual();
+        }
+        List<Lab> begun = prefer(labs, new Starters(equipment.kit())::isBegun);
+        List<Lab> best = prefer(begun, Labs.flagship()::equals);
+        Lab lab = lastGraded(best, grade -> true).orElse(best.get(0));
+        if (begun.size() > 1) {
+            err.println("kit: the labs " + begun.stream().map(Lab::id).collect(Collectors.joining(", "))
+                    + " each have a " + what + ". Using " + lab + "; for another lab, add its name to the command");
+            err.flush();
+        }
+        return ownClass(lab);
+    }
+
+    /** Those that pass the test, or all if none does. */
+    private static List<Lab> prefer(List<Lab> labs, Predicate<Lab> test) {
+        List<Lab> passing = labs.size() > 1 ? labs.stream().filter(test).toList() : labs;
+        return passing.isEmpty() ? labs : passing;
+    }
+
+    private Subject ownClass(Lab lab) {
+        return equipment.subjects().parse(Subject.Starter.argumentFor(lab));
+    }
+}

@@ -1,0 +1,192 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Token;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Subject;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The failing runs of the latest grades, so that nobody has to type a token.
+ *
+ * @param file has one line per grade, newest first
+ */
+record LastGrades(Path file) {
+
+    private static final int GRADES_MAX = 30;
+    private static final int FIELDS = 5;
+
+    /**
+     * One grade.
+     *
+     * @param subject an argument that names the subject from any folder
+     * @param items the ids of the items that were graded
+     * @param mistakes the failing runs of written code, in the order of the report
+     * @param unwritten the runs that stopped at a TODO
+     */
+    record Grade(String subject, Lab lab, List<String> items, List<Token> mistakes, List<Token> unwritten) {
+
+        Optional<Token> failure(String checkId) {
+            return Stream.concat(mistakes.stream(), unwritten.stream())
+                    .filter(token -> token.checkId().equals(checkId))
+                    .findFirst();
+        }
+
+        boolean isOf(Subject other) {
+            return subject.equals(argumentFor(other));
+        }
+    }
+
+    static LastGrades of(KitFolder kit) {
+        return new LastGrades(kit.root().resolve("grading/target/last-grades.tsv"));
+    }
+
+    /** Newest first. */
+    List<Grade> all() {
+        try {
+            return Files.readAllLines(file).stream()
+                    .flatMap(line -> parse(line).stream())
+                    .toList();
+        } catch (IOException noneYet) {
+            return List.of();
+        }
+    }
+
+    /** The run in which that check failed when its item was last graded. */
+    Optional<Token> failure(Subject subject, String checkId) {
+        return all().stream()
+                .filter(grade -> grade.isOf(subject) && grade.items().contains(LabChoice.itemOf(checkId)))
+                .findFirst()
+                .flatMap(grade -> grade.failure(checkId));
+    }
+
+    /**
+     * Stores the failing runs of a report.
+     *
+     * @return the report with the check's name in place of each token, where the name now repeats the same run. The
+     *     report on a path keeps its tokens: its author reads it on another machine
+     */
+    GradeReport remember(Subject subject, GradeReport report) {
+        Grade grade = gradeOf(subject, report);
+        if (!store(grade) || !subject.isOfKit()) {
+            return report;
+        }
+        return report.with(byName(report.items(), grade), byName(report.bonusItems(), grade));
+    }
+
+    private boolean store(Grade grade) {
+        List<Grade> before = all();
+        Stream<Grade> older = before.stream()
+                .filter(old ->
+                        !old.subject().equals(grade.subject()) || !grade.items().containsAll(old.items()));
+        List<Grade> grades =
+                Stream.concat(Stream.of(grade), older).limit(GRADES_MAX).toList();
+        try {
+            if (!grades.equals(before)) {
+                OutputFolder.writeFile(
+                        file, grades.stream().map(LastGrades::line).collect(Collectors.joining()));
+            }
+            return true;
+        } catch (UsageError readOnlyKit) {
+            return false;
+        }
+    }
+
+    private static Grade gradeOf(Subject subject, GradeReport report) {
+        Stream<CheckReport> ofBonus = report.bonusItems().stream().flatMap(item -> item.writtenFailures().stream());
+        return new Grade(
+                argumentFor(subject),
+                report.lab(),
+                report.allItems().stream().map(item -> item.item().id()).toList(),
+                tokensOf(Stream.concat(report.mistakes().stream(), ofBonus)),
+                tokensOf(report.allFailures().stream().filter(CheckReport::isUnwritten)));
+    }
+
+    private static String argumentFor(Subject subject) {
+        if (subject instanceof Subject.Starter) {
+            return Subject.Starter.argumentFor(subject.lab());
+        }
+        if (subject instanceof Subject.Reference) {
+            return Subject.Reference.argumentFor(subject.lab());
+        }
+        return subject.isOfKit()
+                ? subject.argument()
+                : Path.of(subject.argument()).toAbsolutePath().normalize().toString();
+    }
+
+    private static List<ItemReport> byName(List<ItemReport> items, Grade grade) {
+        return items.stream()
+                .map(item -> new ItemReport(
+                        item.item(),
+                        item.points(),
+                        item.checks().stream()
+                                .map(check -> grade.failure(check.id()).isPresent() ? check.replayedByName() : check)
+                                .toList()))
+                .toList();
+    }
+
+    private static String line(Grade grade) {
+        return String.join(
+                        "\t",
+                        URLEncoder.encode(grade.subject(), StandardCharsets.UTF_8),
+                        grade.lab().id(),
+                        words(grade.items()),
+                        words(grade.mistakes()),
+                        words(grade.unwritten()))
+                + "\n";
+    }
+
+    private static String words(List<?> values) {
+        return values.stream().map(Object::toString).collect(Collectors.joining(" "));
+    }
+
+    /** Empty for a damaged line: the next grade replaces it. */
+    private static Optional<Grade> parse(String line) {
+        String[] fields = line.split("\t", -1);
+        if (fields.length != FIELDS || !Labs.has(fields[1])) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(new Grade(
+                    URLDecoder.decode(fields[0], StandardCharsets.UTF_8),
+                    Labs.of(fields[1]),
+                    List.of(fields[2].split(" ")),
+                    tokens(List.of(fields[3].split(" "))),
+                    tokens(List.of(fields[4].split(" ")))));
+        } catch (IllegalArgumentException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<Token> tokensOf(Stream<CheckReport> checks) {
+        return tokens(checks.flatMap(check -> check.replay().stream()).toList());
+    }
+
+    private static List<Token> tokens(List<String> texts) {
+        List<Token> tokens = new ArrayList<>();
+        for (String text : texts) {
+            try {
+                tokens.add(Token.parse(text));
+            } catch (UsageError damaged) {
+                // Without its token, replay searches for a failing run of the check.
+            }
+        }
+        return tokens;
+    }
+}

@@ -1,0 +1,83 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.Token;
+import gossipkit.grading.core.submission.Subject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the arguments of {@code kit replay} name.
+ *
+ * @param tokens the runs to repeat; empty if only a check is known
+ * @param check the check to run anew, if there are no tokens
+ * @param remembered whether the tokens come from the last grade, so that the name of a check repeats its run
+ */
+record ReplayTarget(Subject subject, List<Token> tokens, Optional<CheckInfo> check, boolean remembered) {
+
+    private static final String LAST = "last";
+
+    /**
+     * @param run {@code last}, the name of a check, or a token
+     * @param named the subject, if the user named one
+     * @param ownSeed whether the user chose a seed, and so does not ask for the run of the last grade
+     * @throws UsageError if there is no such run
+     */
+    static ReplayTarget of(LabChoice labs, String run, Optional<Subject> named, boolean ownSeed) {
+        Equipment equipment = labs.equipment();
+        if (run.equals(LAST)) {
+            return last(equipment, named);
+        }
+        if (run.indexOf(Token.SEPARATOR) >= 0) {
+            Token token = Token.parse(run);
+            Subject subject = named.orElseGet(() -> labs.forToken(token));
+            requireItem(subject.lab(), token.checkId(), run);
+            return new ReplayTarget(subject, List.of(token), Optional.empty(), false);
+        }
+        Subject subject = named.orElseGet(() -> labs.forCheck(run));
+        requireItem(subject.lab(), run, run);
+        CheckInfo check = equipment
+                .checks()
+                .apply(subject.lab())
+                .check(run)
+                .orElseThrow(() -> new UsageError("the lab " + subject.lab() + " has no check " + run
+                        + ": name a check as a report shows it, a token, or last"));
+        return LastGrades.of(equipment.kit())
+                .failure(subject, run)
+                .filter(token -> !ownSeed)
+                .map(token -> new ReplayTarget(subject, List.of(token), Optional.empty(), true))
+                .orElseGet(() -> new ReplayTarget(subject, List.of(), Optional.of(check), false));
+    }
+
+    private static void requireItem(Lab lab, String checkId, String run) {
+        List<Lab> owners = LabChoice.withItem(LabChoice.itemOf(checkId));
+        if (!owners.isEmpty() && !owners.contains(lab)) {
+            throw new UsageError("the lab " + lab + " has no check " + checkId + "; for the lab " + owners.get(0)
+                    + ", run: grading/kit replay " + run + " " + owners.get(0));
+        }
+    }
+
+    /** A subject that has no grade of its own gets the runs of the last grade in its lab. */
+    private static ReplayTarget last(Equipment equipment, Optional<Subject> named) {
+        List<LastGrades.Grade> grades = LastGrades.of(equipment.kit()).all().stream()
+                .filter(grade -> named.isEmpty() || named.get().lab().equals(grade.lab()))
+                .toList();
+        if (grades.isEmpty()) {
+            String lab = named.map(subject -> subject.lab().id()).orElse("LAB");
+            throw new UsageError("nothing to replay: no grade is stored yet; first run grading/kit grade " + lab);
+        }
+        LastGrades.Grade grade = grades.stream()
+                .filter(one -> named.filter(one::isOf).isPresent())
+                .findFirst()
+                .orElse(grades.get(0));
+        List<Token> tokens =
+                grade.mistakes().isEmpty() ? grade.unwritten().stream().limit(1).toList() : grade.mistakes();
+        if (tokens.isEmpty()) {
+            throw new UsageError("nothing to replay: the last grade of " + grade.subject() + " shows no failing run");
+        }
+        Subject subject = named.orElseGet(() -> equipment.subjects().parse(grade.subject()));
+        return new ReplayTarget(subject, tokens, Optional.empty(), grade.isOf(subject));
+    }
+}

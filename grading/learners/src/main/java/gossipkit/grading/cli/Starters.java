@@ -1,0 +1,81 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/**
+ * Tells which labs the learner has begun, without compiling them.
+ *
+ * @param kit the learner's repository
+ */
+public record Starters(KitFolder kit) {
+
+    /** Where a handout keeps the {@link #checksums} of its starters. */
+    public static final String FILE = "grading/starters.properties";
+
+    private static final String FIRST_STUB = "Exception(\"TODO1:";
+
+    /** The content of {@link #FILE} for the sources as they are now. */
+    public String checksums(Collection<Lab> labs) throws IOException {
+        StringBuilder text = new StringBuilder("# Checksums of the starters. They tell which labs you have begun.\n");
+        for (Lab lab : labs) {
+            text.append(lab.id()).append('=').append(checksum(code(lab))).append('\n');
+        }
+        return text.toString();
+    }
+
+    /** Only a handout has checksums. Elsewhere, a lab is begun when no stub of its first task is left. */
+    public boolean isBegun(Lab lab) {
+        try {
+            String code = code(lab);
+            return handedOut(lab)
+                    .map(starter -> !starter.equals(checksum(code)))
+                    .orElseGet(() -> !code.contains(FIRST_STUB));
+        } catch (IOException unreadable) {
+            // Grading that lab names the cause.
+            return false;
+        }
+    }
+
+    private Optional<String> handedOut(Lab lab) throws IOException {
+        Path file = kit.root().resolve(FILE);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        Properties checksums = new Properties();
+        try (Reader reader = Files.newBufferedReader(file)) {
+            checksums.load(reader);
+        }
+        return Optional.ofNullable(checksums.getProperty(lab.id()));
+    }
+
+    /** Without white space, which git and editors change on their own. */
+    private String code(Lab lab) throws IOException {
+        StringBuilder code = new StringBuilder();
+        try (Stream<Path> files = Files.list(kit.exercise(lab))) {
+            for (Path file : files.filter(Starters::isSource).sorted().toList()) {
+                code.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        return code.toString().replaceAll("\\s", "");
+    }
+
+    private static boolean isSource(Path file) {
+        String name = file.getFileName().toString();
+        return name.endsWith(".java") && !name.startsWith(".") && Files.isRegularFile(file);
+    }
+
+    private static String checksum(String code) {
+        return new Sha256().add(code).hex();
+    }
+}

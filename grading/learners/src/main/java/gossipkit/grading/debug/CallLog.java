@@ -1,0 +1,90 @@
+package gossipkit.grading.debug;
+
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.submission.Bonus;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.host.CallName;
+import java.lang.reflect.InvocationHandler;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Numbers the calls of one run, and finds the one that failed. */
+final class CallLog {
+
+    private final List<Call> calls = new ArrayList<>();
+    private final Consumer<Call> beforeCall;
+    private Call unfinished;
+
+    /**
+     * A call of a method or constructor.
+     *
+     * @param number from 1, over all objects
+     * @param query whether it only reads the object's state
+     */
+    record Call(int number, String object, String name, boolean query) {}
+
+    @FunctionalInterface
+    private interface Invocation<T> {
+        T invoke() throws Throwable;
+    }
+
+    CallLog(Consumer<Call> beforeCall) {
+        this.beforeCall = beforeCall;
+    }
+
+    /** The same subject, whose calls are logged. */
+    LoadedSubject observe(LoadedSubject subject) {
+        Optional<Instances> bonus = subject.bonus()
+                .instances()
+                .map(instances -> observe(instances, subject.lab().bonus().orElseThrow()));
+        return new LoadedSubject(
+                subject.name(),
+                subject.lab(),
+                subject.isolation(),
+                observe(subject.instances(), subject.lab().exercise()),
+                new Bonus(bonus, subject.bonus().problem()),
+                subject.budget());
+    }
+
+    private Instances observe(Instances instances, Part part) {
+        return arguments -> {
+            String object = CallName.nameOf(arguments);
+            InvocationHandler made = log(object, part.constructorCall(), false, () -> instances.make(arguments));
+            return (proxy, method, values) -> log(
+                    object,
+                    CallName.of(method, values),
+                    part.queries().contains(method.getName()),
+                    () -> made.invoke(proxy, method, values));
+        };
+    }
+
+    private <T> T log(String object, String name, boolean query, Invocation<T> invocation) throws Throwable {
+        Call call = new Call(calls.size() + 1, object, name, query);
+        calls.add(call);
+        beforeCall.accept(call);
+        unfinished = call;
+        T result = invocation.invoke();
+        unfinished = null;
+        return result;
+    }
+
+    /**
+     * The last call if it did not return. Otherwise the last one that was no query: a run ends at the first broken
+     * rule, and queries only reveal what an earlier call did.
+     *
+     * @param member the object that the failure is about, if it names one
+     */
+    Optional<Call> failing(Optional<String> member) {
+        return Optional.ofNullable(unfinished)
+                .or(() -> last(call -> !call.query() && member.equals(Optional.of(call.object()))))
+                .or(() -> last(call -> !call.query()));
+    }
+
+    private Optional<Call> last(Predicate<Call> test) {
+        return calls.stream().filter(test).reduce((earlier, later) -> later);
+    }
+}

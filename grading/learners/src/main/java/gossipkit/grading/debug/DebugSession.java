@@ -1,0 +1,117 @@
+package gossipkit.grading.debug;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.ShutdownHook;
+import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.result.Token;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.remote.host.DebugStop;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Starts a JVM with the debug agent for one run. A JVM that is already running cannot load that agent. */
+public final class DebugSession {
+
+    /** A debugger can run any code, so only this machine may connect. */
+    private static final String LOOPBACK = "127.0.0.1";
+
+    private static final int PORT_MAX = 65_535;
+    private static final String LISTENING = "gossipkit-listening";
+
+    private final int port;
+
+    /**
+     * @param port 0 for any free one
+     * @throws UsageError if nothing can listen on that port
+     */
+    public DebugSession(int port) {
+        if (port < 0 || port > PORT_MAX) {
+            throw new UsageError("--debug-port is a number from 0 to " + PORT_MAX + ", such as 5005");
+        }
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.bind(new InetSocketAddress(LOOPBACK, port));
+        } catch (IOException e) {
+            throw new UsageError(
+                    "cannot listen on port " + port + " (" + e.getMessage()
+                            + "): stop the program that uses it, or choose another --debug-port",
+                    e);
+        }
+        this.port = port;
+    }
+
+    /**
+     * Returns when the debugger has let the run finish.
+     *
+     * @throws GraderFault if the JVM does not get as far as the failing call
+     */
+    public void run(KitFolder kit, Subject subject, Token token, PrintWriter out) {
+        try {
+            Process jvm = new ProcessBuilder(command(kit, subject, token))
+                    .redirectErrorStream(true)
+                    .start();
+            // A suspended JVM does not react to a polite signal.
+            ShutdownHook hook = new ShutdownHook(jvm::destroyForcibly);
+            try (hook) {
+                boolean listened = relay(jvm, out);
+                if (jvm.waitFor() != 0 && !listened) {
+                    throw new GraderFault("the JVM for the debugger ended with status " + jvm.exitValue());
+                }
+            } finally {
+                jvm.destroyForcibly();
+            }
+        } catch (IOException e) {
+            throw new GraderFault("cannot run a JVM for the debugger: " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new GraderFault("interrupted", e);
+        }
+    }
+
+    private List<String> command(KitFolder kit, Subject subject, Token token) {
+        List<String> command = ThisJava.command();
+        command.addAll(List.of(
+                agent(),
+                "-Dfile.encoding=UTF-8",
+                "-Dstdout.encoding=UTF-8",
+                "-D" + KitFolder.HOME + "=" + kit.root(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                DebuggedRun.class.getName(),
+                token.toString(),
+                subject.argument()));
+        return command;
+    }
+
+    /** With {@code onthrow}, the agent starts at the exception. Once it listens, it launches a command with its port. */
+    private String agent() {
+        String echo = File.separatorChar == '\\' ? "cmd /c echo" : "echo";
+        return "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=" + LOOPBACK + ":" + port + ",onthrow="
+                + DebugStop.class.getName() + ",launch=" + echo + " " + LISTENING;
+    }
+
+    /** Copies the JVM's output, and returns whether the agent has listened. */
+    private static boolean relay(Process jvm, PrintWriter out) throws IOException {
+        boolean listened = false;
+        try (BufferedReader lines = jvm.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                boolean listens = line.contains(LISTENING);
+                listened |= listens;
+                if (listens) {
+                    out.println("  Waiting for a debugger on " + LOOPBACK + ":" + line.replaceAll(".*[ :]", ""));
+                } else if (!line.startsWith("Listening for transport")) {
+                    out.println(line);
+                }
+                out.flush();
+            }
+        }
+        return listened;
+    }
+}

@@ -1,0 +1,2 @@
+/** Repeats a run in a JVM that waits for a debugger at the start of the failing call. */
+package gossipkit.grading.debug;

@@ -1,0 +1,83 @@
+package gossipkit.grading.cli;
+
+import static gossipkit.grading.cli.LearnersFolder.RUMOUR;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.Token;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LabChoiceTest {
+
+    private static final String CHECK = "hear.news-is-delivered-once";
+
+    private LearnersFolder folder;
+
+    @BeforeEach
+    void handOut(@TempDir Path root) throws IOException {
+        folder = new LearnersFolder(root);
+    }
+
+    @Test
+    void anItemACheckAndATokenTellTheirLab() {
+        assertThat(folder.run("replay " + new Token(CHECK, 1, "[]")).ending(1)).contains("RumourProtocol.java");
+        assertThat(folder.run("replay " + CHECK).ending(1)).contains("RumourProtocol.java");
+        assertThat(folder.run("grade --item hear").ending(1)).contains("  rumour, seed 1");
+    }
+
+    @Test
+    void anItemOfSeveralLabsMeansTheBegunOne() throws IOException {
+        KitRun untouched = folder.run("grade --item merge");
+        assertThat(untouched.err()).contains("the labs versions, sets each have a task merge. Using versions;");
+
+        folder.edit(Labs.of("sets"), "TODO 1: merge", "TODO 1: soon");
+        KitRun begun = folder.run("grade --item merge");
+        assertThat(begun.out()).contains("  sets, seed 1");
+        assertThat(begun.err()).isEmpty();
+    }
+
+    @Test
+    void aCheckOfASharedItemMeansTheLabThatHasIt() throws IOException {
+        folder.edit(Labs.of("sets"), "TODO 1: merge", "TODO 1: soon");
+        KitRun run = folder.run("replay merge.replicas-agree-on-a-conflict-and-on-its-end");
+
+        assertThat(run.ending(1)).contains("VersionedRegister.java");
+        assertThat(run.err()).isEmpty();
+    }
+
+    @Test
+    void anItemOfAnotherLabGetsThatLabsCommand() {
+        assertThat(folder.run("grade sets --item hear").ending(2)).contains("grading/kit grade rumour --item hear");
+        assertThat(folder.run("replay " + CHECK + " sets").ending(2)).contains("replay " + CHECK + " rumour");
+    }
+
+    @Test
+    void aBareGradeOfAnUntouchedLabPointsToTheBegunOne() throws IOException {
+        folder.edit(RUMOUR, "// TODO 1: deliver", "int mine; // TODO 1: deliver");
+
+        assertThat(folder.run("grade").ending(1))
+                .contains("  exercise (lab swim), seed 1")
+                .doesNotContain("isolation")
+                .endsWith("For your own work, run:\n    grading/kit grade rumour\n");
+    }
+
+    @Test
+    void otherLineEndsDoNotBeginALab() throws IOException {
+        folder.edit(RUMOUR, "\n", "\r\n");
+
+        assertThat(Labs.all()).noneMatch(new Starters(folder.kit())::isBegun);
+    }
+
+    @Test
+    void withoutChecksumsALabIsBegunWhenItsFirstStubsAreGone() throws IOException {
+        Files.delete(folder.kit().root().resolve(Starters.FILE));
+        folder.answerNothing();
+
+        assertThat(Labs.all()).filteredOn(new Starters(folder.kit())::isBegun).containsExactly(RUMOUR);
+    }
+}

@@ -1,0 +1,69 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Subjects;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A learner's repository with the starters of all labs, and the kit's commands in it. */
+final class LearnersFolder {
+
+    static final Lab RUMOUR = Labs.of("rumour");
+
+    private final KitFolder kit;
+
+    LearnersFolder(Path root) throws IOException {
+        kit = new KitFolder(root);
+        for (Lab lab : Labs.all()) {
+            Files.createDirectories(kit.exercise(lab));
+            Files.copy(Checkout.KIT.exercise(lab).resolve(lab.exercise().file()), source(lab));
+        }
+        Files.createDirectories(root.resolve("grading"));
+        Files.writeString(root.resolve(Starters.FILE), new Starters(kit).checksums(Labs.all()));
+    }
+
+    KitFolder kit() {
+        return kit;
+    }
+
+    Path source(Lab lab) {
+        return kit.exercise(lab).resolve(lab.exercise().file());
+    }
+
+    void edit(Lab lab, String regex, String replacement) throws IOException {
+        Files.writeString(source(lab), Files.readString(source(lab)).replaceAll(regex, replacement));
+    }
+
+    /** Replaces each stub of rumour with an empty answer: the class breaks rules, and throws nothing. */
+    void answerNothing() throws IOException {
+        edit(RUMOUR, "throw new \\w+\\(\"TODO \\d: (held|hot)\"\\)", "return Set.of()");
+        edit(RUMOUR, "throw new \\w+\\(\"TODO .*\"\\)", "return List.of()");
+    }
+
+    KitRun run(String command) {
+        return run(command, new StringWriter());
+    }
+
+    KitRun run(String command, Writer out) {
+        StringWriter err = new StringWriter();
+        Subjects subjects = new Subjects(kit);
+        Equipment equipment = new Equipment(
+                subjects, subjects, IsolatedSubjects::start, CheckCatalogue::of, SuiteSettings.explaining(), List::of);
+        int status = Kit.commandLine(equipment)
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(command.split(" "));
+        return new KitRun(status, out.toString(), err.toString());
+    }
+}

@@ -1,0 +1,49 @@
+package gossipkit.grading.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.report.text.Paint;
+import java.util.List;
+import org.jline.terminal.Size;
+import org.junit.jupiter.api.Test;
+
+class LowWindowTest {
+
+    @Test
+    void at80By24TheEndOfEachDiagramStaysBesideEachHint() throws Ungradable {
+        Standing standing = Reports.graded(grade("mutant:no-indirect-probe", "indirect_probe"));
+        assertThat(standing.grades().failures())
+                .anyMatch(check -> check.diagram().isPresent());
+
+        for (CheckReport check : standing.grades().failures()) {
+            for (String hint : check.hints()) {
+                List<String> lines = new Screen("exercise", Paint.PLAIN).lines(standing, new Size(80, 24));
+                assertThat(lines).hasSizeLessThanOrEqualTo(24);
+                assertThat(String.join(" ", lines).replaceAll(" +", " ")).contains(check.id(), "found", hint);
+                check.diagram().ifPresent(diagram -> assertThat(lines).contains("  " + lastLine(diagram.text())));
+                standing = standing.after(new Event.Pressed(Key.HINT));
+            }
+            standing = standing.after(new Event.Pressed(Key.NEXT));
+        }
+    }
+
+    private static String lastLine(String text) {
+        return text.lines().reduce((earlier, later) -> later).orElseThrow();
+    }
+
+    private static GradeReport grade(String subject, String item) throws Ungradable {
+        Equipment equipment = Equipment.ofKit();
+        try (LoadedSubject loaded = equipment.subjects().load(subject)) {
+            return equipment
+                    .grader(Swim.LAB)
+                    .gradeNext(loaded, 1, Swim.item(item), () -> false)
+                    .orElseThrow();
+        }
+    }
+}

@@ -1,2 +1,0 @@
-/** What {@code java -jar} starts, in a checkout and in the package. */
-package gossipkit.grading.start;
