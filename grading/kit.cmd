@@ -2,6 +2,8 @@
 rem Runs the kit: builds it first if it did not come built, then hands over to gossipkit.grading.cli.Kit.
 setlocal
 for %%I in ("%~dp0..") do set "root=%%~fI"
+rem The package has a copy of this script in its top folder.
+if exist "%~dp0grading\gossipkit-grading.jar" for %%I in ("%~dp0.") do set "root=%%~fI"
 set "jar=%root%\grading\target\gossipkit-grading.jar"
 set "stamp=%root%\grading\target\kit.stamp"
 
@@ -15,6 +17,11 @@ if not "%errorlevel%"=="0" (
 
 if exist "%root%\grading\jars\kit.jar" (
   set "jar=%root%\grading\jars\kit.jar"
+  goto run
+)
+
+if exist "%root%\grading\gossipkit-grading.jar" (
+  set "jar=%root%\grading\gossipkit-grading.jar"
   goto run
 )
 
@@ -37,7 +44,7 @@ echo Building the kit (the first time: about a minute)...>&2
 pushd "%root%"
 if not exist grading\target mkdir grading\target
 type nul >grading\target\kit.stamp.next
-call mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true "-Dstarter.excluded=gossipkit/exercise/**" -pl grading -am package >grading\target\kit-build.log 2>&1
+call mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true -Dzip.skip=true "-Dstarter.excluded=gossipkit/exercise/**" -pl grading -am package >grading\target\kit-build.log 2>&1
 if errorlevel 1 (
   type grading\target\kit-build.log>&2
   echo kit: the kit itself does not build: see above>&2

@@ -14,7 +14,7 @@
   <description>The whole kit behind its launcher, and the tests that use it end to end.</description>
 
   <properties>
-    <main.class>gossipkit.grading.cli.Kit</main.class>
+    <main.class>gossipkit.grading.start.Main</main.class>
   </properties>
 
   <dependencies>
@@ -117,7 +117,7 @@
   <build>
     <finalName>gossipkit-grading</finalName>
     <plugins>
-      <!-- What an earlier release leaves in a checkout: classes, though this module has none, and its own jars. -->
+      <!-- What an earlier release leaves in a checkout: classes of other modules, and its own jars. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
@@ -137,6 +137,9 @@
                   <includes>
                     <include>*/**</include>
                   </includes>
+                  <excludes>
+                    <exclude>gossipkit/grading/start/**</exclude>
+                  </excludes>
                 </fileset>
                 <fileset>
                   <directory>${project.build.directory}</directory>
@@ -170,6 +173,7 @@
           <archive>
             <manifest>
               <mainClass>${main.class}</mainClass>
+              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
             </manifest>
@@ -202,6 +206,59 @@
   </build>
 
   <profiles>
+    <!-- The zip for instructors, and its tests. The launcher builds with -Dzip.skip. -->
+    <profile>
+      <id>zip</id>
+      <activation>
+        <property>
+          <name>!zip.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>zip</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>src/assembly/package.xml</descriptor>
+                  </descriptors>
+                  <finalName>gossip-kit-${project.version}</finalName>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <attach>false</attach>
+                  <recompressZippedFiles>false</recompressZippedFiles>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <!-- The tests make paths with umlauts. -->
+              <environmentVariables>
+                <LC_ALL>C.UTF-8</LC_ALL>
+              </environmentVariables>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The build ends with a line on the tests that it skipped because a program is missing. -->
     <profile>
       <id>missing-programs</id>

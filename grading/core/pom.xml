@@ -88,6 +88,28 @@
       </resource>
     </resources>
     <plugins>
+      <!-- For the fingerprints in reports. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <?m2e ignore?>
+            <id>source-hashes</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>gossipkit.grading.core.engine.SourceHashes</mainClass>
+              <arguments>
+                <argument>${project.basedir}/../..</argument>
+                <argument>${project.build.outputDirectory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The tests of this module and of those after it note there which programs they miss. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -87,6 +87,10 @@
                     <exclude>gossipkit/grading/watch/**</exclude>
                   </excludes>
                 </fileset>
+                <!-- Copied again below: another version of a library must not get into a handout or the zip. -->
+                <fileset>
+                  <directory>${project.build.directory}/libraries</directory>
+                </fileset>
               </filesets>
             </configuration>
           </execution>

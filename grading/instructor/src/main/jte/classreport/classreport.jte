@@ -1,3 +1,4 @@
+@import gossipkit.grading.core.engine.Fingerprint
 @import gossipkit.grading.instructor.classroom.ClassPage
 
 @param ClassPage page
@@ -23,6 +24,7 @@
 @template.classreport.submissions(page = page)
 </main>
 <footer class="page-foot">
+<p>Fingerprint of the checks: ${Fingerprint.of(page.report().setting().lab())}</p>
 <p>Isolation: ${page.report().setting().isolation()}. The same numbers are in class.json, class.md and the CSV files beside this page.</p>
 </footer>
 `)

@@ -1,3 +1,4 @@
+@import gossipkit.grading.core.engine.Fingerprint
 @import gossipkit.grading.report.text.FilesText
 @import gossipkit.grading.report.html.ReportPage
 
@@ -52,6 +53,7 @@
 </main>
 <footer class="page-foot">
 <p>Isolation: ${page.report().isolation().mode()} - ${page.report().isolation().note()}</p>
+<p>Fingerprint of the checks: ${Fingerprint.of(page.report().lab())}</p>
 @if(page.furtherHints().isPresent())
 <p>${page.furtherHints().get()}</p>
 @endif

@@ -90,6 +90,8 @@ public final class Kit implements Runnable {
                 new ReplayCommand(equipment),
                 new NodeCommand(equipment),
                 new SimulateCommand(equipment),
+                new DoctorCommand(equipment),
+                new CompletionCommand(equipment),
                 new ArchiveCommand(equipment));
         return Stream.concat(ofLearners, MoreCommands.all(equipment)).toList();
     }
@@ -122,6 +124,10 @@ public final class Kit implements Runnable {
     }
 
     private static CommandLine commandLineFor(String[] arguments) {
+        if (List.of(arguments).equals(List.of("--version"))) {
+            // This needs no folder of the kit.
+            return with(List.of());
+        }
         Equipment equipment = Equipment.ofKit();
         List<Object> all = commands(equipment);
         // Reading the options of all commands takes half a second.
@@ -141,7 +147,8 @@ public final class Kit implements Runnable {
     }
 
     private static int misused(ParameterException e, String[] arguments) {
-        e.getCommandLine().getErr().println("kit: " + unknownCommand(e).orElseGet(() -> ErrorLine.firstLine(e)));
+        String why = unknownCommand(e).orElseGet(() -> ErrorLine.firstLine(e));
+        e.getCommandLine().getErr().println("kit: " + LauncherScript.withOwnName(why));
         return ExitStatus.USAGE.code();
     }
 

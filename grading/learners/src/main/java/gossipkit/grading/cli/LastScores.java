@@ -23,7 +23,7 @@ record LastScores(Path file) {
 
     /** Those of that kit. */
     static LastScores of(KitFolder kit) {
-        return new LastScores(kit.root().resolve("grading/target/scores.properties"));
+        return new LastScores(kit.cache().resolve("scores.properties"));
     }
 
     /** The last score in that lab, if there is one. */

@@ -81,6 +81,9 @@ final class ManySimulations {
         if (write && labs.size() < 2) {
             throw new UsageError("--write: the page tells the claims about all labs, so name no SUBJECT");
         }
+        if (write) {
+            subject.equipment().kit().requireCheckout("simulate --write");
+        }
         int count = seeds.orElse(Claims.USUAL_SEEDS);
         return measured(
                 subject.reference(labs.get(0)),

@@ -64,6 +64,7 @@ class DocumentedOutputTest {
         StringWriter out = new StringWriter();
         CommandLine kit = Kit.commandLine(Equipment.ofKit());
         kit.setOut(new PrintWriter(out, true)).execute(arguments);
-        return out.toString();
+        // Each edit of a check would outdate the documents.
+        return out.toString().replaceAll("(?m)^  fingerprint .*\n", "");
     }
 }

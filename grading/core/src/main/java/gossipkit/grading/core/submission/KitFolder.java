@@ -1,12 +1,17 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.lab.Lab;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
- * The repository that holds the kit.
+ * The folder that holds the kit: a checkout, the unpacked package, or a handout.
  *
  * @param root the folder with {@code exercise} and {@code grading} in it
  */
@@ -16,27 +21,31 @@ public record KitFolder(Path root) {
     public static final String HOME = "gossipkit.home";
 
     /**
-     * The folder that the launcher names, or else the nearest one around the working directory.
+     * The folder that the launcher names, or else the nearest one around the working directory, or around the
+     * kit's own jars.
      *
-     * @throws UsageError if neither is a kit
+     * @throws UsageError if none is a kit
      */
     public static KitFolder find() {
         String home = System.getProperty(HOME);
-        return home != null ? at(Path.of(home)) : around(Path.of("").toAbsolutePath());
+        return home != null ? at(Path.of(home)) : around(Path.of("").toAbsolutePath(), CodeSources.of(KitFolder.class));
     }
 
     /**
-     * The nearest kit at or above that folder.
+     * The nearest kit at or above the first of those paths that has one.
      *
      * @throws UsageError if there is none
      */
-    static KitFolder around(Path start) {
-        for (Path folder = start; folder != null; folder = folder.getParent()) {
-            if (isKit(folder)) {
-                return new KitFolder(folder);
+    static KitFolder around(Path... starts) {
+        for (Path start : starts) {
+            for (Path folder = start; folder != null; folder = folder.getParent()) {
+                if (isKit(folder)) {
+                    return new KitFolder(folder);
+                }
             }
         }
-        throw new UsageError(start + " is not inside the kit: no folder around it holds exercise/ and grading/");
+        throw new UsageError(starts[0] + " is not inside the kit: no folder around it holds exercise/ and grading/."
+                + " Run the script kit of the unpacked zip, or grading/kit of a checkout or a handout");
     }
 
     private static KitFolder at(Path root) {
@@ -73,6 +82,42 @@ public record KitFolder(Path root) {
     /** Whether it was handed out to learners: there is no reference in it. */
     public boolean isLearners() {
         return !Files.isDirectory(root.resolve("solution"));
+    }
+
+    /** Whether it is the unpacked package, which nothing is written to. */
+    public boolean isInstalled() {
+        return Files.isRegularFile(root.resolve("grading/gossipkit-grading.jar"));
+    }
+
+    /**
+     * For a command that changes the kit.
+     *
+     * @throws UsageError if this is the package
+     */
+    public void requireCheckout(String command) {
+        if (isInstalled()) {
+            throw new UsageError(command + " changes the kit's sources, so it needs a checkout and Maven:"
+                    + " clone the kit's repository and run it there");
+        }
+    }
+
+    /** Where results are kept that can be computed again. It need not exist. */
+    public Path cache() {
+        return isInstalled() ? UserCache.folder().resolve(KitVersion.text()) : root.resolve("grading/target");
+    }
+
+    /** Whether this user can write to {@link #cache}, or make it. */
+    public boolean canWriteCache() {
+        return Stream.iterate(cache(), Objects::nonNull, Path::getParent)
+                .filter(Files::exists)
+                .findFirst()
+                .filter(folder -> Files.isDirectory(folder) && Files.isWritable(folder))
+                .isPresent();
+    }
+
+    /** The libraries that the learners' part of the grader runs with, as a Maven repository. */
+    public Path learnersLibraries() {
+        return root.resolve(isInstalled() ? "grading/learners/libraries" : "grading/learners/target/libraries");
     }
 
     /** Where learners keep their own tests. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.instructor.classroom.ClassReport.Row;
 import java.util.List;
@@ -22,6 +23,7 @@ final class ClassJson {
         ObjectNode root = object();
         root.put("schema", ClassReport.SCHEMA);
         root.put("kit", report.setting().kit());
+        root.put("fingerprint", Fingerprint.of(report.setting().lab()));
         root.put("exercise", report.setting().lab().id());
         root.set("seed", JsonText.seed(report.setting().seed()));
         root.put("isolation", report.setting().isolation());

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.instructor.classroom.Likeness.Near;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -35,7 +36,8 @@ final class ClassMarkdown {
         line("# Class report: " + scores.passed() + " of " + scores.count() + " passed");
         line("");
         line(report.rows().size() + " submissions, " + report.setting().seedText() + ", Gossip Kit "
-                + report.setting().kit() + ". The pass mark is "
+                + report.setting().kit() + ", fingerprint "
+                + Fingerprint.of(report.setting().lab()) + ". The pass mark is "
                 + report.setting().lab().passMark() + ".");
         writeAttention();
         section("Scores of those with a grade");

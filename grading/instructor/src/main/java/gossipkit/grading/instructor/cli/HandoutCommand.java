@@ -14,6 +14,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.publish.Handout;
+import gossipkit.grading.instructor.publish.HandoutRepository;
 import gossipkit.grading.instructor.publish.KitSecrets;
 import gossipkit.grading.instructor.publish.Secrets;
 import java.io.PrintWriter;
@@ -21,6 +22,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -32,7 +35,8 @@ import picocli.CommandLine.Spec;
         name = "handout",
         description = {
             "Write the repository for learners: exercise, checks and the built grader, without the solution.",
-            "It is a git repository with one commit. The same kit always gives the same commit."
+            "It is a git repository with one commit. The same kit always gives the same commit.",
+            "With --update, add a commit to an earlier handout, which learners get with git pull."
         },
         exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
@@ -47,15 +51,21 @@ final class HandoutCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", description = "A new or empty folder.")
+    @Parameters(paramLabel = "DIR", description = "A new or empty folder; with --update, a handout.")
     private Path folder;
 
     @Option(
             names = "--lab",
             paramLabel = "LAB",
             split = ",",
-            description = "Labs to hand out, separated by commas, or all. Default: " + Labs.FLAGSHIP + ".")
-    private List<String> names = List.of(Labs.FLAGSHIP);
+            description = "Labs to hand out, separated by commas, or all. Default: " + Labs.FLAGSHIP
+                    + ". With --update: labs to add.")
+    private List<String> names = List.of();
+
+    @Option(
+            names = "--update",
+            description = "Commit this kit on top of the handout in DIR. Files that learners edit stay as they are.")
+    private boolean update;
 
     HandoutCommand(Equipment equipment) {
         this.equipment = equipment;
@@ -63,15 +73,55 @@ final class HandoutCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        KitFolder kit = equipment.kit();
-        List<Lab> labs = labs();
-        Handout handout = new Handout(kit.root(), labs, () -> secrets(kit));
-        labs.forEach(this::requireStarter);
-        show(handout.write(folder));
+        PrintWriter screen = spec.commandLine().getOut();
+        if (update) {
+            update(screen);
+        } else {
+            write(screen);
+        }
+        screen.flush();
         return ExitStatus.OK.code();
     }
 
-    private List<Lab> labs() {
+    private void write(PrintWriter screen) {
+        List<Lab> labs = names.isEmpty() ? List.of(Labs.flagship()) : namedLabs();
+        Handout handout = handout(labs);
+        labs.forEach(this::requireStarter);
+        Handout.Written written = handout.write(folder);
+        screen.println("handout: " + folder + ", " + written.files() + " files");
+        screen.println(written.commit()
+                .map(commit -> "commit: " + commit)
+                .orElse("no commit: git is not installed, so this is a plain folder and not a repository"));
+    }
+
+    private void update(PrintWriter screen) {
+        HandoutRepository earlier = new HandoutRepository(folder);
+        List<Lab> added = namedLabs().stream()
+                .filter(lab -> !earlier.labs().contains(lab))
+                .toList();
+        List<Lab> labs = Stream.concat(earlier.labs().stream(), added.stream()).toList();
+        Handout handout = handout(labs);
+        added.forEach(this::requireStarter);
+        HandoutRepository.Update done = handout.update(earlier);
+        String changed = done.changed() + (done.changed() == 1 ? " file changed" : " files changed");
+        screen.println("handout: " + folder + ", " + (done.commit().isPresent() ? changed : "already up to date"));
+        screen.println("labs: "
+                + labs.stream()
+                        .map(lab -> lab + (added.contains(lab) ? " (new)" : ""))
+                        .collect(Collectors.joining(", ")));
+        done.kept().forEach(path -> screen.println("not updated, because learners edit it: " + path));
+        done.commit().ifPresent(commit -> {
+            screen.println("commit: " + commit);
+            screen.println("Next: git push there. Learners get the update with git pull --no-rebase.");
+        });
+    }
+
+    private Handout handout(List<Lab> labs) {
+        KitFolder kit = equipment.kit();
+        return new Handout(kit.root(), labs, () -> secrets(kit));
+    }
+
+    private List<Lab> namedLabs() {
         return names.equals(List.of("all"))
                 ? Labs.all()
                 : names.stream().distinct().map(Labs::of).toList();
@@ -102,14 +152,5 @@ final class HandoutCommand implements Callable<Integer> {
     private static UsageError noStarter(Lab lab, String why) {
         return new UsageError("no handout written: " + Subject.Starter.argumentFor(lab)
                 + " is not the unchanged starter. Restore the starter first: " + why);
-    }
-
-    private void show(Handout.Written written) {
-        PrintWriter screen = spec.commandLine().getOut();
-        screen.println("handout: " + folder + ", " + written.files() + " files");
-        screen.println(written.commit()
-                .map(commit -> "commit: " + commit)
-                .orElse("no commit: git is not installed, so this is a plain folder and not a repository"));
-        screen.flush();
     }
 }

@@ -43,6 +43,7 @@ final class LabCommand implements Callable<Integer> {
             })
     int write(@Parameters(paramLabel = "NAME", description = "One word of small letters.") String name) {
         KitFolder kit = equipment.kit();
+        kit.requireCheckout("lab new");
         if (kit.isLearners()) {
             throw new UsageError("this kit has no solution, so it cannot hold a new lab");
         }

@@ -79,6 +79,9 @@ final class MutantsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         seeds.requireOne();
+        if (newId != null || refresh) {
+            equipment.kit().requireCheckout(refresh ? "mutants --refresh" : "mutants --new");
+        }
         if (newId != null) {
             return desk(lab.one()).openOrWrite(newId).code();
         }

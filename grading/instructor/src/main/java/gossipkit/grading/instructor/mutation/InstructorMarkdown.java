@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
@@ -18,7 +19,8 @@ public final class InstructorMarkdown {
     public static String of(InstructorReport report) {
         GradeReport reference = report.matrix().reference();
         return "# How good the checks are: " + report.lab() + "\n\n"
-                + "Gossip Kit " + reference.kit() + ", " + report.seedText()
+                + "Gossip Kit " + reference.kit() + ", " + report.seedText() + ", fingerprint "
+                + Fingerprint.of(report.lab())
                 + ". The reference has " + reference.score() + " of " + Points.of(reference.maxScore())
                 + " points, bonus " + reference.bonus() + " of " + reference.bonusMax() + ".\n\n"
                 + scores(report)

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.Checksummed;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
@@ -16,9 +17,17 @@ import java.util.Optional;
  */
 public record ResultCache(Path folder) {
 
-    /** The cache of that kit, which {@code mvn clean} empties. */
+    /**
+     * The cache of that kit. In a checkout, {@code mvn clean} empties it.
+     *
+     * @throws UsageError if the user of the package has no cache folder
+     */
     public static ResultCache of(KitFolder kit) {
-        return new ResultCache(kit.root().resolve("grading/target/mutation"));
+        if (kit.isInstalled() && !kit.canWriteCache()) {
+            throw new UsageError(
+                    "cannot write to the cache " + kit.cache() + ": set XDG_CACHE_HOME to a folder of your own");
+        }
+        return new ResultCache(kit.cache().resolve("mutation"));
     }
 
     Path file(Lab lab, String name) {

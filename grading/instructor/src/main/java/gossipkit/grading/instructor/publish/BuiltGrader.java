@@ -5,7 +5,9 @@ import gossipkit.grading.cluster.simulation.ClusterRunner;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.remote.host.Host;
 import gossipkit.grading.report.text.TextReport;
 import gossipkit.net.Bytes;
@@ -59,11 +61,17 @@ public final class BuiltGrader {
     private final SortedMap<String, byte[]> libraries;
     private final String version;
 
-    private BuiltGrader(Path kit, Predicate<String> belongs) throws IOException {
+    private BuiltGrader(Path kit, Collection<Lab> labs, boolean withHiddenChecks) throws IOException {
+        Predicate<String> belongs = path ->
+                isOfGrader(path) && !isCardOfAnother(path, labs) && (withHiddenChecks || !Contents.isHidden(path));
         for (Map.Entry<String, Class<?>> module : MODULES.entrySet()) {
             modules.put(module.getKey(), entries(module.getValue(), belongs));
         }
-        libraries = contents(kit.resolve("grading/learners/target/libraries"), path -> path.endsWith(".jar"));
+        modules.get("gossipkit-core")
+                .put(
+                        Fingerprint.RESOURCE,
+                        Fingerprint.resourceFor(labs, withHiddenChecks).getBytes(StandardCharsets.UTF_8));
+        libraries = contents(new KitFolder(kit).learnersLibraries(), path -> path.endsWith(".jar"));
         // Maven keeps what it has once fetched: other classes need another version.
         version = KitVersion.text() + "-" + hash().substring(0, 8);
     }
@@ -75,8 +83,7 @@ public final class BuiltGrader {
      * @param labs those whose classes are graded with it
      */
     public static BuiltGrader forLearners(Path kit, Collection<Lab> labs) throws IOException {
-        return new BuiltGrader(
-                kit, path -> isOfGrader(path) && !isCardOfAnother(path, labs) && !Contents.isHidden(path));
+        return new BuiltGrader(kit, labs, false);
     }
 
     /**
@@ -85,7 +92,7 @@ public final class BuiltGrader {
      * @param kit its root
      */
     public static BuiltGrader withHiddenChecks(Path kit, Lab lab) throws IOException {
-        return new BuiltGrader(kit, path -> isOfGrader(path) && !isCardOfAnother(path, List.of(lab)));
+        return new BuiltGrader(kit, List.of(lab), true);
     }
 
     /** The version that the build asks for. */

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Writes the learners' repository. */
 public final class Handout {
 
-    private static final List<String> EXECUTABLES = List.of("grading/kit", "grading/kit.cmd");
+    static final List<String> EXECUTABLES = List.of("grading/kit", "grading/kit.cmd");
 
     private final Path kit;
     private final List<Lab> labs;
@@ -54,18 +54,44 @@ public final class Handout {
         requireEmpty(folder);
         Path target = folder.toAbsolutePath().normalize();
         try (TemporaryFolder unfinished = beside(target)) {
-            Contents contents = new Contents(kit, labs);
-            Secrets.Search search = secrets.get();
-            contents.readable().forEach((path, content) -> requireNoSecret(search, path, content));
-            SortedMap<String, byte[]> files = contents.files();
+            SortedMap<String, byte[]> files = filesWithoutSecrets();
             write(files, unfinished.path());
-            Optional<String> commit = FirstCommit.in(unfinished.path(), EXECUTABLES);
+            Optional<String> commit =
+                    Git.isInstalled() ? Optional.of(commitFirst(unfinished.path())) : Optional.empty();
             Files.deleteIfExists(target);
             Files.move(unfinished.path(), target);
             return new Written(files.size(), commit);
         } catch (IOException e) {
             throw new UsageError("cannot write the handout to " + folder + ": " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Commits it on top of an earlier handout, whole or not at all.
+     *
+     * @throws UsageError if git cannot merge it, or a secret would be in it
+     */
+    public HandoutRepository.Update update(HandoutRepository earlier) {
+        try {
+            return earlier.update(filesWithoutSecrets(), labs);
+        } catch (IOException e) {
+            throw new UsageError("cannot update the handout: " + e.getMessage(), e);
+        }
+    }
+
+    private SortedMap<String, byte[]> filesWithoutSecrets() throws IOException {
+        Contents contents = new Contents(kit, labs);
+        Secrets.Search search = secrets.get();
+        contents.readable().forEach((path, content) -> requireNoSecret(search, path, content));
+        return contents.files();
+    }
+
+    private static String commitFirst(Path folder) {
+        Git git = new Git(folder);
+        git.run("init", "--quiet", "--template=");
+        git.addAll(EXECUTABLES);
+        git.run("commit", "--quiet", "--message", "The exercise, as it was handed out");
+        return git.run("rev-parse", "HEAD");
     }
 
     private static void requireEmpty(Path folder) {
@@ -79,7 +105,7 @@ public final class Handout {
         } catch (IOException notAFolder) {
             // Said below.
         }
-        throw new UsageError(folder + " is not empty: name a new folder");
+        throw new UsageError(folder + " is not empty: name a new folder, or add --update if it is a handout");
     }
 
     /** On the same disk, so that it can be moved; not a temporary folder of the system's: those are for one user. */
@@ -96,7 +122,7 @@ public final class Handout {
                 });
     }
 
-    private static void write(SortedMap<String, byte[]> files, Path folder) throws IOException {
+    static void write(SortedMap<String, byte[]> files, Path folder) throws IOException {
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             Path path = folder.resolve(file.getKey());
             Files.createDirectories(path.getParent());

@@ -1,6 +1,7 @@
 package gossipkit.grading.report.platform;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -74,6 +75,7 @@ final class JunitReport {
 
     private void writeProperties() {
         writeProperty("kit", report.kit());
+        writeProperty("fingerprint", Fingerprint.of(report.lab()));
         writeProperty("subject", report.subject());
         report.seed().ifPresent(seed -> writeProperty("seed", seed));
         writeProperty("verdict", report.verdict());

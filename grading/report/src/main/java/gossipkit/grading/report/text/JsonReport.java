@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.diagram.Diagram;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -28,6 +29,7 @@ public final class JsonReport {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("schema", GradeReport.SCHEMA);
         root.put("kit", report.kit());
+        root.put("fingerprint", Fingerprint.of(report.lab()));
         root.put("subject", report.subject());
         root.put("exercise", report.lab().id());
         root.set("seed", JsonText.seed(report.seed()));

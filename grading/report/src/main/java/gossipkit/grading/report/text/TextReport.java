@@ -2,6 +2,7 @@ package gossipkit.grading.report.text;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
@@ -124,6 +125,7 @@ public final class TextReport {
             line(paint.weak("  isolation: " + report.isolation().mode() + " - "
                     + report.isolation().note()));
         }
+        line(paint.weak("  fingerprint of the checks: " + Fingerprint.of(report.lab())));
         if (report.verdict() == Verdict.GRADED && report.items().size() == 1) {
             line("  only the item " + report.items().get(0).item().id() + " was graded");
         }

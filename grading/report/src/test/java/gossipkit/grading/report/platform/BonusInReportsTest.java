@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Message;
@@ -109,7 +111,8 @@ class BonusInReportsTest {
 
     private static String golden() throws IOException {
         try (InputStream in = BonusInReportsTest.class.getResourceAsStream("bonus.txt")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replace("FINGERPRINT", Fingerprint.of(Swim.LAB));
         }
     }
 }

@@ -8,6 +8,7 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.diagram.Diagrams;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.fixtures.Messages;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.CheckReport;
@@ -237,7 +238,8 @@ class ReportTest {
 
     private static String golden(String name) throws IOException {
         try (InputStream in = ReportTest.class.getResourceAsStream(name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replace("FINGERPRINT", Fingerprint.of(Swim.LAB));
         }
     }
 

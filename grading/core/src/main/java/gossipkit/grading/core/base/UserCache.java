@@ -1,0 +1,29 @@
+package gossipkit.grading.core.base;
+
+import java.nio.file.Path;
+import java.util.Map;
+
+/** The kit's folder among the caches of the user. {@code grading/kit} follows the same rules. */
+public final class UserCache {
+
+    private UserCache() {}
+
+    /** For the user of this process. It need not exist. */
+    public static Path folder() {
+        return folder(System.getenv(), System.getProperty("os.name"));
+    }
+
+    static Path folder(Map<String, String> environment, String system) {
+        Path chosen = Path.of(environment.getOrDefault("XDG_CACHE_HOME", ""));
+        return (chosen.isAbsolute() ? chosen : usualFolder(environment, system)).resolve("gossip-kit");
+    }
+
+    private static Path usualFolder(Map<String, String> environment, String system) {
+        if (system.startsWith("Windows") && environment.containsKey("LOCALAPPDATA")) {
+            return Path.of(environment.get("LOCALAPPDATA"));
+        }
+        Path home = Path.of(environment.getOrDefault("HOME", ""));
+        return (home.isAbsolute() ? home : Path.of(System.getProperty("user.home")))
+                .resolve(system.startsWith("Mac") ? "Library/Caches" : ".cache");
+    }
+}

@@ -1,0 +1,72 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import java.util.Collection;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The fingerprint of a lab's checks: two kits with the same one give a submission the same grade for the same seed. It
+ * covers the {@link SourceHashes sources that grade} and the lab's card, which has the points.
+ */
+public final class Fingerprint {
+
+    /** Where the jar of this module has the hashes of the sources. */
+    public static final String RESOURCE = "META-INF/gossipkit/sources.txt";
+
+    private static final int DIGITS = 12;
+
+    private static SortedMap<String, String> hashes;
+
+    private Fingerprint() {}
+
+    /** The fingerprint of that lab in the running kit. */
+    public static String of(Lab lab) {
+        String card = Resource.text(Labs.class, "/gossipkit/tests/" + lab + "/lab.yaml");
+        return new Sha256()
+                .addPart(sourceHash(lab.id()))
+                .addPart(card.replace("\r\n", "\n"))
+                .hex()
+                .substring(0, DIGITS);
+    }
+
+    /** The text of {@link #RESOURCE} for a grader that has only those labs, with or without their hidden checks. */
+    public static String resourceFor(Collection<Lab> labs, boolean withHiddenChecks) {
+        SortedMap<String, String> chosen = new TreeMap<>();
+        labs.forEach(lab -> chosen.put(lab.id(), sourceHash(lab + (withHiddenChecks ? "" : SourceHashes.SHOWN))));
+        return format(chosen);
+    }
+
+    static String format(SortedMap<String, String> byKey) {
+        return byKey.entrySet().stream()
+                .map(hash -> hash.getKey() + "=" + hash.getValue() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static synchronized String sourceHash(String key) {
+        if (hashes == null) {
+            // An IDE builds without the step that stores them, but it has the sources.
+            boolean stored = Fingerprint.class.getResource("/" + RESOURCE) != null;
+            hashes = stored ? readStored() : SourceHashes.of(KitFolder.find().root());
+        }
+        if (!hashes.containsKey(key)) {
+            throw new GraderFault("the kit has no fingerprint for " + key + ": build it again with mvn package");
+        }
+        return hashes.get(key);
+    }
+
+    private static SortedMap<String, String> readStored() {
+        Map<String, String> stored = Resource.text(Fingerprint.class, "/" + RESOURCE)
+                .lines()
+                .map(line -> line.split("="))
+                .collect(Collectors.toMap(line -> line[0], line -> line[1]));
+        return new TreeMap<>(stored);
+    }
+}

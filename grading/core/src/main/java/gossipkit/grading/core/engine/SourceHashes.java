@@ -1,0 +1,149 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Sha256;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * For each lab, a hash of the sources that decide its grades. Class files would not do, because each compiler writes
+ * other bytes. The build stores the hashes in this module's jar, for kits that come without the sources.
+ */
+public final class SourceHashes {
+
+    /** Follows a lab's name in the key of its hash without the hidden checks. */
+    static final String SHOWN = ".shown";
+
+    private static final List<String> MODULES = List.of("exercise", "tests", "grading/remote", "grading/core");
+    private static final Pattern LAB_CARD = Pattern.compile("gossipkit/tests/([a-z]+)/lab\\.yaml");
+    /** The package of a lab's vocabulary or checks, as a path or as Java writes it. */
+    private static final Pattern LAB_PACKAGE = Pattern.compile("gossipkit[./](?:tests[./])?([a-z]+)(?=[./])");
+    /** Starters and the scenes of a viva grade nothing. A lab's card is added at run time. */
+    private static final Pattern LEFT_OUT = Pattern.compile(
+            "gossipkit/exercise/.*|gossipkit/tests/[a-z]+/(viva/.*|lab\\.yaml)|.*/(package-info\\.java|\\.[^/]*|[^/]*~)");
+
+    private static final Pattern HIDDEN = Pattern.compile("gossipkit/tests/[a-z]+/hidden/.*");
+    /** This library chooses the inputs of the checks. */
+    private static final Pattern JQWIK = Pattern.compile("<jqwik\\.version>[^<]*");
+
+    private static final String SHARED = "";
+
+    private final SortedSet<String> labs = new TreeSet<>();
+    /** The text of each file by its path, grouped by the package of a lab that it lies in, or {@link #SHARED}. */
+    private final SortedMap<String, SortedMap<String, String>> packages = new TreeMap<>();
+    /** The packages of labs that the files of each group name. */
+    private final Map<String, Set<String>> references = new TreeMap<>();
+
+    private SourceHashes(SortedMap<String, String> files) {
+        files.keySet().stream()
+                .map(LAB_CARD::matcher)
+                .filter(Matcher::matches)
+                .forEach(card -> labs.add(card.group(1)));
+        files.forEach((path, text) -> {
+            if (!LEFT_OUT.matcher(path).matches()) {
+                String owner = labPackagesIn(path).stream().findFirst().orElse(SHARED);
+                packages.computeIfAbsent(owner, any -> new TreeMap<>()).put(path, text);
+                references.computeIfAbsent(owner, any -> new TreeSet<>()).addAll(labPackagesIn(text));
+            }
+        });
+    }
+
+    /** A step of the build. The arguments are the root of the checkout and the folder of this module's classes. */
+    public static void main(String[] arguments) {
+        OutputFolder.writeFile(
+                Path.of(arguments[1], Fingerprint.RESOURCE), Fingerprint.format(of(Path.of(arguments[0]))));
+    }
+
+    /** The hashes of a checkout, by lab. */
+    static SortedMap<String, String> of(Path root) {
+        SourceHashes sources = new SourceHashes(read(root));
+        SortedMap<String, String> hashes = new TreeMap<>();
+        for (String lab : sources.labs) {
+            SortedMap<String, String> used = sources.usedBy(lab);
+            String hidden = "gossipkit/tests/" + lab + "/hidden/";
+            used.keySet().removeIf(path -> HIDDEN.matcher(path).matches() && !path.startsWith(hidden));
+            hashes.put(lab, hash(used));
+            used.keySet().removeIf(path -> path.startsWith(hidden));
+            hashes.put(lab + SHOWN, hash(used));
+        }
+        return hashes;
+    }
+
+    /** What all labs share, the lab's own packages, and those of other labs that any of these name. */
+    private SortedMap<String, String> usedBy(String lab) {
+        SortedMap<String, String> used = new TreeMap<>();
+        Set<String> seen = new TreeSet<>();
+        Deque<String> open = new ArrayDeque<>(List.of(SHARED, "gossipkit." + lab, "gossipkit.tests." + lab));
+        while (!open.isEmpty()) {
+            String next = open.pop();
+            if (seen.add(next) && packages.containsKey(next)) {
+                used.putAll(packages.get(next));
+                open.addAll(references.getOrDefault(next, Set.of()));
+            }
+        }
+        return used;
+    }
+
+    private List<String> labPackagesIn(String text) {
+        return LAB_PACKAGE
+                .matcher(text)
+                .results()
+                .filter(found -> labs.contains(found.group(1)))
+                .map(found -> found.group().replace('/', '.'))
+                .toList();
+    }
+
+    private static String hash(SortedMap<String, String> files) {
+        Sha256 hash = new Sha256();
+        files.forEach((path, text) -> hash.addPart(path).addPart(text));
+        return hash.hex();
+    }
+
+    private static SortedMap<String, String> read(Path root) {
+        SortedMap<String, String> files = new TreeMap<>();
+        try {
+            for (String module : MODULES) {
+                for (String kind : List.of("java", "resources")) {
+                    addAll(root.resolve(module + "/src/main/" + kind), module, files);
+                }
+            }
+            Path pom = root.resolve("pom.xml");
+            if (Files.exists(pom)) {
+                JQWIK.matcher(text(pom)).results().forEach(version -> files.put("jqwik", version.group()));
+            }
+        } catch (IOException e) {
+            throw new GraderFault("the kit's sources in " + root + " cannot be read: " + e.getMessage(), e);
+        }
+        return files;
+    }
+
+    private static void addAll(Path folder, String module, SortedMap<String, String> files) throws IOException {
+        if (Files.isDirectory(folder)) {
+            for (Map.Entry<String, Path> file : CodeSources.filesIn(folder).entrySet()) {
+                // Several modules may have a service file of one name.
+                String path = file.getKey().startsWith("gossipkit/") ? file.getKey() : module + "/" + file.getKey();
+                files.put(path, text(file.getValue()));
+            }
+        }
+    }
+
+    /** The same with the line ends of any system. */
+    private static String text(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).replace("\r\n", "\n");
+    }
+}

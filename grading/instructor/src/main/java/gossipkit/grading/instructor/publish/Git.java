@@ -1,0 +1,108 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.SearchPath;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Runs git without the user's settings, and with one author and date, so that the same files give the same commit.
+ *
+ * @param folder where it runs
+ * @param variables more of git's environment
+ */
+record Git(Path folder, Map<String, String> variables) {
+
+    /** The author of the kit's commits, in every release. */
+    static final String MAIL = "gossip-kit@example.invalid";
+
+    private static final String NAME = "Gossip Kit";
+    private static final String DATE = "2026-01-01T00:00:00Z";
+
+    /** The exit status of a command, and all that it printed. */
+    record Result(int status, String output) {
+
+        boolean succeeded() {
+            return status == 0;
+        }
+    }
+
+    Git(Path folder) {
+        this(folder, Map.of());
+    }
+
+    static boolean isInstalled() {
+        return SearchPath.ofThisProcess().has("git");
+    }
+
+    /** Stages all files of the folder, also those that a {@code .gitignore} names. */
+    void addAll(List<String> executables) {
+        run("add", "--all", "--force");
+        executables.forEach(program -> run("update-index", "--chmod=+x", "--", program));
+    }
+
+    /** The paths of all files in a commit. */
+    List<String> filesOf(String commit) {
+        return paths("ls-tree", "-r", "--name-only", "-z", commit);
+    }
+
+    /** The paths that a command lists with {@code -z}. */
+    List<String> paths(String... arguments) {
+        return Stream.of(run(arguments).split("\0"))
+                .filter(path -> !path.isEmpty())
+                .toList();
+    }
+
+    /**
+     * What a command prints, without the space around it.
+     *
+     * @throws GraderFault if it fails
+     */
+    String run(String... arguments) {
+        Result result = attempt(arguments);
+        if (!result.succeeded()) {
+            throw new GraderFault("git " + arguments[0] + " failed: " + result.output());
+        }
+        return result.output();
+    }
+
+    /** Runs a command that may fail. */
+    Result attempt(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("git", "-c", "init.defaultBranch=main"));
+        command.addAll(List.of(arguments));
+        ProcessBuilder git =
+                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        // Whoever hands out may have settings of git's, and may be in another repository.
+        git.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
+        git.environment().putAll(environment());
+        try {
+            Process process = git.start();
+            process.getOutputStream().close();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return new Result(process.waitFor(), output.strip());
+        } catch (IOException e) {
+            throw new GraderFault("cannot run git: " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new GraderFault("interrupted while git was running", e);
+        }
+    }
+
+    private Map<String, String> environment() {
+        Map<String, String> environment = new TreeMap<>(variables);
+        for (String who : List.of("AUTHOR", "COMMITTER")) {
+            environment.put("GIT_" + who + "_NAME", NAME);
+            environment.put("GIT_" + who + "_EMAIL", MAIL);
+            environment.put("GIT_" + who + "_DATE", DATE);
+        }
+        environment.put("GIT_CONFIG_GLOBAL", "/dev/null");
+        environment.put("GIT_CONFIG_NOSYSTEM", "1");
+        return environment;
+    }
+}

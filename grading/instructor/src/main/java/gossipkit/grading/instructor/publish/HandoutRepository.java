@@ -1,0 +1,196 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A handout that was written earlier, and may have commits of the instructor's by now. An update is a commit on top of
+ * the kit's last one, merged into the current branch: so git keeps the instructor's changes, and learners can pull.
+ */
+public final class HandoutRepository {
+
+    private static final Pattern STARTER = Pattern.compile("exercise/src/main/java/gossipkit/exercise/([a-z]+)/.*");
+    /** Learners edit these too, once they have them. */
+    private static final Pattern EDITED =
+            Pattern.compile("\\.gitignore|exercise/(src/test/.*|(.*/)?quiz\\.txt|(.*/)?scenarios/.*)");
+    /** Files elsewhere may be the instructor's, in a history that was squashed. */
+    private static final Pattern REMOVABLE = Pattern.compile("(exercise|grading|tests)/.*");
+
+    private final Path folder;
+    private final Git git;
+    /** The kit's last commit. */
+    private final String base;
+
+    private final List<String> baseFiles;
+    private final List<Lab> labs;
+
+    /**
+     * What an update did.
+     *
+     * @param commit the new head of the branch; empty if the handout was up to date
+     * @param changed how many files were added, changed or removed
+     * @param kept the learners' files of which this kit has another version
+     */
+    public record Update(Optional<String> commit, int changed, List<String> kept) {}
+
+    /** @throws UsageError if the folder is no handout, or is in a state in which it cannot be updated */
+    public HandoutRepository(Path folder) {
+        this.folder = folder;
+        this.git = new Git(folder);
+        requireRepository();
+        base = findBase();
+        baseFiles = git.filesOf(base);
+        if (!baseFiles.contains("grading/kit") || baseFiles.stream().anyMatch(path -> path.startsWith("solution/"))) {
+            throw refusal("it is not a handout. Name the folder that kit handout wrote, or a clone of it");
+        }
+        if (!git.attempt("symbolic-ref", "--quiet", "HEAD").succeeded()) {
+            throw refusal("no branch is checked out. Switch to the branch that learners pull");
+        }
+        if (!git.run("status", "--porcelain", "--untracked-files=no").isEmpty()) {
+            throw refusal("it has changes that are not committed. Commit or discard them first");
+        }
+        labs = findLabs();
+    }
+
+    /** The labs that it has, in the order of its first page. */
+    public List<Lab> labs() {
+        return labs;
+    }
+
+    /** Commits those files of a new handout that are not the learners', or changes nothing. */
+    Update update(SortedMap<String, byte[]> files, List<Lab> allLabs) throws IOException {
+        try (TemporaryFolder scratch = TemporaryFolder.create("handout")) {
+            Path tree = Files.createDirectory(scratch.path().resolve("tree"));
+            Git staging = new Git(
+                    tree,
+                    Map.of(
+                            "GIT_DIR", git.run("rev-parse", "--absolute-git-dir"),
+                            "GIT_WORK_TREE", tree.toString(),
+                            "GIT_INDEX_FILE", scratch.path().resolve("index").toString()));
+            staging.run("read-tree", base);
+            staging.run("checkout-index", "--all");
+            List<String> kept = replaceKitFiles(tree, files);
+            staging.addAll(Handout.EXECUTABLES);
+            String treeId = staging.run("write-tree");
+            int changed = git.paths("diff-tree", "-r", "--name-only", "-z", base, treeId)
+                    .size();
+            if (changed == 0) {
+                return new Update(Optional.empty(), 0, kept);
+            }
+            merge(git.run("commit-tree", "-p", base, "-m", message(allLabs), treeId));
+            return new Update(Optional.of(git.run("rev-parse", "HEAD")), changed, kept);
+        }
+    }
+
+    /** Returns the learners' files that were left as they are, although the kit has another version. */
+    private List<String> replaceKitFiles(Path tree, SortedMap<String, byte[]> files) throws IOException {
+        for (String path : baseFiles) {
+            if (!isLearners(path) && REMOVABLE.matcher(path).matches()) {
+                Files.delete(tree.resolve(path));
+            }
+        }
+        SortedMap<String, byte[]> ofKit = new TreeMap<>(files);
+        ofKit.keySet().removeIf(this::isLearners);
+        Handout.write(ofKit, tree);
+        SortedMap<String, byte[]> differing = new TreeMap<>(files);
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
+            Path old = tree.resolve(file.getKey());
+            if (Files.exists(old) && Arrays.equals(Files.readAllBytes(old), file.getValue())) {
+                differing.remove(file.getKey());
+            }
+        }
+        return List.copyOf(differing.keySet());
+    }
+
+    /** Not even a new file goes beside a starter: a learner may have a helper class of that name. */
+    private boolean isLearners(String path) {
+        Matcher starter = STARTER.matcher(path);
+        return starter.matches()
+                ? labs.stream().anyMatch(lab -> lab.id().equals(starter.group(1)))
+                : EDITED.matcher(path).matches() && baseFiles.contains(path);
+    }
+
+    private String message(List<Lab> allLabs) {
+        String added =
+                allLabs.stream().filter(lab -> !labs.contains(lab)).map(Lab::id).collect(Collectors.joining(", "));
+        return "Update to Gossip Kit " + KitVersion.text() + (added.isEmpty() ? "" : " and add " + added);
+    }
+
+    private void merge(String commit) {
+        String message = "Merge Gossip Kit " + KitVersion.text();
+        Git.Result merge = git.attempt("merge", "--ff", "--no-overwrite-ignore", "--quiet", "-m", message, commit);
+        if (merge.succeeded()) {
+            return;
+        }
+        List<String> conflicts = git.paths("diff", "--name-only", "--diff-filter=U", "-z");
+        if (git.attempt("rev-parse", "--quiet", "--verify", "MERGE_HEAD").succeeded()) {
+            git.run("merge", "--abort");
+        }
+        throw refusal(
+                conflicts.isEmpty()
+                        ? "git says: " + merge.output().replaceAll("\\s+", " ")
+                        : "your own commits and the new kit both change " + String.join(", ", conflicts)
+                                + ". Run git merge " + commit + " there, resolve the conflicts, and commit");
+    }
+
+    private void requireRepository() {
+        if (!Git.isInstalled()) {
+            throw refusal("git is not installed. grading/kit doctor shows how to get it");
+        }
+        if (!Files.exists(folder.resolve(".git"))) {
+            throw refusal("it is not a git repository. Name the folder that kit handout wrote, or a clone of it");
+        }
+        Git.Result head = git.attempt("rev-parse", "--verify", "HEAD");
+        if (!head.succeeded()) {
+            throw refusal("git finds no commit in it: " + head.output());
+        }
+    }
+
+    /** A repository that was made from a template has the handout in a first commit by somebody else. */
+    private String findBase() {
+        String ofKit = git.run("rev-list", "-1", "--topo-order", "--no-merges", "--author=<" + Git.MAIL + ">", "HEAD");
+        if (ofKit.isEmpty() && git.run("rev-parse", "--is-shallow-repository").equals("true")) {
+            throw refusal("it is a shallow clone. Run git fetch --unshallow there first");
+        }
+        return ofKit.isEmpty() ? git.run("rev-list", "-1", "--max-parents=0", "HEAD") : ofKit;
+    }
+
+    private List<Lab> findLabs() {
+        String firstPage = git.attempt("show", base + ":README.md").output();
+        return baseFiles.stream()
+                .map(STARTER::matcher)
+                .filter(Matcher::matches)
+                .map(starter -> starter.group(1))
+                .distinct()
+                .sorted(Comparator.comparingInt(name -> firstPage.indexOf("| `" + name + "` |")))
+                .map(this::lab)
+                .toList();
+    }
+
+    private Lab lab(String name) {
+        if (!Labs.has(name)) {
+            throw refusal("it has the lab " + name + ", which this kit does not have. Use a kit with that lab");
+        }
+        return Labs.of(name);
+    }
+
+    private UsageError refusal(String why) {
+        return new UsageError(folder + " was not updated: " + why);
+    }
+}

@@ -1,0 +1,105 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.SearchPath;
+import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.sandbox.Box;
+import gossipkit.grading.core.submission.KitFolder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** What a machine has of the things that a kit uses, and what to do about the rest. */
+final class Checkup {
+
+    private static final boolean LINUX = System.getProperty("os.name").equals("Linux");
+    /** The packages that the strongest sandbox is made of. */
+    private static final Set<String> SANDBOX_PACKAGES = Set.of("bubblewrap", "util-linux");
+
+    private final SearchPath path;
+    private final List<String> rows = new ArrayList<>();
+    private final SortedSet<String> missingPackages = new TreeSet<>();
+    private final List<String> advice = new ArrayList<>();
+    private boolean ready = true;
+
+    /** @param box the best sandbox that works on the machine */
+    Checkup(KitFolder kit, SearchPath path, Box box) {
+        this.path = path;
+        boolean checkout = !kit.isInstalled() && !kit.isLearners();
+        String kind = checkout ? "a checkout" : kit.isInstalled() ? "the package" : "a handout";
+        rows.add("Gossip Kit " + KitVersion.text() + ", " + kind + " in " + kit.root());
+        rows.add("");
+        checkJava();
+        // Learners grade only their own code.
+        row("sandbox", box.hidesFiles(), !kit.isLearners(), describe(box));
+        checkProgram("mvn", "maven", checkout, checkout ? "builds the kit" : "runs the tasks of a handout as tests");
+        checkProgram("git", "git", false, kit.isLearners() ? "fetches updates" : "commits and updates handouts");
+        if (LINUX) {
+            checkProgram("bwrap", "bubblewrap", false, "makes the strongest sandbox");
+            checkProgram("prlimit", "util-linux", false, "sets the limits in the sandbox");
+            checkProgram("taskset", "util-linux", false, "speeds up grading in the sandbox");
+        }
+        boolean writable = kit.canWriteCache();
+        row("cache", writable, false, kit.cache() + (writable ? "" : " cannot be written"));
+        if (!writable && kit.isInstalled()) {
+            advice.add("For a cache: set XDG_CACHE_HOME to a folder of your own");
+        }
+        if (missingPackages.stream().noneMatch(SANDBOX_PACKAGES::contains)) {
+            box.stronger().ifPresent(how -> advice.add("For a stronger sandbox: " + how));
+        }
+    }
+
+    /** Whether nothing is missing that the kit needs. */
+    boolean isReady() {
+        return ready;
+    }
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>(rows);
+        lines.add("");
+        lines.add(ready ? "The kit has all that it needs." : "The kit needs what is marked MISSING.");
+        if (!missingPackages.isEmpty()) {
+            lines.add(path.installCommand(List.copyOf(missingPackages))
+                    .map(command -> "To install what is missing" + (LINUX ? ", as root: " : ": ") + command)
+                    .orElse("To install: " + String.join(", ", missingPackages)));
+        }
+        lines.addAll(advice);
+        return lines;
+    }
+
+    private void checkJava() {
+        boolean compiler = ModuleLayer.boot().findModule("jdk.compiler").isPresent();
+        row("JDK", compiler, true, Runtime.version() + " in " + ThisJava.home() + (compiler ? "" : " has no compiler"));
+        if (!compiler) {
+            advice.add("For a compiler: install a JDK, 17 or newer, and set JAVA_HOME to it");
+        }
+    }
+
+    private static String describe(Box box) {
+        return box.hidesFiles()
+                ? box.level() + ": no access to " + box.keepsFrom()
+                : "none works here, so a submission could read your files";
+    }
+
+    private void checkProgram(String program, String inPackage, boolean needed, String purpose) {
+        Optional<Path> found = path.find(program);
+        row(
+                program,
+                found.isPresent(),
+                needed,
+                purpose + found.map(file -> " (" + file + ")").orElse(""));
+        if (found.isEmpty()) {
+            missingPackages.add(inPackage);
+        }
+    }
+
+    private void row(String name, boolean present, boolean needed, String text) {
+        String state = present ? "ok" : needed ? "MISSING" : "missing, optional";
+        rows.add("  %-8s %-17s %s".formatted(name, state, text));
+        ready &= present || !needed;
+    }
+}

@@ -1,0 +1,60 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import java.io.PrintWriter;
+import java.util.List;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code kit completion}. */
+@Command(
+        name = "completion",
+        description = {
+            "Print a script with which the Tab key completes commands and options.",
+            "Put this line into ~/.bashrc or ~/.zshrc: source <(kit completion)"
+        })
+final class CompletionCommand implements Runnable {
+
+    private enum Shell {
+        BASH,
+        ZSH
+    }
+
+    private final Equipment equipment;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "SHELL", arity = "0..1", description = "bash or zsh. One script serves both.")
+    private Shell shell;
+
+    CompletionCommand(Equipment equipment) {
+        this.equipment = equipment;
+    }
+
+    @Override
+    public void run() {
+        // The command line that is running knows only this command.
+        CommandLine kit = Kit.commandLine(equipment);
+        List<String> labs = Labs.all().stream().map(Lab::id).toList();
+        kit.getSubcommands().values().forEach(command -> offerLabs(command.getCommandSpec(), labs));
+        PrintWriter screen = spec.commandLine().getOut();
+        screen.print(AutoComplete.bash("kit", kit));
+        screen.flush();
+    }
+
+    private static void offerLabs(CommandSpec command, List<String> labs) {
+        for (OptionSpec option : List.copyOf(command.options())) {
+            if (option.paramLabel().equals("LAB")) {
+                command.remove(option);
+                command.addOption(option.toBuilder().completionCandidates(labs).build());
+            }
+        }
+    }
+}

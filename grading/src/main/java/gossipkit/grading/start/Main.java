@@ -1,0 +1,27 @@
+package gossipkit.grading.start;
+
+import gossipkit.grading.cli.Kit;
+
+/** The entry point of {@code gossipkit-grading.jar}. That jar only names the others, and may be copied without them. */
+public final class Main {
+
+    /** The kit's exit status for a fault of its own. Its class may be among those that are missing. */
+    private static final int FAULT = 4;
+
+    private Main() {}
+
+    public static void main(String[] arguments) {
+        try {
+            Kit.main(arguments);
+        } catch (NoClassDefFoundError missing) {
+            String version = Main.class.getPackage().getImplementationVersion();
+            if (arguments.length == 1 && arguments[0].equals("--version")) {
+                System.out.println("Gossip Kit " + version);
+                return;
+            }
+            System.err.println("kit: the jars of the folder lib are missing beside gossipkit-grading.jar: unpack all of"
+                    + " gossip-kit-" + version + ".zip and run its script kit");
+            System.exit(FAULT + Integer.getInteger("gossipkit.statusOffset", 0));
+        }
+    }
+}

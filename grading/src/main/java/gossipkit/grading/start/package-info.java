@@ -1,0 +1,2 @@
+/** What {@code java -jar} starts, in a checkout and in the package. */
+package gossipkit.grading.start;

@@ -1,0 +1,194 @@
+package gossipkit.grading.endtoend.handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.instructor.publish.Handout;
+import gossipkit.grading.instructor.publish.HandoutRepository;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code kit handout --update}, on a handout of release 64d0339f. */
+@Tag("slow")
+class HandoutUpdateTest {
+
+    private static final String STARTER = "exercise/src/main/java/gossipkit/exercise/swim/GossipProtocol.java";
+    private static final List<String> EDITED =
+            List.of(STARTER, "exercise/swim/quiz.txt", "exercise/swim/scenarios/crash.yaml", ".gitignore");
+
+    @TempDir
+    private Path folder;
+
+    private Path course;
+
+    @BeforeEach
+    void handOutTheOldRelease() throws Exception {
+        Programs.require("git");
+        course = Files.createDirectory(folder.resolve("course"));
+        Path stream = Path.of("src/test/resources/handout/64d0339f.txt").toAbsolutePath();
+        git(course, "init", "--initial-branch=main");
+        run(command(course, "git", "fast-import", "--quiet").redirectInput(stream.toFile()), 0);
+        git(course, "reset", "--hard");
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void aLearnerWithCommitsPullsTheNewKitAndANewLabWithoutAConflict() throws Exception {
+        git(folder, "clone", course.toUri().toString(), "ada");
+        Path ada = folder.resolve("ada");
+        for (String file : EDITED) {
+            commit(ada, file, "my own " + file);
+        }
+        commit(ada, "exercise/src/test/java/MyTest.java", "class MyTest {}");
+
+        assertThat(KitRun.of("handout", course, "--update", "--lab", "versions").ending(0))
+                .contains("labs: swim, versions (new)", "learners edit it: exercise/swim/scenarios/split.yaml");
+        git(ada, "pull", "--no-rebase", "--no-edit");
+
+        assertThat(git(ada, "status", "--porcelain")).isEmpty();
+        assertThat(EDITED).allSatisfy(file -> assertThat(ada.resolve(file)).hasContent("my own " + file));
+        assertThat(ada.resolve("exercise/src/test/java/MyTest.java")).exists();
+        assertThat(run(command(ada, "grading/kit", "grade", "versions", "--json"), 1))
+                .contains("\"verdict\": \"GRADED\"", Fingerprint.of(Labs.of("versions")));
+    }
+
+    @Test
+    void itHasTheFilesOfANewHandoutButForThoseThatLearnersEdit() throws Exception {
+        String before = head();
+        Path fresh = folder.resolve("fresh");
+        handout().write(fresh);
+
+        HandoutRepository.Update update = update();
+
+        assertThat(update.commit()).contains(head());
+        assertThat(git(course, "rev-parse", "HEAD^")).isEqualTo(before);
+        assertThat(git(course, "diff", "--name-only", before).lines()).doesNotContainAnyElementsOf(EDITED);
+        git(course, "fetch", fresh.toString());
+        assertThat(git(course, "diff", "--name-only", "HEAD", "FETCH_HEAD").lines())
+                .containsExactlyInAnyOrderElementsOf(update.kept())
+                .allMatch(path -> path.startsWith("exercise/") || path.equals(".gitignore"));
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void theInstructorsCommitsStayAndASecondUpdateChangesNothing() throws Exception {
+        commit(course, "exercise/DEADLINES.md", "Friday");
+        commit(course, ".github/workflows/grade.yml", "name: grade");
+
+        assertThat(update().commit()).contains(head());
+        assertThat(update().commit()).isEmpty();
+
+        assertThat(course.resolve("exercise/DEADLINES.md")).hasContent("Friday");
+        assertThat(course.resolve(".github/workflows/grade.yml")).exists();
+        assertThat(course.resolve("grading/jars/kit.jar")).isNotEmptyFile();
+        assertThat(git(course, "status", "--porcelain")).isEmpty();
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void aConflictWithTheInstructorsCommitsIsNamedAndChangesNothing() throws Exception {
+        commit(course, "exercise/swim/README.md", "Our own instructions");
+        String before = head();
+
+        assertThatThrownBy(this::update)
+                .isInstanceOf(UsageError.class)
+                .hasMessageContaining("both change exercise/swim/README.md. Run git merge ");
+        assertThat(head()).isEqualTo(before);
+        assertThat(git(course, "status", "--porcelain")).isEmpty();
+    }
+
+    @Test
+    void aFirstCommitBySomebodyElseIsAHandoutToo() throws Exception {
+        git(course, "commit", "--amend", "--reset-author", "--message=Initial commit");
+
+        assertThat(new HandoutRepository(course).labs()).containsExactly(Labs.of("swim"));
+    }
+
+    @Test
+    void changesThatAreNotCommittedAreNotOverwritten() throws IOException {
+        Files.writeString(course.resolve("README.md"), "half done");
+
+        assertRefused(course, "it has changes that are not committed");
+    }
+
+    @Test
+    void whatIsNoHandoutIsRefused() throws Exception {
+        Path thesis = Files.createDirectory(folder.resolve("thesis"));
+        assertRefused(folder.resolve("nowhere"), "it is not a git repository");
+        assertRefused(course.resolve("exercise"), "it is not a git repository");
+        git(thesis, "init");
+        assertRefused(thesis, "git finds no commit in it");
+        commit(thesis, "README.md", "On gossip");
+        assertRefused(thesis, "it is not a handout");
+    }
+
+    @Test
+    void aLabThatThisKitLacksIsNotTakenAway() throws Exception {
+        OutputFolder.writeFile(course.resolve("exercise/src/main/java/gossipkit/exercise/tides/Tides.java"), "");
+        git(course, "add", "--all");
+        git(course, "commit", "--amend", "--no-edit");
+
+        assertRefused(course, "it has the lab tides, which this kit does not have");
+    }
+
+    private static void assertRefused(Path handout, String why) {
+        assertThat(KitRun.of("handout", handout, "--update").ending(2))
+                .startsWith("kit: " + handout + " was not updated: " + why)
+                .hasLineCount(1);
+    }
+
+    /** {@link HandoutTest} looks for secrets. */
+    private static Handout handout() {
+        return new Handout(Checkout.KIT.root(), List.of(Labs.of("swim")), () -> text -> Optional.empty());
+    }
+
+    private HandoutRepository.Update update() {
+        return handout().update(new HandoutRepository(course));
+    }
+
+    private String head() throws Exception {
+        return git(course, "rev-parse", "HEAD");
+    }
+
+    private static void commit(Path repository, String file, String text) throws Exception {
+        OutputFolder.writeFile(repository.resolve(file), text);
+        git(repository, "add", file);
+        git(repository, "commit", "--message=Edit " + file);
+    }
+
+    private static String git(Path repository, String... arguments) throws Exception {
+        ProcessBuilder git = command(repository, "git", "-c", "user.name=Ada", "-c", "user.email=ada@example.org");
+        git.command().addAll(List.of(arguments));
+        return run(git, 0);
+    }
+
+    private static ProcessBuilder command(Path place, String... words) {
+        ProcessBuilder builder =
+                new ProcessBuilder(words).directory(place.toFile()).redirectErrorStream(true);
+        builder.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
+        builder.environment().put("GIT_CONFIG_GLOBAL", "/dev/null");
+        return builder;
+    }
+
+    private static String run(ProcessBuilder command, int status) throws Exception {
+        Process process = command.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isEqualTo(status);
+        return output.strip();
+    }
+}
