@@ -46,6 +46,7 @@ import java.util.random.RandomGenerator;
  *   <li>A newcomer waits for the next pass.
  *   <li>The timer of a suspicion also ends a later suspicion at the same incarnation, of a member that was forgotten
  *       and came back.
+ *   <li>If a claim about it seems to come from its own address, that address takes a place of the fanout.
  *   <li>From its first tick on, a timer that does nothing sets itself again for ever.
  * </ul>
  */

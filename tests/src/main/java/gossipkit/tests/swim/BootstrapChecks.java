@@ -20,12 +20,13 @@ import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
+import gossipkit.tests.swim.history.Scene;
+import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import net.jqwik.api.Example;
@@ -56,87 +57,29 @@ public class BootstrapChecks {
         demandEqual("J1", "SyncRequests to", expected, actions.receivers(SyncRequest.class));
     }
 
-    @Property(tries = 40)
+    @Property(tries = 20)
     @Check(rules = "J1")
     void eachSeedGetsOneRequestWithTheOwnClaim(@ForAll @Size(max = 6) List<@IntRange(min = 1, max = 5) Integer> seeds) {
-        SoloMember member = SoloMember.start();
-        member.learns(Peer.numbers(2, 3));
-        Actions actions = member.bootstrap(addresses(seeds));
-        List<String> others = seeds.stream()
-                .filter(seed -> seed != 1)
-                .distinct()
-                .map(seed -> "node" + seed)
-                .sorted()
-                .toList();
-        demandEqual("J1", "SyncRequests to", others, actions.receivers(SyncRequest.class));
-        demandEqual(
-                "J1",
-                "messages that bootstrap returns:",
-                others.size(),
-                actions.sends().size());
-        for (SyncRequest request : actions.messages(SyncRequest.class)) {
-            demandEqual("J1", "a SyncRequest from", member.self().id(), request.from());
-            demandEqual(
-                    "J1",
-                    "claims in the SyncRequest",
-                    member.ownClaim().stream().toList(),
-                    request.updates());
-        }
+        Scene.judging(Clause.J1).learns(Peer.numbers(2, 3)).bootstrap(addresses(seeds));
     }
 
     @Example
     @Check(rules = "V2")
     void isBornKnowingOnlyItself() {
-        SoloMember member = SoloMember.start();
-        Peer self = member.self();
-        Member newborn = new Member(self.id(), MemberState.ALIVE, 0, self.address(), Map.of(), SoloMember.BIRTH);
-        demandEqual("V2", "allMembers()", List.of(newborn), member.allMembers());
-        demandEqual("V2", "metadata(node1)", Optional.of(Map.of()), member.metadata(self));
+        Scene.judging(Clause.V2);
     }
 
-    @Property(tries = 40)
+    @Property(tries = 10)
     @Check(rules = "V1")
     void viewsAgreeWithEachOther(@ForAll(supplier = Claim.Sequences.class) List<Claim> claims) {
         // By id, node10 comes before node2, and the member itself after both.
-        SoloMember member = SoloMember.start(Peer.number(7), GossipConfig.defaults());
-        Peer tenth = Peer.number(10);
-        member.learns(List.of(tenth));
-        claims.forEach(claim -> member.receive(Peer.number(9), Peer.gossip(claim.update())));
-        List<Member> all = member.allMembers();
-        List<MemberId> expected = new ArrayList<>(
-                claims.stream().map(claim -> claim.peer().id()).distinct().toList());
-        expected.addAll(List.of(member.self().id(), tenth.id()));
-        expected.sort(Comparator.naturalOrder());
-        demandEqual(
-                "V1",
-                "ids in allMembers()",
-                expected,
-                all.stream().map(Member::id).toList());
-        List<Member> alive =
-                all.stream().filter(one -> one.state() == MemberState.ALIVE).toList();
-        demandEqual("V1", "aliveMembers()", alive, member.aliveMembers());
-        demandEqual("V1", "clusterSize()", alive.size(), member.protocol().clusterSize());
-        for (Member one : all) {
-            demandEqual(
-                    "V1",
-                    "isAlive(" + one.id() + ")",
-                    alive.contains(one),
-                    member.protocol().isAlive(one.id()));
-            demandEqual(
-                    "V1",
-                    "metadata(" + one.id() + ")",
-                    Optional.of(one.metadata()),
-                    member.protocol().metadata(one.id()));
-        }
-        demandEqual("V1", "metadata(node9), which is unknown", Optional.empty(), member.metadata(Peer.number(9)));
-        demandEqual(
-                "V1",
-                "isAlive(node9), which is unknown",
-                false,
-                member.protocol().isAlive(Peer.number(9).id()));
+        Scene scene = new Scene(SoloMember.start(Peer.number(7), GossipConfig.defaults()), Clause.V1);
+        scene.learns(List.of(Peer.number(10)));
+        claims.forEach(claim -> scene.hears(claim.update()).ask(claim.peer()));
+        scene.ask(scene.self()).ask(Peer.number(9));
     }
 
-    @Property(tries = 40)
+    @Property(tries = 20)
     @Check(rules = {"J2", "G1"})
     void syncRequestIsAnsweredWithTheWholeView(
             @ForAll(supplier = Claim.Sequences.class) List<Claim> claims, @ForAll boolean crowded) {

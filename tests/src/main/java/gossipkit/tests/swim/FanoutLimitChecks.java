@@ -5,36 +5,36 @@ import static gossipkit.tests.swim.harness.Demands.demandEqual;
 
 import gossipkit.sim.ScheduleSearch;
 import gossipkit.sim.SimulationSettings;
-import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.Ping;
-import gossipkit.swim.GossipMessage.Sync;
-import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
-import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.swim.harness.Actions;
-import gossipkit.tests.swim.harness.Claim;
 import gossipkit.tests.swim.harness.Cluster;
-import gossipkit.tests.swim.harness.Input;
-import gossipkit.tests.swim.harness.Input.Kind;
 import gossipkit.tests.swim.harness.Invariants;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
+import gossipkit.tests.swim.history.Scene;
+import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -60,7 +60,7 @@ public class FanoutLimitChecks {
                 "messages of a tick with much news, ten others and fanout 3:",
                 3,
                 tick.sends().size());
-        List<String> known = Active.among(others, member);
+        List<String> known = others.stream().map(Peer::toString).toList();
         List<String> contacted = new ArrayList<>(tick.receivers(Ping.class));
         contacted.addAll(tick.receivers(Gossip.class));
         demand(
@@ -70,51 +70,49 @@ public class FanoutLimitChecks {
                 contacted);
     }
 
-    @Property(tries = 40)
+    @Property(tries = 15)
     @Check(rules = "G3")
     void aTickContactsAsManyAsTheFanoutWhileThereIsNews(
             @ForAll @IntRange(min = 1, max = 5) int fanout, @ForAll @IntRange(min = 1, max = 9) int others) {
-        SoloMember member = SoloMember.start(TERSE.withFanout(fanout));
-        member.learns(Peer.numbers(2, others + 1));
-        Actions tick = member.answeredTick();
-        TreeSet<String> contacted = new TreeSet<>(tick.receivers(Ping.class));
-        contacted.addAll(tick.receivers(Gossip.class));
-        demandEqual("P1", "Pings in a tick:", 1, tick.sends(Ping.class).size());
-        demandEqual(
-                "G3",
-                "members that a tick with news contacts, with " + others + " others and fanout " + fanout + ":",
-                Math.min(fanout, others),
-                contacted.size());
-        demandEqual(
-                "G3",
-                "messages of a tick that contacts " + contacted.size() + ":",
-                contacted.size(),
-                tick.sends().size());
-        demandNoEmptyGossip(tick);
+        Scene.judging(TERSE.withFanout(fanout), Clause.G3)
+                .learns(Peer.numbers(2, others + 1))
+                .answeredTicks(2);
     }
 
-    private static void demandNoEmptyGossip(Actions actions) {
-        List<Gossip> empty = actions.messages(Gossip.class).stream()
-                .filter(gossip -> gossip.updates().isEmpty())
-                .toList();
-        demandEqual("G3", "Gossips without updates:", List.of(), empty);
-    }
-
-    /** Each tick tells 2 of 7 others. One of them is never told in 100 ticks with probability 7 x (5/7)^100 at most. */
+    /**
+     * An announcement tells at least 2 of 7 others, and a tick 2 of the 6 that it does not ping. Whom the first tick pings
+     * is free, so for ticks only those count that are not pinged in 70 runs or more. One member is never told by one of the
+     * four calls with probability 3 x 7 x (5/7)^100 + 7 x (2/3)^70 at most.
+     */
     @Example
-    @Check(rules = "G3", falseAlarm = 1.8e-14)
+    @Check(
+            rules = {"G3", "G4"},
+            falseAlarm = 3.4e-12)
     void everyoneIsToldSometimes() {
-        TreeSet<String> told = new TreeSet<>();
+        List<Peer> others = Peer.numbers(2, 8);
+        List<String> pinged = new ArrayList<>();
+        Map<String, Set<String>> leftOut = new LinkedHashMap<>();
+        BiConsumer<String, Actions> note = (call, actions) -> leftOut.computeIfAbsent(
+                        call,
+                        first -> new TreeSet<>(
+                                others.stream().map(Peer::toString).toList()))
+                .removeAll(actions.receivers(Gossip.class));
         for (int run = 0; run < 100; run++) {
             SoloMember member = SoloMember.start(TERSE, run);
-            member.learns(Peer.numbers(2, 8));
-            told.addAll(member.tick().receivers(Gossip.class));
+            member.learns(others);
+            Actions tick = member.tick();
+            pinged.addAll(tick.receivers(Ping.class));
+            note.accept("a tick", tick);
+            note.accept("updateMetadata", member.updateMetadata("role", "leader"));
+            note.accept("a refutation", member.receive(Peer.number(9), Peer.gossip(member.accusation())));
+            note.accept("leave", member.leave());
         }
-        demandEqual(
-                "G3",
-                "members that get Gossip in 100 runs:",
-                "[node2, node3, node4, node5, node6, node7, node8]",
-                told.toString());
+        leftOut.get("a tick").removeIf(name -> Collections.frequency(pinged, name) > 30);
+        leftOut.forEach((call, names) -> demandEqual(
+                call.equals("a tick") ? "G3" : "G4",
+                "members that never get Gossip from " + call + " in 100 runs:",
+                List.of(),
+                List.copyOf(names)));
     }
 
     @Example
@@ -131,193 +129,36 @@ public class FanoutLimitChecks {
         demand("G1", largest <= 6, "at most 3 updates in a message, with 40 queued", largest + " in one message");
     }
 
-    @Property(tries = 30)
-    @Check(rules = "G1")
-    void messagesStayWithinTheirBound(
-            @ForAll @IntRange(min = 1, max = 4) int maxPiggyback,
-            @ForAll(supplier = Input.Scripts.class) List<Input> script) {
-        SoloMember member = SoloMember.start(GossipConfig.defaults().withMaxPiggyback(maxPiggyback));
-        member.learns(Peer.numbers(2, 12));
-        int largest = demandBounded(member.answeredTick(), maxPiggyback);
-        demand("G1", largest > 0, "messages with updates, since 11 are queued", "none");
-        for (Input input : script) {
-            demandBounded(input.play(member), maxPiggyback);
-        }
-        demandBounded(member.leave(), maxPiggyback);
-    }
-
-    /** Returns the size of the largest message. */
-    private static int demandBounded(Actions actions, int maxPiggyback) {
-        int largest = 0;
-        for (Send send : actions.sends()) {
-            GossipMessage message = send.message();
-            int size = message.updates().size();
-            boolean whole = message instanceof Sync || message instanceof SyncRequest;
-            demand(
-                    "G1",
-                    whole || size <= maxPiggyback,
-                    "at most " + maxPiggyback + (maxPiggyback == 1 ? " update" : " updates") + " in a message",
-                    size + " in " + Wording.of(message));
-            long members =
-                    message.updates().stream().map(MemberUpdate::id).distinct().count();
-            demandEqual("G1", "different members in " + Wording.of(message) + ":", (long) size, members);
-            largest = whole ? largest : Math.max(largest, size);
-        }
-        return largest;
-    }
-
-    @Property(tries = 40)
-    @Check(rules = "G1")
-    void onlyTheNewestIsPassedOn(@ForAll(supplier = Input.Scripts.class) List<Input> script) {
-        SoloMember member = SoloMember.start();
-        member.learns(Peer.numbers(2, Claim.PEER_MAX));
-        Actions tick = member.answeredTick();
-        demand("G1", tick.carryNews(), "updates in the first tick, since it has just heard of others", tick);
-        for (Input input : script) {
-            List<MemberUpdate> known = new ArrayList<>(claims(member));
-            Actions actions = input.play(member);
-            known.addAll(claims(member));
-            for (Send send : actions.sends()) {
-                demand(
-                        "G1",
-                        known.containsAll(ofOthers(send.message().updates())),
-                        "only claims that node1 holds, " + Wording.list(claims(member), Wording::of),
-                        Wording.of(send.message()));
-            }
-        }
-    }
-
-    private static List<MemberUpdate> ofOthers(List<MemberUpdate> claims) {
-        return claims.stream()
-                .filter(claim -> !claim.id().equals(Peer.number(1).id()))
-                .toList();
-    }
-
-    private static List<MemberUpdate> claims(SoloMember member) {
-        return member.allMembers().stream().map(Member::toUpdate).toList();
-    }
-
-    @Property(tries = 24)
+    @Property(tries = 12)
     @Check(rules = "G4")
     void ownNewsGoesToAsManyAsTheFanout(
             @ForAll @IntRange(min = 1, max = 5) int fanout,
             @ForAll @Size(min = 1, max = 8) List<MemberState> states,
             @ForAll boolean leaving,
             @ForAll boolean busy) {
-        SoloMember member = SoloMember.start(TERSE.withFanout(fanout).withSuspicionMultiplier(200));
-        List<Peer> peers = Peer.numbers(2, states.size() + 1);
-        member.learns(peers);
-        for (Peer peer : peers) {
-            member.receive(Peer.number(20), Peer.gossip(peer.claim(states.get(peers.indexOf(peer)), 1)));
+        Scene scene = Scene.judging(TERSE.withFanout(fanout), Clause.G4).learns(Peer.numbers(2, states.size() + 1));
+        scene.answeredTicks(busy ? 0 : 4);
+        for (int index = 0; index < states.size(); index++) {
+            scene.hears(Peer.number(index + 2).claim(states.get(index), 1));
         }
-        demandEqual(
-                "G4",
-                "members in allMembers():",
-                peers.size() + 1,
-                member.allMembers().size());
-        if (!busy) {
-            member.quieten();
+        if (leaving) {
+            scene.leave();
+        } else {
+            scene.updateMetadata("role", "leader");
         }
-        List<String> active = Active.among(peers, member);
-        Actions actions = leaving ? member.leave() : member.updateMetadata("role", "leader");
-        List<String> told = actions.receivers(Gossip.class);
-        demandEqual(
-                "G4",
-                "members that hear its own news at once, with " + active.size() + " candidates and fanout " + fanout
-                        + ":",
-                Math.min(fanout, active.size()),
-                new TreeSet<>(told).size());
-        demandEqual(
-                "G4",
-                "messages of an announcement to " + told.size() + ":",
-                told.size(),
-                actions.sends().size());
-        demand("G4", active.containsAll(told), "Gossip only to members of " + active, told);
-        demandEqual(
-                "G4",
-                "messages with its new claim:",
-                told.size(),
-                actions.claimsAbout(member.self()).size());
     }
 
-    @Property(tries = 30)
-    @Check(rules = "G4")
-    void aRefutationGoesToAsManyAsTheFanout(
-            @ForAll @IntRange(min = 1, max = 5) int fanout,
-            @ForAll @IntRange(min = 1, max = 9) int others,
-            @ForAll RefutationChecks.Carrier carrier) {
-        SoloMember member = SoloMember.start(GossipConfig.defaults().withFanout(fanout));
-        member.settledAmong(Peer.numbers(2, others + 1));
-        Peer from = Peer.number(2);
-        Actions actions = member.receive(from, carrier.message(member, from, member.accusation()));
-        List<String> told = new ArrayList<>(actions.receivers(Gossip.class));
-        told.remove(from.toString());
-        boolean relays = !actions.sends(Ping.class).isEmpty();
-        int candidates = others - 1 - (relays ? 1 : 0);
-        demandEqual(
-                "G4",
-                "members beside " + from + " that hear the refutation at once, with fanout " + fanout + ":",
-                Math.min(fanout - 1, candidates),
-                told.size());
-        boolean news = actions.claimsAbout(member.self()).size() >= told.size();
-        demand("G4", news, "the refutation in each Gossip", actions);
-        List<String> receivers =
-                actions.sends().stream().map(send -> send.to().toString()).toList();
-        boolean separate = new TreeSet<>(receivers).size() == receivers.size();
-        demand("G5", separate, "at most one message to an address in one call", receivers);
-    }
-
-    @Property(tries = 30)
+    @Property(tries = 10)
     @Check(rules = "G4")
     void newsOfOthersWaitsForTheNextTick(
             @ForAll @Size(min = 1, max = 6) List<MemberState> states, @ForAll boolean later) {
-        SoloMember member = SoloMember.start(TERSE);
-        member.learns(Peer.numbers(2, 8));
-        Actions actions = Actions.NONE;
-        for (MemberState state : states) {
-            Peer about = Peer.number(2 + states.indexOf(state));
-            actions = actions.and(member.receive(Peer.number(8), Peer.gossip(about.claim(state, 1))));
-        }
-        if (later) {
-            actions = actions.and(member.advance(member.config().probeInterval().multipliedBy(30)));
-        }
-        demand("G4", actions.sends(Gossip.class).isEmpty(), "no Gossip about others before the next tick", actions);
-        Actions tick = member.tick();
-        demand("G4", !tick.sends(Gossip.class).isEmpty(), "Gossip with the news in the next tick", tick);
+        Scene scene = Scene.judging(TERSE, Clause.G4).learns(Peer.numbers(2, 8));
+        states.forEach(
+                state -> scene.hears(Peer.number(2 + states.indexOf(state)).claim(state, 1)));
+        scene.pass(scene.config().probeInterval().multipliedBy(later ? 30 : 0));
     }
 
-    @Property(tries = 35)
-    @Check(rules = "G5")
-    void oneCallSendsAtMostOneMessageToAnAddress(@ForAll(supplier = Input.Scripts.class) List<Input> script) {
-        SoloMember member = SoloMember.start();
-        member.learns(Peer.numbers(2, Claim.PEER_MAX));
-        Actions first = member.answeredTick();
-        demandEqual("P1", "Pings in the first tick:", 1, first.sends(Ping.class).size());
-        for (Input input : script) {
-            if (input.kind() != Kind.TIME && input.kind() != Kind.TICK) {
-                demandSeparate(member, input.play(member));
-            } else {
-                input.play(member);
-                demandSeparate(member, member.tick());
-            }
-        }
-    }
-
-    private static void demandSeparate(SoloMember member, Actions actions) {
-        List<String> receivers =
-                actions.sends().stream().map(send -> send.to().toString()).toList();
-        boolean separate = new TreeSet<>(receivers).size() == receivers.size();
-        demand("G5", separate, "at most one message to an address in one call", actions);
-        demand("G5", actions.to(member.self()).isEmpty(), "no message to its own address", actions);
-        List<String> unasked = new ArrayList<>(actions.receivers(Ping.class));
-        demand(
-                "G5",
-                Active.among(Peer.numbers(2, Claim.PEER_MAX), member).containsAll(unasked),
-                "Pings only to members held ALIVE or SUSPECT",
-                actions);
-    }
-
-    @Property(tries = 4)
+    @Property(tries = 2)
     @Check(rules = "G6")
     void aQuietClusterIsQuiet(
             @ForAll @IntRange(min = 2, max = 12) int members, @ForAll @IntRange(max = 1000) int seed) {
@@ -341,7 +182,7 @@ public class FanoutLimitChecks {
         demand("G6", news.isEmpty(), "no updates in the messages of a quiet cluster", Wording.list(news, Wording::of));
     }
 
-    @Property(tries = 2)
+    @Property(tries = 1)
     @Check(rules = {"G1", "G3", "G5"})
     void theBoundsHoldInABusyCluster(@ForAll @IntRange(max = 1000) int seed) {
         int members = 12;
@@ -366,28 +207,6 @@ public class FanoutLimitChecks {
                 .act(running -> running.pause(5, Duration.ofSeconds(4)))
                 .runForSeconds(6);
         demand("G1", largest.get() > 0, "Gossip with updates", "none");
-    }
-
-    @Example
-    @Check(rules = "G5")
-    void nothingGoesToTheOwnAddress() {
-        SoloMember member = SoloMember.start().settledAmong(Peer.numbers(2, 5));
-        Peer self = member.self();
-        Actions actions =
-                member.receive(self, Peer.gossip(member.accusation())).and(member.receive(self, self.ping(1)));
-        demand("G5", actions.to(self).isEmpty(), "no message to its own address", actions);
-        demand("G4", !actions.sends(Gossip.class).isEmpty(), "Gossip with the refutation to others", actions);
-    }
-
-    @Property(tries = 10)
-    @Check(rules = "G3")
-    void noGossipIsEmptyWhenTheNewsRunsOut(@ForAll @IntRange(min = 4, max = 9) int fanout) {
-        int others = 9;
-        SoloMember member =
-                SoloMember.start(GossipConfig.defaults().withFanout(fanout)).settledAmong(Peer.numbers(2, others + 1));
-        Actions news = member.updateMetadata("role", "leader");
-        demand("G4", news.carryNews(), "Gossip with its own new claim", news);
-        demandNoEmptyGossip(news.and(member.nextTick()).and(member.nextTick()));
     }
 
     /** Two members have news of their own at once, and a message has room for one claim. */

@@ -2,7 +2,6 @@ package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
-import static gossipkit.tests.swim.harness.Demands.demandPresent;
 
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
@@ -13,15 +12,12 @@ import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Claim;
 import gossipkit.tests.swim.harness.Input;
 import gossipkit.tests.swim.harness.Peer;
-import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
-import java.util.ArrayList;
+import gossipkit.tests.swim.history.Scene;
+import gossipkit.tests.swim.model.Clause;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -46,61 +42,18 @@ public class ProbeCycleChecks {
         demandEqual("P1", "a Ping to", List.of("node" + other), member.tick().receivers(Ping.class));
     }
 
-    @Property(tries = 30)
+    @Property(tries = 15)
     @Check(rules = {"P1", "G5"})
     void oneActiveMemberIsPingedInEachTick(@ForAll(supplier = Claim.Sequences.class) List<Claim> claims) {
-        SoloMember member = SoloMember.start(PATIENT);
-        for (Claim claim : claims) {
-            member.receive(Peer.number(9), Peer.gossip(claim.update()));
-            demandOneActivePinged(member);
-        }
-        for (int tick = 0; tick < 5; tick++) {
-            demandOneActivePinged(member);
-        }
-        // Others come, and go in the middle of a pass.
-        List<Peer> guests = Peer.numbers(8, 12);
-        member.learns(guests);
-        demandEqual(
-                "P1",
-                "Pings in 7 ticks once five more members are known:",
-                7,
-                pingedIn(member, 7).size());
-        guests.forEach(guest -> member.receive(guest, Peer.gossip(guest.left(0))));
-        demandOneActivePinged(member);
-    }
-
-    private static void demandOneActivePinged(SoloMember member) {
-        List<String> active = Active.among(Peer.numbers(2, Claim.PEER_MAX), member);
-        List<String> pinged = member.nextTick().receivers(Ping.class);
-        demandEqual("P1", "Pings in a tick with " + active + " to probe:", active.isEmpty() ? 0 : 1, pinged.size());
-        demand("G5", active.containsAll(pinged), "a Ping only to one of " + active, pinged);
+        Scene scene = Scene.judging(PATIENT, Clause.P1, Clause.G5_PING);
+        claims.forEach(claim -> scene.hears(claim.update()).ticks(1));
+        scene.ticks(5);
     }
 
     @Property(tries = 5)
-    @Check(rules = "V2")
-    void beingBornIsNoNews(@ForAll @IntRange(min = 1, max = 4) int others) {
-        SoloMember member = SoloMember.start(PATIENT);
-        member.learns(Peer.numbers(2, others + 1));
-        for (int tick = 0; tick < 3; tick++) {
-            Actions actions = member.nextTick();
-            demandEqual("P1", "Pings in a tick:", 1, actions.sends(Ping.class).size());
-            demand(
-                    "V2",
-                    actions.claimsAbout(member.self()).isEmpty(),
-                    "no claim of node1 about itself in its first messages, since nothing has happened to it",
-                    actions);
-        }
-    }
-
-    @Property(tries = 15)
     @Check(rules = "P1")
     void everyMemberIsPingedWithinTwoPasses(@ForAll @IntRange(min = 2, max = 9) int others) {
-        SoloMember member = SoloMember.start(PATIENT);
-        member.learns(Peer.numbers(2, others + 1));
-        List<String> pinged = pingedIn(member, 6 * others);
-        for (Peer peer : Peer.numbers(2, others + 1)) {
-            demandGaps(peer, pinged, 2 * others - 1);
-        }
+        Scene.judging(PATIENT, Clause.P1).learns(Peer.numbers(2, others + 1)).ticks(4 * others);
     }
 
     /** The first pass may have an order of its own: eleven shuffles of five are all alike with probability 120^-10. */
@@ -120,17 +73,10 @@ public class ProbeCycleChecks {
     @Property(tries = 10)
     @Check(rules = "P2")
     void sequenceNumbersIncrease(@ForAll @IntRange(min = 1, max = 4) int others) {
-        SoloMember member = SoloMember.start(PATIENT);
-        member.learns(Peer.numbers(2, others + 1));
-        List<Long> numbers = new ArrayList<>();
-        for (int tick = 0; tick < 6; tick++) {
-            numbers.add(Pinged.in(member.nextTick(), "P1").seq());
-        }
-        boolean increasing = numbers.stream().sorted().distinct().toList().equals(numbers);
-        demand("P2", increasing, "strictly increasing sequence numbers of Pings", numbers);
+        Scene.judging(PATIENT, Clause.P2).learns(Peer.numbers(2, others + 1)).ticks(6);
     }
 
-    @Property(tries = 30)
+    @Property(tries = 15)
     @Check(rules = "D1")
     void sameInputsGiveSameActions(@ForAll("inputs") List<Input> script) {
         SoloMember one = SoloMember.start(PATIENT);
@@ -168,70 +114,34 @@ public class ProbeCycleChecks {
                 .toList();
     }
 
-    /** Whoever is skipped is left out for too long with probability about a half; here it can happen sixty times. */
-    @Property(tries = 20)
+    @Property(tries = 8)
     @Check(rules = "P1")
     void nobodyIsSkippedWhenOthersGo(@ForAll @Size(3) List<@IntRange(min = 1, max = 9) Integer> pauses) {
         int others = 8;
-        SoloMember member = SoloMember.start(PATIENT);
-        member.learns(Peer.numbers(2, others + 1));
-        List<String> pinged = new ArrayList<>(pingedIn(member, others));
-        for (int gone = 0; gone < pauses.size(); gone++) {
-            pinged.addAll(pingedIn(member, pauses.get(gone)));
-            Optional<Peer> lastPinged =
-                    pinged.stream().reduce((earlier, later) -> later).flatMap(Peer::named);
-            Peer leaver = demandPresent("P1", "a Ping to one of the members", lastPinged);
-            member.receive(leaver, Peer.gossip(leaver.left(1)));
-        }
-        pinged.addAll(pingedIn(member, 2 * others));
-        List<Peer> steady = Active.peersAmong(Peer.numbers(2, others + 1), member);
-        steady.forEach(peer -> demandGaps(peer, pinged, 2 * others - 1));
+        Scene scene = Scene.judging(PATIENT, Clause.P1)
+                .learns(Peer.numbers(2, others + 1))
+                .ticks(others);
+        pauses.forEach(
+                pause -> scene.hears(scene.ticks(pause - 1).probe().target().left(1)));
+        scene.ticks(others);
     }
 
-    @Property(tries = 30)
+    @Property(tries = 8)
     @Check(rules = "P1")
     void nobodyIsProbedTwiceWhenOthersCome(@ForAll @Size(3) List<@IntRange(min = 1, max = 9) Integer> pauses) {
-        int steadyOthers = 4;
-        SoloMember member = SoloMember.start(PATIENT);
-        member.learns(Peer.numbers(2, steadyOthers + 1));
-        List<String> pinged = new ArrayList<>(pingedIn(member, steadyOthers));
+        int others = 4;
+        Scene scene = Scene.judging(PATIENT, Clause.P1)
+                .learns(Peer.numbers(2, others + 1))
+                .ticks(others);
         for (int come = 0; come < pauses.size(); come++) {
-            pinged.addAll(pingedIn(member, pauses.get(come)));
             Peer refuter = Peer.number(2 + come);
-            member.receive(refuter, Peer.gossip(refuter.suspect(0), refuter.alive(1)));
-            member.learns(List.of(Peer.number(20 + come)));
+            scene.ticks(pauses.get(come))
+                    .hears(
+                            refuter.suspect(0),
+                            refuter.alive(1),
+                            Peer.number(20 + come).alive(0));
         }
-        pinged.addAll(pingedIn(member, 2 * (steadyOthers + pauses.size())));
-        for (Peer steady : Peer.numbers(2, steadyOthers + 1)) {
-            demandGaps(steady, pinged, 2 * (steadyOthers + pauses.size()) - 1);
-            demandFairTurns(steady, pinged);
-        }
-    }
-
-    /** In each pass everybody has one Ping: so nobody has more than two between two of another member. */
-    private static void demandFairTurns(Peer peer, List<String> pinged) {
-        Map<String, Integer> between = new TreeMap<>();
-        for (String name : pinged.subList(pinged.indexOf(peer.toString()), pinged.size())) {
-            if (name.equals(peer.toString())) {
-                between.clear();
-            } else {
-                int pings = between.merge(name, 1, Integer::sum);
-                demand("P1", pings <= 2, "at most two Pings to " + name + " between two to " + peer, pinged);
-            }
-        }
-    }
-
-    private static void demandGaps(Peer peer, List<String> pinged, int ticksMax) {
-        int last = pinged.indexOf(peer.toString());
-        demand("P1", last >= 0, peer + " to be pinged within " + pinged.size() + " ticks", pinged);
-        for (int tick = last + 1; tick < pinged.size(); tick++) {
-            demand(
-                    "P1",
-                    tick - last <= ticksMax,
-                    "at most " + ticksMax + " ticks between two Pings to " + peer,
-                    pinged);
-            last = pinged.get(tick).equals(peer.toString()) ? tick : last;
-        }
+        scene.ticks(2 * others);
     }
 
     @Property(tries = Histories.COUNT)

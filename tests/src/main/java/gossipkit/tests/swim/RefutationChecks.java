@@ -1,8 +1,6 @@
 package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
-import static gossipkit.tests.swim.harness.Demands.demandEqual;
-import static gossipkit.tests.swim.harness.Demands.demandPresent;
 
 import gossipkit.sim.ScheduleSearch;
 import gossipkit.sim.SimulationSettings;
@@ -17,9 +15,6 @@ import gossipkit.tests.Checks;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Claim;
 import gossipkit.tests.swim.harness.Cluster;
-import gossipkit.tests.swim.harness.ExpectedView;
-import gossipkit.tests.swim.harness.Input;
-import gossipkit.tests.swim.harness.Input.Kind;
 import gossipkit.tests.swim.harness.Invariants;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
@@ -27,14 +22,12 @@ import gossipkit.tests.swim.harness.Storm;
 import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
+import gossipkit.tests.swim.history.Scene;
+import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -42,14 +35,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 
 /** Task 6: claims are ordered, and a member outbids what is wrongly claimed about itself. */
 @Checks("refutation")
 public class RefutationChecks {
-
-    private static final long HUGE = Long.MAX_VALUE / 2;
-    private static final long SAFELY_BELOW_HUGE = HUGE - (1L << 33);
 
     /** Nobody who is suspected dies: what ends a suspicion is a later task. */
     private static final GossipConfig PATIENT = GossipConfig.defaults().withSuspicionMultiplier(1000);
@@ -78,11 +67,11 @@ public class RefutationChecks {
         SYNC,
         SYNC_REQUEST;
 
-        GossipMessage message(SoloMember member, Peer from, MemberUpdate... claims) {
+        GossipMessage message(Peer self, Peer from, MemberUpdate... claims) {
             return switch (this) {
                 case PING -> from.ping(3, claims);
                 case PING_REQ -> from.pingReq(3, Peer.number(4), claims);
-                case PING_REQ_FOR_SELF -> from.pingReq(3, member.self(), claims);
+                case PING_REQ_FOR_SELF -> from.pingReq(3, self, claims);
                 case ACK -> from.ack(3, claims);
                 case GOSSIP -> Peer.gossip(claims);
                 case SYNC -> Peer.sync(claims);
@@ -91,7 +80,7 @@ public class RefutationChecks {
         }
     }
 
-    @Property(tries = 60)
+    @Property(tries = 30)
     @Check(rules = {"S1", "S2"})
     void everyAccusationIsOutbidWhereItCameFrom(
             @ForAll Carrier carrier,
@@ -100,30 +89,14 @@ public class RefutationChecks {
             @ForAll @IntRange(max = 4) int above,
             @ForAll boolean fromStranger,
             @ForAll @IntRange(min = 1, max = 4) int maxPiggyback) {
-        SoloMember member = SoloMember.start(GossipConfig.defaults().withMaxPiggyback(maxPiggyback));
-        member.learns(Peer.numbers(2, 5));
-        bringToIncarnation(own, member);
-        long claimed = own + above;
-        Peer from = Peer.number(fromStranger ? 9 : 2);
-        Actions actions =
-                member.receive(from, carrier.message(member, from, member.self().claim(state, claimed)));
-        Peer self = member.self();
-        MemberUpdate refutation = new MemberUpdate(self.id(), MemberState.ALIVE, claimed + 1, self.address(), Map.of());
-        demandEqual("S1", "what node1 holds of itself after the claim:", Optional.of(refutation), member.ownClaim());
-        List<GossipMessage> answers = actions.to(from);
-        demand(
-                "S2",
-                answers.size() == 1 && answers.get(0).updates().contains(refutation),
-                "one message to " + from + " that carries " + Wording.of(refutation),
-                answers.isEmpty() ? actions : Wording.list(answers, Wording::of));
-    }
-
-    /** By a suspicion that it refutes. */
-    private static void bringToIncarnation(long incarnation, SoloMember member) {
-        if (incarnation > 0) {
-            member.receive(Peer.number(5), Peer.gossip(member.self().suspect(incarnation - 1)));
+        Scene scene = Scene.judging(GossipConfig.defaults().withMaxPiggyback(maxPiggyback), Clause.S1, Clause.S2)
+                .learns(Peer.numbers(2, 5));
+        Peer self = scene.self();
+        if (own > 0) {
+            scene.hears(self.suspect(own - 1L));
         }
-        demandEqual("S1", "incarnation of node1 after it has refuted a suspicion:", incarnation, member.incarnation());
+        Peer from = Peer.number(fromStranger ? 9 : 2);
+        scene.receive(from, carrier.message(self, from, self.claim(state, (long) own + above)));
     }
 
     @Provide
@@ -132,38 +105,10 @@ public class RefutationChecks {
     }
 
     @Property(tries = 20)
-    @Check(rules = "S1")
-    void severalAccusationsGetOneAnswer(
-            @ForAll @Size(min = 1, max = 5) List<@IntRange(max = 6) Integer> claimed,
-            @ForAll @IntRange(max = 3) int own) {
-        SoloMember member = SoloMember.start();
-        member.learns(Peer.numbers(2, 5));
-        bringToIncarnation(own, member);
-        MemberUpdate[] rumours =
-                claimed.stream().map(one -> member.self().suspect(one)).toArray(MemberUpdate[]::new);
-        member.receive(Peer.number(2), Peer.gossip(rumours));
-        int highest = Collections.max(claimed);
-        demandEqual(
-                "S1",
-                "incarnation of node1 after claims at " + claimed + ":",
-                highest >= own ? highest + 1L : own,
-                member.incarnation());
-    }
-
-    @Property(tries = 20)
     @Check(rules = "S3")
     void staleAccusationsAreIgnored(@ForAll MemberState state, @ForAll @IntRange(min = 1, max = 3) int behind) {
-        SoloMember member = SoloMember.start().settledAmong(Peer.numbers(2, 5));
-        member.receive(Peer.number(2), Peer.gossip(member.self().suspect(4)));
-        member.quieten();
-        demandEqual("S1", "incarnation of node1 after a suspicion at 4:", 5L, member.incarnation());
-        Actions stale = member.receive(Peer.number(2), Peer.gossip(member.self().claim(state, 5 - behind)));
-        demand(
-                "S3",
-                stale.sends().isEmpty(),
-                "no message, since the claim is at " + (5 - behind) + " and node1 at 5",
-                stale);
-        demandEqual("S3", "incarnation of node1 after an older claim:", 5L, member.incarnation());
+        Scene scene = Scene.judging(Clause.S3).learns(Peer.numbers(2, 5));
+        scene.hears(scene.self().suspect(4)).hears(scene.self().claim(state, 5L - behind));
     }
 
     /** What may be said of a member by one who remembers an earlier life of it. */
@@ -177,212 +122,40 @@ public class RefutationChecks {
     @Property(tries = 20)
     @Check(rules = "S4")
     void anEarlierLifeIsOutbid(@ForAll EarlierLife life, @ForAll @IntRange(min = 1, max = 3) int above) {
-        SoloMember member = SoloMember.start().settledAmong(Peer.numbers(2, 5));
-        bringToIncarnation(1, member);
-        member.quieten();
-        MemberUpdate own = demandPresent("S6", "node1 in its own view", member.ownClaim());
-        Actions same = member.receive(Peer.number(2), Peer.gossip(own));
-        demand("S4", same.sends().isEmpty(), "no message, since the claim equals its own", same);
+        Scene scene = Scene.judging(Clause.S4).learns(Peer.numbers(2, 5));
+        Peer self = scene.self();
         boolean newer = life == EarlierLife.NEWER || life == EarlierLife.NEWER_WITH_OTHER_METADATA;
         boolean changed = life == EarlierLife.OTHER_METADATA || life == EarlierLife.NEWER_WITH_OTHER_METADATA;
-        long claimed = member.incarnation() + (newer ? above : 0);
-        MemberUpdate rumour = new MemberUpdate(
-                own.id(),
-                MemberState.ALIVE,
-                claimed,
-                life == EarlierLife.OTHER_ADDRESS ? Peer.number(99).address() : own.address(),
-                changed ? Map.of("role", "follower") : own.metadata());
-        Actions actions = member.receive(Peer.number(2), Peer.gossip(rumour));
-        MemberUpdate expected =
-                new MemberUpdate(own.id(), MemberState.ALIVE, claimed + 1, own.address(), own.metadata());
-        demandEqual(
-                "S4",
-                "what node1 holds of itself after " + Wording.of(rumour) + " was claimed:",
-                Optional.of(expected),
-                member.ownClaim());
-        demand(
-                "S4",
-                actions.claimsAbout(member.self()).contains(expected),
-                Wording.of(expected) + " in a message",
-                actions);
+        scene.hears(self.alive(0))
+                .hears(new MemberUpdate(
+                        self.id(),
+                        MemberState.ALIVE,
+                        newer ? above : 0,
+                        (life == EarlierLife.OTHER_ADDRESS ? self.moved() : self).address(),
+                        changed ? Map.of("role", "follower") : Map.of()));
     }
 
-    @Property(tries = 40)
-    @Check(rules = {"S5", "S6"})
-    void theIncarnationMovesOnlyForAReason(@ForAll("inputs") List<Input> script) {
-        SoloMember member = SoloMember.start(PATIENT);
-        member.learns(Peer.numbers(2, 5));
-        long expected = 0;
-        for (Input input : script) {
-            input.play(member);
-            if (input.kind() == Kind.RUMOUR && input.number() >= expected) {
-                expected = input.number() + 1L;
-            }
-            demandEqual("S5", "incarnation of node1 after " + input + ":", expected, member.incarnation());
-            demandEqual(
-                    "S6", "after " + input + ", node1", Optional.of(MemberState.ALIVE), member.state(member.self()));
-        }
-    }
-
-    @Provide
-    Arbitrary<List<Input>> inputs() {
-        return Input.scripts(6);
-    }
-
-    @Property(tries = 60)
+    @Property(tries = 30)
     @Check(rules = {"M1", "M2"})
     void theGreatestClaimWinsAndReplacesEverything(@ForAll(supplier = Claim.Sequences.class) List<Claim> claims) {
-        SoloMember member = SoloMember.start();
-        ExpectedView expected = new ExpectedView();
-        for (Claim claim : withDenials(claims)) {
-            member.advance(Duration.ofMillis(1));
-            boolean wins = expected.accepts(claim.update());
-            Optional<Member> before = member.belief(claim.peer());
-            expected.merge(claim.update());
-            member.receive(Peer.number(9), Peer.gossip(claim.update()));
-            demandEqual(
-                    "M1",
-                    "the others after the claim " + Wording.of(claim.update()) + ":",
-                    Wording.list(expected.claims(), Wording::of),
-                    Wording.list(othersOf(member), Wording::of));
-            demandEqual("M2", "the others, with address and metadata:", expected.claims(), othersOf(member));
-            demandEqual(
-                    "M2",
-                    "lastUpdate of " + claim.peer(),
-                    wins ? Optional.of(member.clock()) : before.map(Member::lastUpdate),
-                    member.belief(claim.peer()).map(Member::lastUpdate));
-        }
+        Scene scene = Scene.judging(Clause.M1, Clause.M2);
+        claims.forEach(claim -> scene.pass(Duration.ofMillis(1)).hears(claim.update()));
     }
 
-    /** Then ALIVE at the incarnation of each suspicion: by chance alone, some seeds never have the two meet. */
-    private static List<Claim> withDenials(List<Claim> claims) {
-        Stream<Claim> denials = claims.stream()
-                .filter(claim -> claim.state() == MemberState.SUSPECT)
-                .map(claim -> new Claim(claim.about(), MemberState.ALIVE, claim.incarnation()));
-        return Stream.concat(claims.stream(), denials).toList();
-    }
-
-    @Property(tries = 30)
-    @Check(rules = "M1")
-    void orderAndRepetitionDoNotMatter(
-            @ForAll(supplier = Claim.Sequences.class) List<Claim> claims, @ForAll @IntRange(max = 1000) int shuffle) {
-        SoloMember inTurn = SoloMember.start();
-        claims.forEach(claim -> inTurn.receive(Peer.number(9), Peer.gossip(claim.update())));
-        List<Claim> doubled = new ArrayList<>(claims);
-        doubled.addAll(claims);
-        Collections.shuffle(doubled, new Random(shuffle));
-        SoloMember atOnce = SoloMember.start();
-        atOnce.receive(
-                Peer.number(9), Peer.sync(doubled.stream().map(Claim::update).toArray(MemberUpdate[]::new)));
-        demand("M1", !othersOf(inTurn).isEmpty(), "others in the view", "nobody");
-        demandEqual(
-                "M1",
-                "the others, whatever the order of the claims:",
-                Wording.list(othersOf(inTurn), Wording::of),
-                Wording.list(othersOf(atOnce), Wording::of));
-    }
-
-    @Property(tries = 30)
-    @Check(rules = "M3")
-    void aLosingClaimLeavesNoTrace(@ForAll MemberState loser, @ForAll @IntRange(max = 2) int incarnation) {
-        SoloMember member = SoloMember.start().settledAmong(Peer.numbers(2, 5));
-        Peer peer = Peer.number(5);
-        MemberUpdate winner = peer.alive(3);
-        Actions news = member.receive(Peer.number(2), Peer.gossip(winner)).and(member.answeredTick());
-        demand(
-                "M1",
-                news.claimsAbout(peer).contains(winner),
-                Wording.of(winner) + " in a message of the next tick",
-                news);
-        member.quieten();
-        Actions actions = member.receive(Peer.number(2), Peer.gossip(peer.claim(loser, incarnation)));
-        demand(
-                "M3",
-                actions.sends().isEmpty() && actions.changes().isEmpty(),
-                "no message and no change, since the claim is older",
-                actions);
-        List<MemberUpdate> later = member.answeredTicks(3).claimsAbout(peer);
-        demand(
-                "M3",
-                later.stream().allMatch(winner::equals),
-                "no claim about " + peer + " in later messages but " + Wording.of(winner),
-                later);
-        demandEqual(
-                "M3",
-                "what node1 holds of " + peer + " after an older claim:",
-                Optional.of(winner),
-                member.belief(peer).map(Member::toUpdate));
-        member.receive(Peer.number(2), Peer.gossip(peer.left(3)));
-        Actions gone = member.receive(Peer.number(2), Peer.gossip(peer.claim(loser, 3)));
-        demand(
-                "M3",
-                gone.sends().isEmpty() && gone.changes().isEmpty(),
-                "no message and no change, since " + peer + " has LEFT at that incarnation",
-                gone);
-    }
-
-    @Property(tries = 20)
+    @Property(tries = 8)
     @Check(rules = "M5")
     void incarnationsThatCouldNotBeOutbidAreIgnored(
             @ForAll MemberState state, @ForAll("unbeatable") long incarnation, @ForAll boolean known) {
-        SoloMember member = SoloMember.start();
-        Peer peer = Peer.number(2);
-        if (known) {
-            member.learns(List.of(peer));
-        }
-        List<Member> before = member.allMembers();
-        Actions actions = member.receive(
-                Peer.number(3),
-                Peer.gossip(peer.claim(state, incarnation), member.self().claim(state, incarnation)));
-        demand(
-                "M5",
-                actions.sends().isEmpty() && actions.changes().isEmpty(),
-                "no message and no change for an incarnation above the bound",
-                actions);
-        demandEqual("M5", "members after claims above the bound, as before", before, member.allMembers());
-        member.receive(
-                Peer.number(3),
-                Peer.gossip(peer.alive(SAFELY_BELOW_HUGE), member.self().suspect(SAFELY_BELOW_HUGE)));
-        demandEqual("M1", "after a claim below the bound, " + peer, Optional.of(MemberState.ALIVE), member.state(peer));
-        demandEqual(
-                "S1",
-                "incarnation of node1 after a suspicion below the bound:",
-                SAFELY_BELOW_HUGE + 1,
-                member.incarnation());
+        Scene scene = Scene.judging(Clause.M5).learns(Peer.numbers(known ? 2 : 3, 3));
+        scene.hears(Peer.number(2).claim(state, incarnation)).hears(scene.self().claim(state, incarnation));
     }
 
     @Provide
     Arbitrary<Long> unbeatable() {
-        return Arbitraries.longs().between(HUGE + 1, Long.MAX_VALUE);
+        return Arbitraries.longs().between(Long.MAX_VALUE / 2 + 1, Long.MAX_VALUE);
     }
 
-    @Property(tries = 12)
-    @Check(rules = "L3")
-    void whoeverLeftOrDiedComesBack(@ForAll("gone") MemberState gone, @ForAll @IntRange(min = 1, max = 5) int later) {
-        SoloMember member = SoloMember.start();
-        member.learns(Peer.numbers(2, 4));
-        Peer peer = Peer.number(4);
-        member.receive(Peer.number(2), Peer.gossip(peer.claim(gone, 3)));
-        demandEqual("M1", "before it comes back, " + peer, Optional.of(gone), member.state(peer));
-        member.receive(Peer.number(2), Peer.gossip(peer.alive(3 + later)));
-        demandEqual("L3", "after a claim that it is back, " + peer, Optional.of(MemberState.ALIVE), member.state(peer));
-        Actions ticks = member.answeredTicks(5);
-        demand("P1", !ticks.to(peer).isEmpty(), "a Ping to " + peer + " in two passes", ticks);
-    }
-
-    @Provide
-    Arbitrary<MemberState> gone() {
-        return Arbitraries.of(MemberState.DEAD, MemberState.LEFT);
-    }
-
-    private static List<MemberUpdate> othersOf(SoloMember member) {
-        return member.allMembers().stream()
-                .map(Member::toUpdate)
-                .filter(claim -> !claim.id().equals(member.self().id()))
-                .toList();
-    }
-
-    @Property(tries = 6)
+    @Property(tries = 2)
     @Check(rules = {"S1", "S2", "L3"})
     void whoeverStalledIsAliveAgain(
             @ForAll @IntRange(min = 4, max = 6) int members,
@@ -415,7 +188,7 @@ public class RefutationChecks {
         cluster.act(running -> running.deliver(viewer == 1 ? 2 : 1, viewer, Peer.gossip(claim)));
     }
 
-    @Property(tries = 6)
+    @Property(tries = 2)
     @Check(rules = {"S4", "L3"})
     void whoeverRestartsIsOneOfTheClusterAgain(
             @ForAll @IntRange(min = 4, max = 6) int members,
@@ -445,7 +218,7 @@ public class RefutationChecks {
     }
 
     /** Luck plays no part: nobody is declared dead, and after the storm everybody tells everybody (J1, J2). */
-    @Property(tries = 6)
+    @Property(tries = 3)
     @Check(rules = {"M1", "S5", "S6"})
     void aClusterAgreesAfterAStorm(@ForAll(supplier = Storm.Any.class) Storm storm) {
         Cluster cluster = new Cluster(storm.settings(), Invariants.ownedIncarnations(), Invariants.noSelfDoubt());

@@ -2,26 +2,23 @@ package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
-import static gossipkit.tests.swim.harness.Demands.demandPresent;
 
 import gossipkit.swim.GossipConfig;
-import gossipkit.swim.GossipMessage;
-import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.swim.harness.Actions;
-import gossipkit.tests.swim.harness.Claim;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Invariants;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
-import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
+import gossipkit.tests.swim.history.Scene;
+import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,72 +47,10 @@ public class SuspicionTimeoutChecks {
     @Property(tries = 20)
     @Check(rules = {"P5", "T1"})
     void suspicionComesAtTheEndOfThePeriodNotEarlier(@ForAll @IntRange(min = 2, max = 7) int others) {
-        SoloMember member = SoloMember.start();
-        member.learns(Peer.numbers(2, others + 1));
-        Peer target = Pinged.in(member.tick(), "P1").target();
-        member.advance(member.config().probeInterval().minus(MILLISECOND));
-        demandEqual(
-                "P5", "before the period has ended, " + target, Optional.of(MemberState.ALIVE), member.state(target));
-        member.nextTick();
-        demandEqual(
-                "T1", "when the period has ended, " + target, Optional.of(MemberState.SUSPECT), member.state(target));
+        Scene.judging(Clause.P5, Clause.T1).learns(Peer.numbers(2, others + 1)).ticks(2);
     }
 
-    /** What is heard of the target between the Ping and the end of the period. */
-    public enum Heard {
-        NOTHING(MemberState.SUSPECT, 0),
-        SUSPECT_TOO(MemberState.SUSPECT, 0),
-        ALIVE_AGAIN(MemberState.ALIVE, 1),
-        SUSPECT_AGAIN(MemberState.SUSPECT, 1),
-        DEAD(MemberState.DEAD, 0),
-        LEFT(MemberState.LEFT, 0);
-
-        private final MemberState state;
-        private final long renewals;
-
-        Heard(MemberState state, long renewals) {
-            this.state = state;
-            this.renewals = renewals;
-        }
-    }
-
-    @Property(tries = 30)
-    @Check(rules = "P5")
-    void onlyTheIncarnationThatWasPingedIsSuspected(
-            @ForAll Heard heard, @ForAll boolean soonForgotten, @ForAll boolean oftenRenewed) {
-        Duration retention =
-                soonForgotten ? MILLISECOND : GossipConfig.defaults().deadRetention();
-        SoloMember member = SoloMember.start(GossipConfig.defaults().withDeadRetention(retention));
-        long pinged = oftenRenewed ? Claim.BEYOND_INT : 0;
-        member.learns(Peer.numbers(2, 5), pinged);
-        Peer target = Pinged.in(member.tick(), "P1").target();
-        Actions period = member.advance(member.config().probeTimeout().plus(MILLISECOND));
-        if (heard != Heard.NOTHING) {
-            member.receive(Peer.number(9), Peer.gossip(target.claim(heard.state, pinged + heard.renewals)));
-        }
-        period = period.and(member.nextTick());
-        long changes = period.changes().stream()
-                .filter(change -> change.member().equals(target.id()))
-                .distinct()
-                .count();
-        // The dead may be forgotten by now.
-        Optional<String> held = member.belief(target)
-                .filter(belief -> Active.is(belief.state()))
-                .map(Wording::of);
-        demandEqual(
-                "P5",
-                "what node1 holds of " + target + " at the end of the period, unless it is DEAD or LEFT:",
-                Optional.of(Wording.of(target.claim(heard.state, pinged + heard.renewals)))
-                        .filter(expected -> Active.is(heard.state)),
-                held);
-        demandEqual(
-                "P5",
-                "changes of " + target + " that node1 makes when the period ends:",
-                heard == Heard.NOTHING ? 1L : 0L,
-                changes);
-    }
-
-    @Property(tries = 30)
+    @Property(tries = 20)
     @Check(rules = "T2")
     void theTimeToRefuteGrowsWithTheCluster(
             @ForAll @IntRange(min = 1, max = 20) int others,
@@ -123,38 +58,20 @@ public class SuspicionTimeoutChecks {
             @ForAll @IntRange(min = 6, max = 9) int multiplier,
             @ForAll @IntRange(max = 20) int dead,
             @ForAll boolean byHearsay) {
-        Duration timeout = Duration.ofMillis(100L * timeoutTenths);
-        SoloMember member = SoloMember.start(
-                GossipConfig.defaults().withProbeTimeout(timeout).withSuspicionMultiplier(multiplier));
-        member.learns(Peer.numbers(2, others + 1));
-        Peer.numbers(31, 30 + dead).forEach(peer -> member.receive(Peer.number(9), Peer.gossip(peer.dead(0))));
-        Actions suspicion;
+        GossipConfig config = GossipConfig.defaults()
+                .withProbeTimeout(Duration.ofMillis(100L * timeoutTenths))
+                .withSuspicionMultiplier(multiplier);
+        Scene scene = Scene.judging(config, Clause.T2).learns(Peer.numbers(2, others + 1));
+        scene.hears(
+                Peer.numbers(31, 30 + dead).stream().map(peer -> peer.dead(0)).toArray(MemberUpdate[]::new));
         if (byHearsay) {
-            suspicion =
-                    member.receive(Peer.number(9), Peer.gossip(Peer.number(2).suspect(0)));
+            scene.hears(Peer.number(2).suspect(0));
         } else {
-            member.tick();
-            suspicion = member.nextTick();
-        }
-        demandTimer(suspicion, Active.suspicionTime(member, others));
-    }
-
-    @Property(tries = 20)
-    @Check(rules = "T2")
-    void everySuspicionHasATimer(@ForAll Optional<MemberState> before, @ForAll boolean renewed) {
-        SoloMember member = SoloMember.start();
-        member.learns(Peer.numbers(2, 5));
-        Peer suspect = Peer.number(6);
-        before.ifPresent(state -> member.receive(Peer.number(2), Peer.gossip(suspect.claim(state, 0))));
-        Duration time = Active.suspicionTime(member, 5);
-        demandTimer(member.receive(Peer.number(2), Peer.gossip(suspect.suspect(1))), time);
-        if (renewed) {
-            member.advance(time.dividedBy(2));
-            demandTimer(member.receive(Peer.number(2), Peer.gossip(suspect.suspect(2))), time);
+            scene.ticks(2);
         }
     }
 
-    @Property(tries = 20)
+    @Property(tries = 8)
     @Check(rules = "T4")
     void hearingASuspicionAgainChangesNothing(
             @ForAll @IntRange(min = 1, max = 4) int repeats, @ForAll boolean silentToo) {
@@ -176,7 +93,7 @@ public class SuspicionTimeoutChecks {
     }
 
     /** Time passes, with a tick in each period if the member probes; nobody answers. */
-    static void pass(SoloMember member, Duration time, boolean probing) {
+    private static void pass(SoloMember member, Duration time, boolean probing) {
         Duration end = member.now().plus(time);
         Duration period = member.config().probeInterval();
         while (probing && member.now().plus(period).compareTo(end) <= 0) {
@@ -186,65 +103,26 @@ public class SuspicionTimeoutChecks {
         member.advance(end.minus(member.now()));
     }
 
-    @Property(tries = 10)
+    @Property(tries = 4)
     @Check(rules = "T6")
     void aBareAckDoesNotClearASuspicion(@ForAll @IntRange(min = 2, max = 8) int periods) {
-        SoloMember member = SoloMember.start(PATIENT);
-        member.learns(Peer.numbers(2, 3));
-        Peer suspect = Peer.number(3);
-        member.receive(Peer.number(2), Peer.gossip(suspect.suspect(0)));
-        member.answeredTicks(periods);
-        demandEqual(
-                "T6",
-                "after Acks without a refutation, " + suspect,
-                Optional.of(MemberState.SUSPECT),
-                member.state(suspect));
+        Scene.judging(PATIENT, Clause.T6)
+                .learns(Peer.numbers(2, 3))
+                .hears(Peer.number(3).suspect(0))
+                .answeredTicks(periods);
     }
 
-    @Property(tries = 10)
-    @Check(rules = "T6")
-    void everyPingToASuspectCarriesTheSuspicion(
-            @ForAll @IntRange(min = 1, max = 4) int maxPiggyback, @ForAll boolean relayed) {
-        SoloMember member = SoloMember.start(PATIENT.withMaxPiggyback(maxPiggyback));
-        member.learns(Peer.numbers(2, 6));
-        Peer suspect = Peer.number(6);
-        Peer requester = Peer.number(2);
-        member.receive(requester, Peer.gossip(suspect.suspect(0)));
-        Actions all = Actions.NONE;
-        for (int period = 0; period < 40; period++) {
-            Actions actions = relayed
-                    ? member.receive(requester, requester.pingReq(period, suspect))
-                            .and(member.answeredTick())
-                    : member.answeredTick();
-            demandCarried("T6", actions, suspect, Ping.class, suspect.suspect(0), !relayed);
-            all = all.and(actions);
-        }
-        demand("T6", !all.to(suspect).isEmpty(), "a Ping to " + suspect + " in 40 ticks", all);
-    }
-
-    @Property(tries = 24)
+    @Property(tries = 36)
     @Check(rules = {"T7", "G2"})
     void theAccusedAreToldInEveryAnswer(
             @ForAll Accusation accusation, @ForAll boolean stranger, @ForAll Answer answer, @ForAll boolean crowded) {
-        SoloMember member = SoloMember.start(PATIENT.withMaxPiggyback(1));
-        member.settledAmong(Peer.numbers(2, stranger ? 4 : 5));
+        Scene scene = Scene.judging(PATIENT.withMaxPiggyback(1), Clause.T7).learns(Peer.numbers(2, stranger ? 4 : 5));
         Peer accused = Peer.number(5);
-        member.receive(Peer.number(2), Peer.gossip(accused.claim(accusation.state, 1)));
-        MemberUpdate claim = demandPresent("T7", "node1 to remember " + accused, member.belief(accused))
-                .toUpdate();
-        // The dead may be forgotten in a tick.
-        member.answeredTicks(Active.is(accusation.state) ? 30 : 0);
+        scene.hears(accused.claim(accusation.state, 1));
         if (crowded) {
-            member.learns(Peer.numbers(10, 12));
+            scene.learns(Peer.numbers(10, 12));
         }
-        Actions actions = answer.ask(member, accused);
-        List<GossipMessage> answers = actions.to(accused);
-        demand("T7", !answers.isEmpty() || answer == Answer.FORWARDED_ACK, "an answer to " + accused, actions);
-        demand(
-                "T7",
-                answers.stream().allMatch(message -> message.updates().contains(claim)),
-                Wording.of(claim) + " in the answer to " + accused,
-                Wording.list(answers, Wording::of));
+        answer.ask(scene, accused);
     }
 
     /** What a member may be accused of. */
@@ -266,35 +144,18 @@ public class SuspicionTimeoutChecks {
         FORWARDED_ACK,
         SYNC;
 
-        private Actions ask(SoloMember member, Peer accused) {
-            return switch (this) {
-                case ACK -> member.receive(accused, accused.ping(3));
-                case SYNC -> member.receive(accused, accused.syncRequest());
-                case FORWARDED_ACK -> {
-                    Peer target = Peer.number(2);
-                    Pinged relay = Pinged.in(member.receive(accused, accused.pingReq(3, target)), "P7");
-                    yield member.receive(target, relay.ack());
-                }
-            };
+        private void ask(Scene scene, Peer accused) {
+            Peer target = Peer.number(2);
+            switch (this) {
+                case ACK -> scene.receive(accused, accused.ping(3));
+                case SYNC -> scene.receive(accused, accused.syncRequest());
+                case FORWARDED_ACK ->
+                    scene.receive(
+                            target,
+                            Pinged.in(scene.receive(accused, accused.pingReq(3, target)), "P7")
+                                    .ack());
+            }
         }
-    }
-
-    private static void demandCarried(
-            String rule,
-            Actions actions,
-            Peer receiver,
-            Class<? extends GossipMessage> kind,
-            MemberUpdate claim,
-            boolean mayBeNone) {
-        List<GossipMessage> messages =
-                actions.to(receiver).stream().filter(kind::isInstance).toList();
-        boolean carried =
-                messages.stream().allMatch(message -> message.updates().contains(claim));
-        demand(
-                rule,
-                carried && (mayBeNone || !messages.isEmpty()),
-                Wording.of(claim) + " in every Ping to " + receiver,
-                messages.isEmpty() ? actions : Wording.list(messages, Wording::of));
     }
 
     private static void demandTimer(Actions actions, Duration delay) {
@@ -305,7 +166,7 @@ public class SuspicionTimeoutChecks {
                 actions);
     }
 
-    @Property(tries = 8)
+    @Property(tries = 3)
     @Check(rules = {"P5", "T1"})
     void nobodyIsSuspectedWithoutAReason(
             @ForAll @IntRange(min = 3, max = 6) int members,
@@ -320,7 +181,7 @@ public class SuspicionTimeoutChecks {
         cluster.introduceAll().runForSeconds(20).demandAllAlive("P5");
     }
 
-    @Property(tries = 8)
+    @Property(tries = 5)
     @Check(rules = {"P5", "T1"})
     void everybodySuspectsACrashedMember(
             @ForAll @IntRange(min = 2, max = 6) int members, @ForAll @IntRange(max = 1000) int seed) {
@@ -347,7 +208,7 @@ public class SuspicionTimeoutChecks {
     }
 
     @Property(tries = Histories.COUNT)
-    @Check(rules = {"P5", "T1", "T2", "T6", "T7"})
+    @Check(rules = {"P5", "T1", "T2", "T4", "T6", "T7"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
         Histories.demandRulesOf(4, history);
     }

@@ -149,10 +149,6 @@ exercise:
           - What does a member do in each protocol period, as soon as it knows somebody?
           - Look at what tick returns when you hold one other member ALIVE (P1).
           - A tick sends one Ping, to the next of the others that you hold ALIVE or SUSPECT.
-        being-born-is-no-news:
-          - What has happened to a newborn member that the others would have to hear?
-          - "Look at your constructor: does it put anything into the queue (V2)?"
-          - "The queue starts empty: being born is no news. Your first claim travels in SyncRequests and Syncs."
         every-member-is-pinged-within-two-passes:
           - If you choose at random each time, somebody may wait for long. How does a list avoid that?
           - Look at how tick finds its next target, and at what it does at the end of the list (P1).
@@ -218,11 +214,6 @@ exercise:
             Look at handleTimer for a probe, and at tick when it ends a period: do they find the target in your view
             (M6, R1)?
           - You neither ask relays about a forgotten member nor suspect it. If the lookup finds nobody, nothing happens.
-        a-relay-forwards-only-the-targets-answer:
-          - May anyone answer for the target of a relayed Ping?
-          - "Look at what you compare before you forward an Ack: the seq only, or its from as well (P6, P7)?"
-          - An Ack is forwarded only if it has the number of the relayed Ping and names its target as from. A wrong one
-            is ignored and uses nothing up.
         a-relay-forwards-the-answer:
           - Who gets the target's Ack from a relay, under whose number, and in whose name?
           - Look at what you note when a PingReq arrives, at what you do with the target's Ack, and at what a tick
@@ -248,45 +239,20 @@ exercise:
           - Look at what you remember for each relayed Ping, and under which key (P7).
           - Each PingReq has a Ping and a number of its own. Its Ack goes to the one who asked, with the number that one
             used, once.
-        every-requester-is-served-once:
-          - Two members may use the same number. What tells their requests apart?
-          - Look at the key under which you note a relay. Which part of the request is it made of (P7)?
-          - Each PingReq gets a Ping with a number of your own; note the relay under that number. Its Ack is forwarded
-            once, then the note is gone.
-        no-input-breaks-a-member:
-          - Which odd but well-formed input makes your code throw? The replay shows it.
-          - Look at the line that the exception names. Then look for lookups that may find nobody, and for empty lists
-            you choose from (R1).
-          - >-
-            No well-formed call throws: not for unknown members, your own address, odd claims or an empty list of seeds.
-            Ignore what you cannot use.
         null-is-refused-and-changes-nothing:
           - An argument is null, or a list holds null. Do you notice before you have changed anything?
           - Look at the first lines of each public method, and at bootstrap with a null among its seeds (R1).
           - Test each argument, and each seed, before the first change; Objects.requireNonNull helps. The exception is a
             NullPointerException.
-        relayed-pings-are-numbered-like-others:
-          - Do the Pings that you relay take their numbers from the same counter as your own?
-          - >-
-            Look at every place where you build a Ping: in tick, and in handleMessage for a PingReq. Where do the
-            numbers come from (P2)?
-          - All your Pings, relayed ones included, take their numbers from one counter that only goes up. A relay never
-            reuses the number of its requester.
-        whoever-pings-is-answered-where-the-ping-came-from:
-          - Do you answer strangers, suspects and the dead as well? To which address?
-          - Look at handleMessage for a Ping, and for a PingReq whose target is you. Which address do you take, and do
-            you first look the sender up (P3)?
-          - Everybody is answered, known or not, whatever its state. The Ack goes to the address that handleMessage was
-            given, not to the one that you remember.
         any-history:
           - Look at the last call of the run. Which Ping does it belong to, and what else is open at that moment?
           - Look at how you tell open probes and relays apart, and at everything that removes one (P3, P6, P7, P8).
           - Keep each open Ping under its own seq, with its target. Only an Ack with both ends it. A relay serves for
             probeTimeout at least, and two periods at most.
         no-history-breaks-a-member:
-          - Which step of the run makes your code throw, and what is unusual about it or about the settings?
-          - Look at the line that the exception names. Names, numbers and settings may be anything that the vocabulary
-            accepts (R1).
+          - What is unusual about the last step of the run, or about the settings?
+          - If the failure names an exception, look at its line. Names, numbers and settings may be anything that the
+            vocabulary accepts (R1).
           - A name may hold any character, a member may be forgotten, a setting may be huge or endless. Compare
             durations instead of adding them to an instant.
 
@@ -307,19 +273,6 @@ exercise:
           - Look at what handleMessage changes when an Ack of a suspect arrives (T6).
           - An Ack ends the probe and no more. Only a winning claim, ALIVE at a higher incarnation, makes the suspect
             ALIVE again.
-        every-ping-to-a-suspect-carries-the-suspicion:
-          - How does a suspect learn that it has something to refute, when the news of it is no longer queued?
-          - Look at how you choose the updates of a Ping, in tick and as a relay, when you hold the receiver SUSPECT
-            (T6).
-          - Each Ping to a suspect carries your SUSPECT claim about it, even if it was retired. It takes its place
-            before other news, within maxPiggyback.
-        every-suspicion-has-a-timer:
-          - Does a suspicion that you only heard of ever end? And one at a newer incarnation?
-          - >-
-            Look at all the places where a member becomes SUSPECT: by your own probe, and by a claim that wins a merge
-            (T2).
-          - Each new suspicion gets a timer, whether you probed or only heard of it. So does one about an unknown
-            member, and one at a higher incarnation.
         everybody-suspects-a-crashed-member:
           - A member has crashed. Who notices, and who hears of it?
           - >-
@@ -339,11 +292,6 @@ exercise:
             probe does your timer end (P5)?
           - Only a whole period without a valid Ack makes a suspect. A timer or tick may end only the probe that it
             belongs to, never a younger one.
-        only-the-incarnation-that-was-pinged-is-suspected:
-          - Which incarnation of the target did you ping? What if it has been replaced since?
-          - Look at what you remember of an open probe, and at what you compare when its period ends (P5).
-          - Note the incarnation with the Ping. At the end, suspect only if the target is still ALIVE at that
-            incarnation; otherwise nothing happens.
         suspicion-comes-at-the-end-of-the-period-not-earlier:
           - When exactly does silence make a suspect? And which state comes after ALIVE?
           - "Look at when handleTimer or tick ends an open probe: at probeInterval, or earlier (P5, T1)?"
@@ -395,16 +343,6 @@ exercise:
           - Are some members never asked, because they stand at the end of your list?
           - "Look at how you pick some of the candidates: always the first ones, or with random (P4)?"
           - The relays are a random choice among all candidates, made anew for each probe.
-        loss-is-seldom-mistaken-for-death:
-          - One message in twenty is lost. How many of the questions and answers must be lost for a false alarm?
-          - Look at how many relays handleTimer asks, and at whether each of their answers can end the probe (P4, P6).
-          - A suspicion needs the direct way and the ways through all relays to fail. Ask as many as indirectProbes
-            says, and take the first Ack that fits.
-        nobody-is-asked-about-a-target-that-has-moved-on:
-          - News about the target has arrived since the Ping. Is the question still the same?
-          - Look at what handleTimer checks of the target before it sends PingReqs (P4).
-          - Relays are asked only while the target is ALIVE or SUSPECT at the incarnation that you pinged. Later probes
-            go on as ever.
         one-answer-through-a-relay-is-enough:
           - One relay brings the target's Ack. What does the silence of the others mean?
           - Look at what handleMessage compares when an Ack comes from another address than the target's (P6).
@@ -415,12 +353,6 @@ exercise:
           - Look at the list from which handleTimer picks its relays, and at the fields of the PingReq (P4).
           - Candidates are the others that are exactly ALIVE, without the target. Ask as many as indirectProbes says, or
             all if there are fewer, with the seq of the Ping.
-        without-a-relay-the-target-is-suspected-at-once:
-          - Nobody is there to be asked. What is there to wait for?
-          - Look at what handleTimer does at probeTimeout when the list of candidates is empty (P4).
-          - >-
-            Without a candidate the probe is over at probeTimeout: the target is suspected there and then. SUSPECT
-            members are no candidates.
         any-history:
           - Look at the last probe of the run. What does the member hold of the target and of the others at
             probeTimeout?
@@ -446,13 +378,6 @@ exercise:
             (M1, M4, T7)?
           - Everybody ends with the greatest claim, if each winner is queued, the accused hear of it in every answer,
             and each outbids what is wrong about itself.
-        a-losing-claim-leaves-no-trace:
-          - "A claim that loses: is it stored, reported, queued, or answered anywhere?"
-          - Look at what your merging does before it knows whether the claim wins, and after it knows that it does not
-            (M3).
-          - >-
-            Compare first. If the claim does not win, stop there: nothing stored, reported, queued or sent. An equal
-            claim does not win either.
         an-earlier-life-is-outbid:
           - Somebody knows you at an incarnation that you have never reached, or with content you never had. Why?
           - >-
@@ -479,18 +404,6 @@ exercise:
           - Look at the very start of your merging, before it asks whom the claim is about (M5).
           - A claim above Long.MAX_VALUE / 2 is skipped, about others and about you. Claims below the bound count as
             usual, and you still outbid those about you.
-        order-and-repetition-do-not-matter:
-          - The network reorders and repeats. Which part of your code depends on what arrived first?
-          - >-
-            Look at your merging for special cases: first hearsay, DEAD before ALIVE, the same claim twice in one
-            message (M1).
-          - In the end you hold the greatest claim about each member, in whatever order they came. Equal or smaller
-            claims do nothing. An unknown member takes any claim.
-        several-accusations-get-one-answer:
-          - One message accuses you several times. Against which incarnation is each claim judged?
-          - Look at your incarnation while handleMessage goes through the updates. When does it change (S1)?
-          - Judge all claims of one message against the incarnation from before it. Then refute once, one above the
-            highest claim that counts.
         stale-accusations-are-ignored:
           - The claim about you is older than what you have said since. Is there anything left to refute?
           - Look at the comparison with your own incarnation, before you refute (S3).
@@ -500,17 +413,6 @@ exercise:
           - Look at the comparison in your merging, and at every field that the winner brings (M1, M2).
           - Compare the incarnation first, then ALIVE < SUSPECT < DEAD < LEFT. The winner replaces state, incarnation,
             address and metadata. lastUpdate is now.
-        the-incarnation-moves-only-for-a-reason:
-          - Which inputs give you a reason to raise your incarnation, and by how much? All others do not.
-          - Look at every line that changes your incarnation or your own state (S5, S6).
-          - A claim that S1 or S4 refutes raises it to one above that claim; updateMetadata and leave raise it by one.
-            Nothing else does. You are never SUSPECT or DEAD.
-        whoever-left-or-died-comes-back:
-          - DEAD and LEFT are not for ever. Which claim brings a member back, and is it probed again then?
-          - Look at what your merging does when the old state is DEAD or LEFT, and at who gets into the list that tick
-            works off (L3).
-          - ALIVE at a higher incarnation wins over DEAD and LEFT as over anything else. The member is ALIVE then, and
-            back in the list of those you probe.
         whoever-restarts-is-one-of-the-cluster-again:
           - A process restarts at incarnation 0, and others remember its earlier life. Who has to give way?
           - >-
@@ -578,17 +480,6 @@ exercise:
           - Look at all that touches a suspect between the claim that made it one and its timer (T2, T3, T4).
           - Only a greater claim ends a suspicion early. Otherwise the member is DEAD when the timer of that suspicion
             fires, not before or after.
-        nothing-is-said-of-the-forgotten:
-          - A member is forgotten. Is there still something about it in a queue?
-          - >-
-            Look at what tick removes when it forgets a member: the view only, or the queue too, and before or after it
-            sends (M6)?
-          - When a member is forgotten, what is queued about it goes in the same tick, before anything is sent.
-        the-death-of-a-stranger-is-remembered-in-silence:
-          - You hear that somebody is dead of whom you have never heard. Who needs to know that from you?
-          - Look at your merging for an unknown member that is DEAD or LEFT, and at who gets into a Sync (M4).
-          - Remember it, but do not report it, and tell nobody but that member itself. A newer claim about it is an
-            ordinary change, reported from the state you hold.
         tombstones-are-kept-for-their-time-and-then-forgotten:
           - How long do the dead have to be remembered, so that an old claim does not revive them? And then?
           - "Look at where tick forgets: which time it compares, with which sign, and for which states (M6)."
@@ -599,12 +490,6 @@ exercise:
           - Look at how handleTimer finds out what a name means, and at what it forgets once a timer has run (T5).
           - A name that you did not give out, or whose work is done, does nothing. Remember the open ones, or check the
             state that the name speaks of.
-        what-wins-is-passed-on:
-          - You have just learnt something. Which message of the next tick passes it on?
-          - Look at what your merging puts into the queue when a claim wins, and also when the state stays the same
-            (M4).
-          - Every winning claim about a known member is queued, whether it changes the state or not. The next tick
-            carries it, in its Ping or in Gossip.
         any-history:
           - Look at the end of the run. Which suspicion or death is it about, and was there an earlier one of that
             member?
@@ -629,16 +514,6 @@ exercise:
           - Look at what your merging replaces when a claim wins, and at where tick gets the address of its target (M2).
           - The winner replaces the address and the metadata too. Every later message goes to the address that you hold
             now, none to an old one.
-        a-newer-claim-replaces-the-older-and-starts-afresh:
-          - A newer claim about the same member is queued. What becomes of the older one, and of its count?
-          - Look at what you do to the queue when it already holds something about that member (G1, G2).
-          - At most one update about each member is queued. A newer one takes its place, and starts with a count of
-            zero.
-        a-smaller-cluster-needs-fewer-sends:
-          - Most of the cluster has died. How often does an update have to be sent now, and has it been?
-          - "Look at the n in your limit: is it fixed when the update is queued, or taken at each send (G2)?"
-          - The limit is 3 x L(n) with the n of now. An update that has had that many sends is not sent again, even if
-            the limit was higher before.
         an-update-is-sent-as-often-as-the-cluster-is-large:
           - How often is one update sent in all? Count every message that carries it, of every kind.
           - >-
@@ -651,11 +526,6 @@ exercise:
           - Look at what updateMetadata does to the map, to your incarnation and to your lastUpdate (K1).
           - Each call adds or replaces one pair, and keeps the others. The incarnation rises by 1 each time, also for
             the same value. lastUpdate is now.
-        metadata-outlives-a-refutation:
-          - You refute a suspicion. What do the others know of your metadata afterwards?
-          - "Look at the claim that your refutation builds: which metadata does it take (K1, S1)?"
-          - A refutation changes your incarnation and nothing else. Your address and all your metadata stay in the
-            claim.
         metadata-spreads-through-the-cluster:
           - One member has news, and tells a few. Do those pass it on, and do they go on long enough?
           - >-
@@ -664,15 +534,6 @@ exercise:
           - >-
             Whoever learns it queues it as well, and sends it 3 x L(n) times: with Pings, Acks and the Gossip of each
             tick.
-        nothing-is-spent-without-a-receiver:
-          - Nobody is there to hear the news. Has it been sent?
-          - "Look at where you count a send: when you pick updates, or when a message really goes to somebody (G2, G4)?"
-          - Without a receiver nothing is sent, so nothing is counted. The news stays queued until somebody is there.
-        null-is-neither-metadata-nor-a-timer:
-          - A key, a value or the name of a timer is null. Do you notice before you have changed anything?
-          - Look at the first lines of updateMetadata and handleTimer (R1).
-          - Test each argument before the first change; Objects.requireNonNull helps. The exception is a
-            NullPointerException.
         the-last-send-is-the-last:
           - An update has just been sent for the last time, and the next moment the cluster is larger. And now?
           - Look at what happens to the count of an update when the cluster grows (G2).
@@ -688,11 +549,6 @@ exercise:
           - "Look at what your getters and your calls return: your own collection, a view of it, or a copy (R2)?"
           - Hand out copies, or collections that cannot change. And return a fresh list of actions from each call, which
             you never touch again.
-        what-is-retired-stays-retired:
-          - The cluster grows after an update has been sent often enough. Is it news again?
-          - "Look at when an update leaves the queue: is it removed, or only passed over as long as n is small (G2)?"
-          - Once it has had its 3 x L(n) sends, it is gone for good. A cluster that grows later does not make it news
-            again. No Gossip repeats it, not even to a suspect that it is about.
         any-history:
           - Follow the update that the failure names through the run. How often is it sent, and what is n each time?
           - Look at what queues, counts and retires an update (G2), and at what updateMetadata checks and stores (K1,
@@ -727,16 +583,6 @@ exercise:
             hold LEFT (L1, L2)?
           - LEFT wins over everything at its incarnation, and is passed on as news. Whoever holds it neither pings nor
             suspects that member any more.
-        nothing-brings-back-who-has-left:
-          - You have left, and the others go on talking to you. Does anything bring you back?
-          - Look at each kind of message that may come after leave, and at what you say of yourself then (L2).
-          - After leave you are LEFT for good. Every claim about yourself says so, and a tick or a timer sends nothing.
-        nothing-is-forwarded-long-after-the-goodbye:
-          - After the goodbye ticks do nothing. What else empties the list of those who asked you to relay?
-          - "Look at what removes your relay notes: is it something that only a tick did before leave (P8, L2)?"
-          - >-
-            Notes about relays must end after leave too, within two periods: drop them with leave, or by a timer, or
-            look at the clock before you forward.
         open-probes-are-dropped:
           - A probe was open when you left. Who still waits for its Ack?
           - Look at what leave does to your open probes, and at what handleTimer and tick do with them later (L2).
@@ -754,12 +600,6 @@ exercise:
           - >-
             Only a claim at a higher incarnation than your goodbye is answered: one above the highest, LEFT again, to
             its sender too. All others do nothing.
-        the-goodbye-is-repeated-to-whoever-asks:
-          - Somebody still pings you. What does your answer tell it, even long after the goodbye?
-          - Look at the updates of your Acks after leave, for a Ping and for a PingReq whose target is you (L2).
-          - >-
-            Each Ack to a Ping, or to a PingReq for you, carries your LEFT claim: first of all, and also when it was
-            retired.
         any-history:
           - Look at the calls after leave. What was still open or queued when the member left?
           - Look at each method for what it does once you have left (L1, L2), and at your relays (P8).
@@ -782,11 +622,6 @@ exercise:
             (G6, G2)?
           - When all news is retired, each member sends one Ping in a period and gets one Ack, both without updates.
             There is no Gossip and no PingReq.
-        a-refutation-goes-to-as-many-as-the-fanout:
-          - A refutation goes to whoever repeated the rumour. Is that one of the fanout, or one more?
-          - Look at how the refutation counts its receivers, and at those that the same call writes to anyway (G4, G5).
-          - The sender of the rumour is one of the fanout; fanout - 1 others are told. The target of a relayed Ping, or
-            the receiver of a forwarded Ack, is no candidate.
         a-tick-contacts-as-many-as-the-fanout-while-there-is-news:
           - While news is queued, how many members does a tick contact in all, and does the pinged one count?
           - Look at how tick counts its receivers, and at what it does when the queue is empty (G3).
@@ -794,31 +629,20 @@ exercise:
             contacted. Without news there is only the Ping.
         everyone-is-told-sometimes:
           - Are some members never told, because they stand at the end of your list?
-          - "Look at how tick picks the receivers of its Gossip: always from the front, or with random (G3)?"
-          - The receivers are a random choice among the others that are ALIVE or SUSPECT, without the pinged one, made
-            anew in each tick.
+          - "Look at how that call picks the receivers of its Gossip: always from the front, or with random (G3, G4)?"
+          - The receivers are a random choice among the others that are ALIVE or SUSPECT, made anew in each tick and for
+            each announcement.
         messages-do-not-grow-with-the-news:
           - Forty members are new to you, and you may put three updates into a message. How long does it get?
           - Look at where you take updates from your queue. What ends that loop (G1)?
           - However many updates are queued, a message carries at most maxPiggyback of them. The others wait for the
             next messages.
-        messages-stay-within-their-bound:
-          - How many updates does one message carry at most, of whatever kind, compulsory ones included?
-          - Look at each place where you build a Ping, an Ack, a PingReq or a Gossip. Do they all get their updates in
-            the same way (G1)?
-          - Such a message holds at most maxPiggyback updates. Compulsory ones are counted in and come first, and nobody
-            is in it twice. Sync and SyncRequest are free.
         news-of-others-waits-for-the-next-tick:
           - You have heard news about somebody else. Is it urgent enough for messages of its own?
           - Look at what handleMessage and handleTimer send beside their answers, when a claim about another member wins
             (G4).
           - News about others is only queued. Gossip about it starts in the next tick; handling a message or a timer
             sends none.
-        no-gossip-is-empty-when-the-news-runs-out:
-          - The news runs out in the middle of a tick. What would the next Gossip carry?
-          - "Look at the loop over the receivers in tick: do you look at the queue once, or before each Gossip (G3)?"
-          - Each message takes its share of the queue. Before each further Gossip ask whether an update is left; if not,
-            the tick is done.
         no-order-breaks-a-bound:
           - News comes from two sides at once, in any order. Which call sends more than it may, and to whom?
           - Look at the calls that refute, announce or tick while other news is still queued, and at what each of them
@@ -826,23 +650,6 @@ exercise:
           - >-
             However events are ordered: at most fanout members for each tick or announcement, one message to an address,
             maxPiggyback claims in it.
-        nothing-goes-to-the-own-address:
-          - A rumour about you, and a Ping, seem to come from your own address. Whom do you answer?
-          - Look at what the refutation and the Ack do when the sender's address is yours (G5).
-          - Nothing goes to yourself, neither Ack nor Gossip. The others hear the refutation all the same.
-        one-call-sends-at-most-one-message-to-an-address:
-          - Two parts of one call write to the same address, to yourself, or to the dead. Which ones?
-          - >-
-            Look at all Sends of one call together: the answer, the refutation, the announcement, the relayed Ping (G5).
-          - Each address gets at most one message in one call. Yours gets none. Members that are DEAD or LEFT get only
-            answers, refutations, and the requests of bootstrap.
-        only-the-newest-is-passed-on:
-          - A message carries a claim that has been replaced meanwhile. Where did it wait?
-          - >-
-            Look at what the queue stores: an old claim, or the member, whose newest claim you look up when you send
-            (G1)?
-          - Each update that you send is what you hold of that member now. When a newer claim wins, the old one leaves
-            the queue.
         own-news-goes-to-as-many-as-the-fanout:
           - You have news of your own. How many members hear it at once, and which members are worth telling?
           - "Look at the receivers of the announcement in updateMetadata and leave: how many, and in which states (G4)?"

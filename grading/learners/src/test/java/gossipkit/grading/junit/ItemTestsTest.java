@@ -50,8 +50,16 @@ class ItemTestsTest {
     @Test
     void aTodoIsNeverABrokenRule() {
         String unfinished = Sources.doNothingBut(
-                "bootstrap(List<Address> seeds) {\n        throw new UnsupportedOperationException(\"TODO 1\");",
-                "bootstrap(List<Address> seeds) {\n        return List.of();");
+                        "bootstrap(List<Address> seeds) {\n        throw new UnsupportedOperationException(\"TODO 1\");",
+                        "bootstrap(List<Address> seeds) {\n        return List.of();")
+                // The check comes to bootstrap only if the member knows itself.
+                .replace("InstantSource clock) {}", """
+                        InstantSource clock) {
+                            self = new Member(
+                                    selfId, gossipkit.swim.MemberState.ALIVE, 0, selfAddress, Map.of(), clock.instant());
+                        }
+                        private final Member self;""")
+                .replace("allMembers() {\n        return List.of();", "allMembers() {\n        return List.of(self);");
         Subjects subjects = new Subjects();
         SubjectLoader loader = subject -> subjects.load(subjects.compile(Sources.subject(unfinished)));
 

@@ -59,7 +59,7 @@ class ReportPageTest {
         browser.open(report);
 
         assertThat(browser.find(".score").getText())
-                .contains("88.4 of 100", "not passed", "no indirect" + " probe (A)");
+                .contains("90.0 of 100", "not passed", "no indirect" + " probe (A)");
         assertThat(browser.find(".first").getText()).contains("What broke first", "rule P4", "expected", "found");
         assertThat((Long) browser.run(
                         "return Math.round(document.querySelector('.first').getBoundingClientRect().bottom)"))

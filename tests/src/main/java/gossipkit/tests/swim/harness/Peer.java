@@ -25,12 +25,12 @@ import java.util.stream.IntStream;
  */
 public record Peer(MemberId id, Address address) {
 
-    private static final int NUMBER_MAX = 280;
+    private static final int NUMBER_MAX = 1_100;
     private static final int HOSTS_OF_NETWORK = 256;
     private static final int PORT = 7946;
     private static final int FIRST_OTHER_PORT = 8000;
 
-    /** The peer with that number, 1 to 280. */
+    /** The peer with that number, 1 to 1,100. */
     public static Peer number(int number) {
         String host = "10.0." + number / HOSTS_OF_NETWORK + "." + number % HOSTS_OF_NETWORK;
         return new Peer(new MemberId("node" + number), new Address(host, PORT));

@@ -116,6 +116,15 @@ public final class Wording {
                         + more(actions.size(), "; ");
     }
 
+    /** Some Pings or PingReqs of one call, with their field {@code from}; or {@code nothing}. */
+    public static String withSenders(List<Send> sends) {
+        return sends.stream()
+                .map(send -> send.message() instanceof Ping ping ? ping.from() : ((PingReq) send.message()).from())
+                .distinct()
+                .map(from -> " (from " + from + ")")
+                .collect(Collectors.joining("", ofAll(sends), ""));
+    }
+
     /** A list in brackets, cut when it is long. */
     public static <T> String list(List<T> elements, Function<? super T, String> wording) {
         return elements.stream().limit(LIST_MAX).map(wording).collect(Collectors.joining(", ", "[", ""))
@@ -136,8 +145,11 @@ public final class Wording {
         return delay.compareTo(PendingTimers.FOR_EVER) > 0 ? delay.toString() : delay.toMillis() + " ms";
     }
 
-    /** Whose address it is; the address itself if it is nobody's. */
+    /** Whose address it is, with the address if it is that peer's second one; the address alone if it is nobody's. */
     public static String receiver(Address to) {
-        return Peer.at(to).map(Peer::toString).orElse(to.toString());
+        return Peer.at(to)
+                .map(peer ->
+                        Peer.named(peer.toString()).orElseThrow().equals(peer) ? peer.toString() : peer + " at " + to)
+                .orElse(to.toString());
     }
 }

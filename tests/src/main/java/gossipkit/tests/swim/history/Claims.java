@@ -6,10 +6,10 @@ import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Awkward;
 import gossipkit.tests.swim.harness.Peer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Writes the claims of a history. One incarnation of another member always has one address and one metadata. */
 final class Claims {
@@ -17,12 +17,20 @@ final class Claims {
     /** Added to the incarnation that is held. */
     private static final List<Integer> STEPS = List.of(0, 1, 2, -1);
 
-    private static final List<Long> BEYOND_LIMIT = List.of(Long.MAX_VALUE / 2 + 1, Long.MAX_VALUE);
+    /** Two beyond the limit of M5, and the highest that a check may use below it. */
+    static final List<Long> HUGE = List.of(Long.MAX_VALUE / 2 + 1, Long.MAX_VALUE, Long.MAX_VALUE / 2 - (1L << 33));
 
     /** How many numbers select an incarnation: first those near the held one, then fixed ones. */
     static final int NEAR = STEPS.size();
 
-    static final int CHOICES = NEAR + Awkward.NUMBERS.size() + BEYOND_LIMIT.size() + 1;
+    static final int ZERO = NEAR;
+    static final int TEN = NEAR + 1;
+
+    private static final List<Long> FIXED = Stream.of(List.of(0L, 10L), Awkward.NUMBERS, HUGE)
+            .flatMap(List::stream)
+            .toList();
+
+    static final int CHOICES = NEAR + FIXED.size();
 
     /** Keys come and go, values are empty, and several members have equal metadata. */
     private static final List<Map<String, String>> METADATA = List.of(
@@ -34,13 +42,7 @@ final class Claims {
 
     /** The incarnation that this number selects. */
     static long incarnation(int choice, long held) {
-        if (choice < NEAR) {
-            return Math.max(0, held + STEPS.get(choice));
-        }
-        List<Long> fixed = new ArrayList<>(List.of(0L));
-        fixed.addAll(Awkward.NUMBERS);
-        fixed.addAll(BEYOND_LIMIT);
-        return fixed.get(choice - NEAR);
+        return choice < NEAR ? Math.max(0, held + STEPS.get(choice)) : FIXED.get(choice - NEAR);
     }
 
     static MemberUpdate aboutOther(Peer peer, MemberState state, long incarnation) {

@@ -32,6 +32,11 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     private static final int EVENTS_OF_LONG_LIFE = 700;
     private static final Pattern TODO = Pattern.compile("TODO (\\d{1,2})\\b");
 
+    /** Ends a history of which nothing more can be judged. */
+    private static final class Diverged extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
     @Override
     public Arbitrary<List<Move>> get() {
         return Scripts.of("swim history", Histories::write, Move::simpler);
@@ -82,9 +87,12 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
                             throw finding.asFailure();
                         }
                         blamed.add(finding.clause().task());
+                        if (finding.diverged()) {
+                            throw new Diverged();
+                        }
                     })
                     .play(history);
-        } catch (WatchedMember.Diverged lost) {
+        } catch (Diverged lost) {
             return blamed;
         } catch (ProtocolCrash crash) {
             Set<Integer> waiting = tasksStoppedBy(crash);

@@ -4,6 +4,7 @@ import gossipkit.swim.MemberState;
 import gossipkit.tests.Awkward;
 import gossipkit.tests.swim.history.Move.Kind;
 import gossipkit.tests.swim.history.Setup.Setting;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Histories in which one thing is large: the cluster, the news, the open requests, the metadata. */
@@ -26,7 +27,9 @@ final class LargeHistories {
             largeSettings(Awkward.SIZES.get(1)),
             everybodyDies(Awkward.SIZES.get(3)),
             aWholePass(Awkward.SIZES.get(2)),
-            manyRequests(Awkward.SIZES.get(4)));
+            manyRequests(Awkward.SIZES.get(4)),
+            manyTombstones(Awkward.SIZES.get(4)),
+            aHugeView(Awkward.SIZES.get(4)));
 
     private LargeHistories() {}
 
@@ -91,6 +94,7 @@ final class LargeHistories {
                 new Move(Kind.TICKS, 0, 0, 2));
     }
 
+    /** All are answered in time; then some more are answered too late. */
     private static List<Move> manyRequests(int requests) {
         return List.of(
                 new Move(Kind.CLAIMS, 2, ALIVE, 3),
@@ -98,7 +102,36 @@ final class LargeHistories {
                 new Move(Kind.TICKS, 0, 0, 1),
                 new Move(Kind.PING_REQS, 2, 3, requests),
                 new Move(Kind.ACKS, 0, 0, 0),
-                ticks(3));
+                new Move(Kind.PING_REQS, 2, 3, Awkward.SIZES.get(1)),
+                ticks(3),
+                new Move(Kind.ACKS, 0, 0, 0));
+    }
+
+    /** One message brings them all. */
+    private static List<Move> manyTombstones(int peers) {
+        return List.of(
+                Setting.RETENTION_TENTHS.is(15),
+                new Move(Kind.CLAIMS, 2, ALIVE, 3),
+                crowd(DEAD, peers),
+                GOSSIP,
+                ticks(2),
+                SYNC_REQUEST,
+                ticks(1),
+                QUERY);
+    }
+
+    /**
+     * They come in parts, and no message takes from the queue while all of them are in it: a simple class that counts its
+     * view for each update would take too many steps in one call.
+     */
+    private static List<Move> aHugeView(int peers) {
+        List<Move> moves = new ArrayList<>();
+        for (int first = 0; first < peers; first += Awkward.MANY) {
+            moves.add(new Move(Kind.CLAIMS, Move.CROWD + first, ALIVE, Math.min(Awkward.MANY, peers - first)));
+            moves.add(GOSSIP);
+        }
+        moves.addAll(List.of(crowd(SUSPECT, 1), GOSSIP, QUERY, SYNC_REQUEST));
+        return moves;
     }
 
     private static Move crowd(int state, int peers) {

@@ -46,6 +46,8 @@ public record Move(Kind kind, int who, int what, int number) {
         PING,
         /** A PingReq for {@code what} comes, with the seq that {@code number} selects. */
         PING_REQ,
+        /** The same, from the sender's other address. */
+        PING_REQ_FROM_ELSEWHERE,
         /** {@code number} PingReqs for {@code what} come. */
         PING_REQS,
         /** An Ack comes for the Ping {@code what} before the last: through {@code who}, and wrong unless {@code number} is 0. */
@@ -56,6 +58,8 @@ public record Move(Kind kind, int who, int what, int number) {
         DUPLICATE,
         /** {@code number} ticks, each one period after the last; with {@code what} 1, each Ping is answered at once. */
         TICKS,
+        /** Ticks whose Pings are answered at once, until one has no news; at most {@code number}. */
+        DRAIN,
         /** The time that {@code number} selects passes, at most until the next tick is due. */
         WAIT,
         /** {@code number} half periods pass without a tick. */

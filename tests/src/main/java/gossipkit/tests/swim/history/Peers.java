@@ -8,6 +8,7 @@ import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Awkward;
+import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +20,11 @@ import java.util.Set;
 
 /** Plays the others: turns moves into claims and messages, by what the run has been so far. */
 final class Peers {
+
+    /** They select those numbers as a seq. */
+    static final int SEQ_ZERO = 2;
+
+    static final int SEQ_TEN = 5;
 
     private static final long USUAL_SEQ = 7;
 
@@ -94,24 +100,32 @@ final class Peers {
         return switch (choice) {
             case 0 -> USUAL_SEQ;
             case 1 -> lastPing(0).map(Peers::seqOf).orElse(0L);
-            case 2 -> 0;
+            case SEQ_ZERO -> 0;
             case 3 -> -1;
             case 4 -> Long.MAX_VALUE;
+            case SEQ_TEN -> 10;
             default -> Awkward.NUMBERS.get(choice % Awkward.NUMBERS.size());
         };
     }
 
-    /** A tick; with {@code answer}, its Ping gets an Ack at once. */
-    void tick(boolean answer) {
-        int before = watched.pings().size();
-        watched.tick();
-        for (Send ping :
-                List.copyOf(watched.pings().subList(before, watched.pings().size()))) {
+    /** A tick; with {@code answer}, its Ping gets an Ack at once. Returns what the tick has returned. */
+    Actions tick(boolean answer) {
+        Actions actions = watched.tick();
+        for (Send ping : actions.sends(Ping.class)) {
             roles.put(Move.TARGET, targetOf(ping));
             if (answer) {
                 answered.add(seqOf(ping));
                 watched.receive(ping.to(), targetOf(ping).ack(seqOf(ping)));
             }
+        }
+        return actions;
+    }
+
+    /** Answered ticks, until one has no news. Only then can the model tell that an update was lost. */
+    void drain(int ticksMax) {
+        boolean news = true;
+        for (int tick = 0; tick < ticksMax && news; tick++) {
+            news = tick(true).carryNews();
         }
     }
 

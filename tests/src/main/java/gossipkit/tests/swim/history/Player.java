@@ -30,7 +30,6 @@ final class Player {
         queries = new Queries(watched, listener);
     }
 
-    /** @throws WatchedMember.Diverged if the model cannot follow the member to the end */
     void play(List<Move> history) {
         watched.stall(Duration.ZERO);
         history.forEach(this::play);
@@ -44,8 +43,9 @@ final class Player {
             case CLAIM -> peers.claim(move.who(), state(move), move.number());
             case CLAIMS -> repeat(move, index -> peers.claim(move.who() + index, state(move), 0));
             case EARLIER_LIFE -> peers.claimEarlierLife(move.who(), state(move), move.number());
-            case GOSSIP, SYNC, SYNC_REQUEST, PING, PING_REQ, PING_REQS, ACK, ACKS, DUPLICATE -> deliver(move);
-            case TICKS, WAIT, STALL, STALE_TIMER -> passTime(move);
+            case GOSSIP, SYNC, SYNC_REQUEST, PING, PING_REQ, PING_REQ_FROM_ELSEWHERE, PING_REQS, ACK, ACKS, DUPLICATE ->
+                deliver(move);
+            case TICKS, DRAIN, WAIT, STALL, STALE_TIMER -> passTime(move);
             default -> call(move);
         }
     }
@@ -59,6 +59,8 @@ final class Player {
             case SYNC_REQUEST -> peers.send(from, sender.syncRequest(peers.takeClaims()));
             case PING -> peers.send(from, sender.ping(peers.seq(move.number()), peers.takeClaims()));
             case PING_REQ -> peers.request(sender, peers.peer(move.what()), peers.seq(move.number()));
+            case PING_REQ_FROM_ELSEWHERE ->
+                peers.request(sender.moved(), peers.peer(move.what()), peers.seq(move.number()));
             case PING_REQS -> repeat(move, seq -> peers.request(sender, peers.peer(move.what()), seq));
             case ACK -> peers.acknowledge(move.what(), move.who(), move.number());
             case ACKS -> peers.acknowledgeAll();
@@ -70,6 +72,7 @@ final class Player {
         GossipConfig config = watched.member().config();
         switch (move.kind()) {
             case TICKS -> repeat(move, tick -> peers.tick(move.what() == 1));
+            case DRAIN -> peers.drain(move.number());
             case WAIT -> watched.await(time(move.number(), config));
             case STALL -> watched.stall(Duration.ofMillis(config.probeInterval().toMillis() * move.number() / 2));
             default -> watched.fireStale(staleName(move));

@@ -21,7 +21,10 @@ import java.util.function.Function;
 final class Queries {
 
     /** How many calls can get null. */
-    static final int NULLS = 8;
+    static final int NULLS = 9;
+
+    /** Those of them whose methods belong to the first three tasks. */
+    static final List<Integer> EARLY_NULLS = List.of(8, 0, 1, 2, 3, 4);
 
     private final WatchedMember watched;
     private final SoloMember member;
@@ -35,11 +38,13 @@ final class Queries {
 
     /** The queries must agree with {@code allMembers()}, which the model has judged. */
     void ask(Peer about) {
-        List<Member> alive = member.allMembers().stream()
+        List<Member> all = member.allMembers();
+        List<Member> alive = all.stream()
                 .filter(one -> one.state() == MemberState.ALIVE)
                 .sorted(Comparator.comparing(Member::id))
                 .toList();
-        Optional<Member> held = watched.model().held(about.id());
+        Optional<Member> held =
+                all.stream().filter(one -> one.id().equals(about.id())).findFirst();
         compare("aliveMembers()", alive, MembershipProtocol::aliveMembers);
         compare("clusterSize()", alive.size(), MembershipProtocol::clusterSize);
         compare(
@@ -54,7 +59,10 @@ final class Queries {
         Object found = member.ask(query, call);
         if (!expected.equals(found)) {
             listener.accept(new Finding(
-                    Clause.V1, query + ": " + Wording.against(expected, found), Wording.against(found, expected)));
+                    Clause.V1,
+                    query + ": " + Wording.against(expected, found),
+                    Wording.against(found, expected),
+                    false));
         }
     }
 
@@ -79,14 +87,14 @@ final class Queries {
             case 4 -> refuse("metadata(null)", Clause.R1, protocol -> protocol.metadata(null));
             case 5 -> refuse("handleTimer(null)", later, protocol -> protocol.handleTimer(null));
             case 6 -> refuse("updateMetadata(null, a)", later, protocol -> protocol.updateMetadata(null, "a"));
-            default -> refuse("updateMetadata(role, null)", later, protocol -> protocol.updateMetadata("role", null));
+            case 7 -> refuse("updateMetadata(role, null)", later, protocol -> protocol.updateMetadata("role", null));
+            default -> refuse("bootstrap(null)", Clause.R1, protocol -> protocol.bootstrap(null));
         }
     }
 
     private void refuse(String text, Clause clause, Consumer<MembershipProtocol> call) {
         if (!member.refuses(text, call)) {
-            listener.accept(new Finding(clause, text + " to throw a NullPointerException", "no exception"));
-            throw new WatchedMember.Diverged();
+            listener.accept(new Finding(clause, text + " to throw a NullPointerException", "no exception", true));
         }
         watched.demandUnchanged(clause);
     }

@@ -2,6 +2,7 @@ package gossipkit.tests.swim.history;
 
 import gossipkit.swim.GossipConfig;
 import gossipkit.tests.Awkward;
+import gossipkit.tests.Draw;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.history.Move.Kind;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a history fixes before the member is born: its settings, and the names of its peers. */
 final class Setup {
@@ -40,6 +42,27 @@ final class Setup {
         history.stream()
                 .filter(move -> move.kind() == Kind.SETTING)
                 .forEach(move -> values.put(Setting.values()[move.what()], move.number()));
+    }
+
+    /** Some unusual settings. */
+    static List<Move> draw(Draw draw) {
+        return Stream.of(
+                        sometimes(draw, 3, Setting.INTERVAL_MILLIS, 70, 300, 1_500, 2_750),
+                        sometimes(draw, 2, Setting.TIMEOUT_PERCENT, 1, 20, 33, 70, 99),
+                        sometimes(draw, 3, Setting.INDIRECT_PROBES, 1, 2, 5, 1_000),
+                        sometimes(draw, 1, Setting.SUSPICION_MULTIPLIER, 1, 1, 2, 2, 3, 5, 40, Integer.MAX_VALUE),
+                        sometimes(draw, 2, Setting.FANOUT, 1, 2, 2, 4, 6, 1_000),
+                        sometimes(draw, 2, Setting.MAX_PIGGYBACK, 1, 1, 1, 2, 3, 1_000),
+                        sometimes(draw, 1, Setting.RETENTION_TENTHS, 0, 0, 5, 10, 15, 20, 37, 600, -1),
+                        sometimes(draw, 3, Setting.NAMES, draw.below(Awkward.NAMES.size())),
+                        sometimes(draw, 3, Setting.TICK_FIRST, 1),
+                        sometimes(draw, 1, Setting.RANDOM_STREAM, draw.below(1_000)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<Move> sometimes(Draw draw, int oneIn, Setting setting, int... values) {
+        return draw.oneIn(oneIn) ? Optional.of(setting.is(draw.of(values))) : Optional.empty();
     }
 
     GossipConfig config() {

@@ -21,22 +21,22 @@ import java.util.function.Consumer;
 /** A member with the model beside it, and a host that keeps to what the model relies on. */
 final class WatchedMember {
 
-    /** The model cannot follow the member any further. */
-    static final class Diverged extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
-
     private final SoloMember member;
     private final Model model;
     private final boolean tickFirst;
     private final List<Send> pings = new ArrayList<>();
     private final List<String> firedTimers = new ArrayList<>();
     private Duration nextTick = Duration.ZERO;
+    private boolean diverged;
 
+    /** @param listener hears of each finding; after one that has diverged, the member runs on without the model */
     WatchedMember(SoloMember member, boolean tickFirst, Consumer<Finding> listener) {
         this.member = member;
         this.tickFirst = tickFirst;
-        this.model = new Model(member.self(), member.config(), result(Actions.NONE), listener);
+        this.model = new Model(member.self(), member.config(), result(Actions.NONE), finding -> {
+            diverged |= finding.diverged();
+            listener.accept(finding);
+        });
         member.show(() -> model.holdings(member.allMembers()));
     }
 
@@ -58,49 +58,42 @@ final class WatchedMember {
         return firedTimers;
     }
 
-    void receive(Address from, GossipMessage message) {
-        model.message(from, message, result(member.receive(from, message)));
-        passUntil(member.now());
+    Actions receive(Address from, GossipMessage message) {
+        return after(member.receive(from, message), call -> model.message(from, message, call));
     }
 
     void bootstrap(List<Address> seeds) {
-        model.bootstrap(seeds, result(member.bootstrap(seeds)));
-        passUntil(member.now());
+        after(member.bootstrap(seeds), call -> model.bootstrap(seeds, call));
     }
 
     void updateMetadata(String key, String value) {
-        model.updateMetadata(key, value, result(member.updateMetadata(key, value)));
-        passUntil(member.now());
+        after(member.updateMetadata(key, value), call -> model.updateMetadata(key, value, call));
     }
 
     void leave() {
-        model.leave(result(member.leave()));
-        passUntil(member.now());
+        after(member.leave(), model::leave);
     }
 
     /** Fires a timer that the member does not wait for, unless it has just asked for one of that name. */
     void fireStale(String name) {
         if (!member.timers().has(name)) {
-            model.timer(result(member.fire(name)), true);
-            passUntil(member.now());
+            after(member.fire(name), call -> model.timer(call, true));
         }
     }
 
     /** A call that has to change nothing is over. */
     void demandUnchanged(Clause clause) {
-        model.unchanged(clause, result(Actions.NONE));
-        requireFollowed();
+        judge(Actions.NONE, call -> model.unchanged(clause, call));
     }
 
-    /** The next tick, when it is due; now, if it is overdue. */
-    void tick() {
+    /** The next tick, when it is due; now, if it is overdue. Returns what the tick itself has returned. */
+    Actions tick() {
         if (nextTick.compareTo(member.now()) > 0) {
             passUntil(tickFirst ? nextTick.minusNanos(1) : nextTick);
             member.setClock(nextTick);
         }
         nextTick = member.now().plus(member.config().probeInterval());
-        model.tick(result(member.tick()));
-        passUntil(member.now());
+        return after(member.tick(), model::tick);
     }
 
     /** That much time passes, but at most until the next tick is due. */
@@ -119,7 +112,6 @@ final class WatchedMember {
     }
 
     private void passUntil(Duration end) {
-        requireFollowed();
         for (Optional<Timer> due = member.timers().takeDue(end);
                 due.isPresent();
                 due = member.timers().takeDue(end)) {
@@ -128,26 +120,33 @@ final class WatchedMember {
                 member.setClock(due.get().due());
             }
             firedTimers.add(due.get().name());
-            model.timer(result(member.fire(due.get().name())), false);
-            requireFollowed();
+            judge(member.fire(due.get().name()), call -> model.timer(call, false));
         }
         member.setClock(end);
         settle();
     }
 
     private void settle() {
-        model.settled(member.clock());
-        requireFollowed();
+        if (!diverged) {
+            model.settled(member.clock());
+        }
     }
 
-    private void requireFollowed() {
-        if (model.hasDiverged()) {
-            throw new Diverged();
+    /** Judges a call, and runs the timers that it has scheduled without a delay. */
+    private Actions after(Actions actions, Consumer<Call> judgement) {
+        judge(actions, judgement);
+        passUntil(member.now());
+        return actions;
+    }
+
+    private void judge(Actions actions, Consumer<Call> judgement) {
+        pings.addAll(actions.sends(Ping.class));
+        if (!diverged) {
+            judgement.accept(result(actions));
         }
     }
 
     private Call result(Actions actions) {
-        pings.addAll(actions.sends(Ping.class));
         return new Call(member.clock(), actions, member.allMembers());
     }
 }

@@ -11,6 +11,7 @@ import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.swim.harness.Wording;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -43,7 +44,7 @@ final class Answers {
         } else {
             findings.add(
                     view.hasLeft() ? Clause.L2 : Clause.P3,
-                    "Ack " + seq + " from " + view.self().id() + " to " + Wording.receiver(from) + " at " + from,
+                    "one Ack " + seq + " from " + view.self().id() + " to " + Wording.receiver(from),
                     Wording.ofAll(acks));
         }
     }
@@ -55,7 +56,7 @@ final class Answers {
             return;
         }
         if (syncs.size() != 1 || !syncs.get(0).to().equals(from)) {
-            findings.add(Clause.J2, "one Sync to " + Wording.receiver(from) + " at " + from, Wording.ofAll(syncs));
+            findings.add(Clause.J2, "one Sync to " + Wording.receiver(from), Wording.ofAll(syncs));
             return;
         }
         sends.demandAccusation(syncs.get(0), asker, Clause.T7);
@@ -89,11 +90,26 @@ final class Answers {
                 .map(seed -> new Send(seed, request))
                 .toList();
         List<Send> found = sends.take(SyncRequest.class);
-        if (found.size() != expected.size() || !found.containsAll(expected)) {
+        Clause clause = view.hasLeft() ? Clause.L1 : Clause.J1;
+        Optional<Send> wrong =
+                found.stream().filter(send -> !send.message().equals(request)).findFirst();
+        if (wrong.isPresent() && !view.hasLeft()) {
+            findings.add(clause, text(request), text((SyncRequest) wrong.get().message()));
+        } else if (found.size() != expected.size() || !found.containsAll(expected)) {
+            List<String> asked = receivers(found);
             findings.add(
-                    view.hasLeft() ? Clause.L1 : Clause.J1,
-                    Wording.ofAll(expected) + " (" + expected.size() + " in all)",
-                    Wording.ofAll(found) + " (" + found.size() + " in all)");
+                    clause,
+                    "SyncRequests to " + Wording.against(receivers(expected), asked),
+                    Wording.against(asked, receivers(expected)));
         }
+    }
+
+    private static String text(SyncRequest request) {
+        return "a SyncRequest from " + request.from() + " with "
+                + Wording.list(request.updates(), Wording::withAddress);
+    }
+
+    private static List<String> receivers(List<Send> sends) {
+        return sends.stream().map(send -> Wording.receiver(send.to())).sorted().toList();
     }
 }

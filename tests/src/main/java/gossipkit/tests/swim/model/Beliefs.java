@@ -61,7 +61,9 @@ final class Beliefs {
         if (view.claim(claim.id()).map(claim::supersedes).orElse(true)) {
             adopt(claim, now);
         } else {
+            view.lost(claim);
             queue.heardInVain(claim.id());
+            suspicions.heardInVain(claim);
         }
     }
 

@@ -88,9 +88,19 @@ record Difference(MemberId id, Optional<Member> expected, Optional<Member> found
         return expected.map(Member::incarnation).equals(found.map(Member::incarnation));
     }
 
-    /** Reports it: from here on, the model cannot follow the member. */
-    void blame(Clause clause, Findings findings) {
-        findings.diverge(clause, "in allMembers(), " + text(expected), text(found));
+    /** Reports it. The model takes over a wrong {@code lastUpdate}; after anything else, it cannot follow the member. */
+    void blame(Clause clause, View view, Findings findings) {
+        if (isInTimeOnly()) {
+            report(clause, findings);
+            view.replace(found.orElseThrow());
+        } else {
+            findings.diverge(clause, "in allMembers(), " + text(expected), text(found));
+        }
+    }
+
+    /** Reports it, for a caller that takes over what was found. */
+    void report(Clause clause, Findings findings) {
+        findings.add(clause, "in allMembers(), " + text(expected), text(found));
     }
 
     /** Shows the address and the time only if they are what differs. */

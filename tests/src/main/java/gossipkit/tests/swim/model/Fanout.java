@@ -8,8 +8,9 @@ import gossipkit.swim.Member;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.swim.harness.Wording;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** G3, G4 and S2: who gets Gossip. */
 final class Fanout {
@@ -53,6 +54,20 @@ final class Fanout {
         judgeAnnouncement(gossips, config.fanout() - 1, config.fanout() - 1, sends);
     }
 
+    /** S3 and S4: a message with nothing to refute gets no refutation, not even an old one. */
+    void judgeNoRefutation(Address from, List<MemberUpdate> claims, Sends sends) {
+        for (Send send : sends.all()) {
+            if (send.message() instanceof Gossip gossip
+                    && send.to().equals(from)
+                    && gossip.updates().contains(view.ownClaim())
+                    && !view.hasLeft()) {
+                MergeBlame.ofAnswer(claims, view.self())
+                        .ifPresent(clause ->
+                                findings.add(clause, "no Gossip, since there is nothing to refute", Wording.of(send)));
+            }
+        }
+    }
+
     private void judgeAnnouncement(List<Send> gossips, int placesMin, int placesMax, Sends sends) {
         List<Member> candidates = view.activeOthers();
         for (Send send : sends.all()) {
@@ -71,7 +86,7 @@ final class Fanout {
                             + Wording.list(candidates, member -> member.id().value()),
                     "to " + gossips.size() + ": " + Wording.list(gossips, send -> Wording.receiver(send.to())));
         }
-        judgeReceivers(gossips, view.activeOthers());
+        judgeReceivers(gossips, view.activeOthers(), Clause.G4);
         gossips.forEach(send -> sends.demandOwnClaim(send, Clause.G4));
     }
 
@@ -81,8 +96,7 @@ final class Fanout {
      * @param candidates the others that were ALIVE or SUSPECT when the tick began
      * @param replaced the claims that the tick has replaced: the newer ones need not be in its messages yet
      */
-    void judgeTick(List<Send> gossips, List<Member> candidates, List<MemberUpdate> replaced, Sends sends) {
-        judgeReceivers(gossips, candidates);
+    void judgeTick(List<Send> gossips, List<Member> candidates, List<MemberUpdate> replaced, Sends sends, Call call) {
         int contacts = sends.all().size();
         if (gossips.stream().anyMatch(send -> send.message().updates().isEmpty())) {
             findings.add(Clause.G3, "no Gossip without updates", Wording.ofAll(gossips));
@@ -91,36 +105,26 @@ final class Fanout {
         } else if (contacts < Math.min(config.fanout(), view.clusterSize() - 1)) {
             List<MemberUpdate> queued = new ArrayList<>(queue.surelyQueued());
             replaced.forEach(old -> queued.removeIf(claim -> claim.id().equals(old.id())));
-            judgeUnusedFanout(queued, candidates.size() + 1 - view.clusterSize(), sends);
+            if (call.actions().carryNews()) {
+                queue.passedOver(queued, Math.min(config.fanout(), view.clusterSize() - 1), call);
+            } else {
+                queue.judgeEmpty(queued, candidates.size() + 1 - view.clusterSize());
+            }
         }
     }
 
-    /** Either the tick stops too early (G3), or the queue has lost an update (G2). If both may be so, a later tick tells. */
-    private void judgeUnusedFanout(List<MemberUpdate> queued, int deaths, Sends sends) {
-        List<List<MemberUpdate>> carried =
-                sends.all().stream().map(send -> send.message().updates()).toList();
-        if (carried.stream().allMatch(List::isEmpty)) {
-            queue.judgeEmpty(queued, deaths);
-            return;
-        }
-        boolean stopped = carried.stream()
-                .anyMatch(updates -> updates.size() == config.maxPiggyback() || !Collections.disjoint(updates, queued));
-        if (stopped && !queued.isEmpty()) {
-            findings.add(
-                    Clause.G3,
-                    Math.min(config.fanout(), view.clusterSize() - 1) + " messages in this tick, since "
-                            + Wording.of(queued.get(0)) + " is still queued",
-                    carried.size() + ": " + Wording.ofAll(sends.all()));
-        }
-    }
-
-    private void judgeReceivers(List<Send> gossips, List<Member> active) {
+    /** @param clause demands that they are distinct */
+    void judgeReceivers(List<Send> gossips, List<Member> active, Clause clause) {
+        Set<Address> receivers = new HashSet<>();
         for (Send send : gossips) {
-            if (active.stream().noneMatch(member -> member.address().equals(send.to()))) {
+            if (!receivers.add(send.to())) {
+                findings.add(
+                        clause, "Gossip to distinct members", Wording.list(gossips, one -> Wording.receiver(one.to())));
+            } else if (active.stream().noneMatch(member -> member.address().equals(send.to()))) {
                 findings.add(
                         Clause.G5,
                         "Gossip only to the addresses that the view has for ALIVE and SUSPECT others",
-                        Wording.of(send) + " at " + send.to());
+                        Wording.of(send));
             }
         }
     }

@@ -31,7 +31,7 @@ final class MergeBlame {
         }
         boolean staysGone =
                 before.isPresent() && !isActive(before) && difference.found().equals(before);
-        return staysGone && difference.isExpected(MemberState.ALIVE) ? Clause.L3 : Clause.M1;
+        return staysGone && isActive(difference.expected()) ? Clause.L3 : Clause.M1;
     }
 
     private static Clause withoutClaim(Difference difference) {
@@ -61,11 +61,16 @@ final class MergeBlame {
         } else if (isBeyondLimit(difference)) {
             return Clause.M5;
         }
+        boolean decreased = difference.found().orElseThrow().incarnation() < before.incarnation();
+        return decreased ? Clause.S5 : ofAnswer(claims, before).orElse(Clause.S5);
+    }
+
+    /** The rule that says whether and how to answer what a message claims about the member itself, if it does. */
+    static Optional<Clause> ofAnswer(List<MemberUpdate> claims, Member self) {
         return claims.stream()
-                .filter(claim -> claim.incarnation() <= Beliefs.INCARNATION_MAX)
+                .filter(claim -> claim.id().equals(self.id()) && claim.incarnation() <= Beliefs.INCARNATION_MAX)
                 .max(Comparator.comparing(MemberUpdate::incarnation))
-                .map(highest -> answering(highest, before))
-                .orElse(Clause.S5);
+                .map(highest -> answering(highest, self));
     }
 
     private static Clause answering(MemberUpdate claim, Member self) {

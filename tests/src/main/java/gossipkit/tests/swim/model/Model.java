@@ -16,8 +16,6 @@ import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
-import gossipkit.tests.swim.harness.PendingTimers;
-import gossipkit.tests.swim.harness.ViewText;
 import gossipkit.tests.swim.harness.Wording;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,13 +26,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Judges the calls of one member. Its host must run each timer when it is due, and tick at most once in a period.
  *
- * <p>Each method takes one call, and tells the listener at most one finding. A wrong view comes before wrong messages,
+ * <p>Each method takes one call, and tells the listener the findings of at most one task. A wrong view comes before wrong messages,
  * since these follow from it.
  */
 public final class Model {
@@ -71,11 +67,6 @@ public final class Model {
         findings.flush();
     }
 
-    /** Whether the member is in another state than the model, so that nothing more can be judged. */
-    public boolean hasDiverged() {
-        return findings.hasDiverged();
-    }
-
     /** What the member must hold of that member now. */
     public Optional<Member> held(MemberId id) {
         return view.get(id);
@@ -83,24 +74,7 @@ public final class Model {
 
     /** That view beside the model's, with the times at which something is due. */
     public Holdings holdings(List<Member> found) {
-        Map<String, String> notes = new HashMap<>();
-        List<Member> expected = view.all().stream().map(view::asItIsDue).toList();
-        for (Member member : expected) {
-            String note = Stream.of(probes.note(member.id()), suspicions.note(member.id()), retention(member))
-                    .flatMap(Optional::stream)
-                    .collect(Collectors.joining("; "));
-            if (!note.isEmpty()) {
-                notes.put(member.id().value(), note);
-            }
-        }
-        return ViewText.of(view.self().id(), found, expected).withNotes(notes);
-    }
-
-    private Optional<String> retention(Member member) {
-        return Optional.of(member)
-                .filter(gone -> !View.isActive(gone) && !view.isSelf(gone.id()))
-                .filter(gone -> config.deadRetention().compareTo(PendingTimers.FOR_EVER) < 0)
-                .map(gone -> "kept until " + ViewText.time(gone.lastUpdate().plus(config.deadRetention())));
+        return new ViewTable(config, view, probes, suspicions).beside(found);
     }
 
     /** The host has called {@code bootstrap}. */
@@ -128,9 +102,10 @@ public final class Model {
         pings.judgeTick(candidates, sends, call);
         List<Send> gossips = sends.take(Gossip.class);
         beliefs.judgeReports(call.actions(), findings);
+        fanout.judgeReceivers(gossips, candidates, Clause.G3);
         sends.judgeForm(replaced);
         queue.count(sends, candidates.size() + 1 - view.clusterSize());
-        fanout.judgeTick(gossips, candidates, replaced, sends);
+        fanout.judgeTick(gossips, candidates, replaced, sends, call);
         findings.flush();
     }
 
@@ -144,7 +119,7 @@ public final class Model {
         if (view.hasLeft()) {
             Difference.between(view, call.view()).stream()
                     .filter(difference -> !difference.isStep(MemberState.SUSPECT, MemberState.DEAD))
-                    .forEach(difference -> difference.blame(Clause.L2, findings));
+                    .forEach(difference -> difference.blame(Clause.L2, view, findings));
             view.follow(call.view());
             finish(sends, call);
         } else if (stale && !sends.all().isEmpty()) {
@@ -190,6 +165,8 @@ public final class Model {
         }
         if (refuting) {
             fanout.judgeRefutation(from, sends);
+        } else {
+            fanout.judgeNoRefutation(from, message.updates(), sends);
         }
         finish(sends, call);
     }
@@ -249,21 +226,7 @@ public final class Model {
     }
 
     private void judgeView(Call call, Function<Difference, Clause> blame) {
-        List<Difference> differences = Difference.between(view, call.view());
-        if (!differences.isEmpty()) {
-            differences.get(0).blame(blame.apply(differences.get(0)), findings);
-        } else if (!isSortedById(call.view())) {
-            findings.add(Clause.V1, "each member once in allMembers(), sorted by id", call.view());
-        }
-    }
-
-    private static boolean isSortedById(List<Member> members) {
-        for (int place = 1; place < members.size(); place++) {
-            if (members.get(place - 1).id().compareTo(members.get(place).id()) >= 0) {
-                return false;
-            }
-        }
-        return true;
+        view.judge(call.view(), blame, findings);
     }
 
     private Sends sends(Call call, boolean renewed) {

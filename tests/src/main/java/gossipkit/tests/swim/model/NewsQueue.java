@@ -20,14 +20,21 @@ final class NewsQueue {
 
     private static final int SENDS_PER_SIZE_FACTOR = 3;
 
+    /** A tick that has sent fewer messages than those that were due. */
+    private record ShortTick(int due, Call call) {}
+
     private static final class Entry {
         private final MemberUpdate claim;
+        private final int fullCallsBefore;
         private int sends;
         private int sendsWithSyncs;
         private boolean mayBeRetired;
+        private boolean everChosen;
+        private Optional<ShortTick> passedOver = Optional.empty();
 
-        Entry(MemberUpdate claim) {
+        Entry(MemberUpdate claim, int fullCallsBefore) {
             this.claim = claim;
+            this.fullCallsBefore = fullCallsBefore;
         }
     }
 
@@ -38,13 +45,16 @@ final class NewsQueue {
     /** Members of whom a losing claim came after their update was retired. */
     private final Set<MemberId> heardInVain = new HashSet<>();
 
+    /** How many calls have sent a message that had no room for more. */
+    private int fullCalls;
+
     NewsQueue(View view, Findings findings) {
         this.view = view;
         this.findings = findings;
     }
 
     void add(MemberUpdate claim) {
-        entries.put(claim.id(), new Entry(claim));
+        entries.put(claim.id(), new Entry(claim, fullCalls));
         heardInVain.remove(claim.id());
         if (!Active.is(claim.state())) {
             entries.values().forEach(this::mayRetire);
@@ -67,6 +77,7 @@ final class NewsQueue {
      * @param deaths how many members died in the same instant, so that n may count them or not
      */
     void count(Sends sends, int deaths) {
+        fullCalls += sends.isAnyFull() ? 1 : 0;
         int limit = limit(view.clusterSize() + deaths);
         sends.forEachCopy((send, claim) -> {
             if (!Sends.isWholeView(send) && !sends.isCompulsory(send, claim.id())) {
@@ -91,6 +102,14 @@ final class NewsQueue {
                     Clause.G2,
                     Wording.of(claim) + " in at most " + limit + " messages, with n = " + view.clusterSize(),
                     "in message number " + (entry.sends + 1) + ": " + Wording.of(send));
+        } else if (held) {
+            entry.everChosen = true;
+            entry.passedOver.ifPresent(tick -> findings.add(
+                    Clause.G3,
+                    tick.due() + " messages in the tick "
+                            + Wording.ofAny(tick.call().now()) + ", since " + Wording.of(claim) + " was still queued",
+                    tick.call().actions().sends().size() + ", and a later message has that update"));
+            entry.passedOver = Optional.empty();
         }
     }
 
@@ -124,13 +143,22 @@ final class NewsQueue {
                 .toList();
     }
 
+    /**
+     * A tick has stopped early, although those updates cannot be retired yet. If one of them is sent later, the tick has
+     * broken G3. If not, the queue has lost it (G2).
+     */
+    void passedOver(List<MemberUpdate> stillQueued, int due, Call call) {
+        stillQueued.forEach(claim -> entries.get(claim.id()).passedOver = Optional.of(new ShortTick(due, call)));
+    }
+
     /** G2: a tick had room, and sent no update at all. So each update has had its turn, and must have reached its count. */
     void judgeEmpty(List<MemberUpdate> stillQueued, int deaths) {
         for (MemberUpdate claim : stillQueued) {
             Entry entry = entries.get(claim.id());
             entry.mayBeRetired = true;
+            boolean neverQueued = !entry.everChosen && entry.fullCallsBefore == fullCalls && !view.isSelf(claim.id());
             findings.add(
-                    Clause.G2,
+                    neverQueued ? Clause.M4 : Clause.G2,
                     Wording.of(claim) + " in " + limit(view.clusterSize()) + " messages, with n = "
                             + view.clusterSize(),
                     "in " + entry.sends + ", and then a tick without news");

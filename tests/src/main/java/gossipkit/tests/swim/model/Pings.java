@@ -32,7 +32,7 @@ final class Pings {
             return;
         }
         if (pings.size() != 1 || !(pings.get(0).message() instanceof Ping ping && view.isSelf(ping.from()))) {
-            findings.diverge(Clause.P1, "one Ping from " + view.self().id() + " in a tick", Wording.ofAll(pings));
+            findings.diverge(Clause.P1, "one Ping from " + view.self().id() + " in a tick", Wording.withSenders(pings));
             return;
         }
         Send send = pings.get(0);
@@ -45,7 +45,7 @@ final class Pings {
             findings.diverge(
                     known ? Clause.G5_PING : Clause.P1,
                     "a Ping only to the address that the view has for an ALIVE or SUSPECT other",
-                    Wording.of(send) + " at " + send.to());
+                    Wording.of(send));
             return;
         }
         order.pinged(target.get().id(), findings);
@@ -62,10 +62,13 @@ final class Pings {
     void judgeNumbers(Call call, boolean relayed) {
         for (Ping ping : call.actions().messages(Ping.class)) {
             if (lastSeq.isPresent() && ping.seq() <= lastSeq.getAsLong()) {
-                findings.diverge(
-                        relayed || lastRelayed ? Clause.P2_RELAYED : Clause.P2,
-                        "a Ping with a seq above " + lastSeq.getAsLong(),
-                        Wording.nameOf(ping));
+                String expected = "a Ping with a seq above " + lastSeq.getAsLong();
+                if (relayed || lastRelayed) {
+                    // Two open Pings may share a seq now, so nobody can tell what an Ack answers.
+                    findings.diverge(Clause.P2_RELAYED, expected, Wording.nameOf(ping));
+                } else {
+                    findings.add(Clause.P2, expected, Wording.nameOf(ping));
+                }
             }
             lastSeq = OptionalLong.of(ping.seq());
             lastRelayed = relayed;

@@ -25,6 +25,7 @@ final class Probes {
         private boolean timeoutHandled;
         private boolean tickAfterPeriod;
         private boolean answered;
+        private boolean answeredAfterTimeout;
         private boolean answeredLate;
         private boolean invalidAck;
 
@@ -62,8 +63,9 @@ final class Probes {
                 probe.invalidAck |= seq == ack.seq() || fromTarget;
             } else if (call.isAtLeast(config.probeInterval(), probe.start)) {
                 probe.answeredLate = true;
-            } else {
+            } else if (!probe.answered) {
                 probe.answered = true;
+                probe.answeredAfterTimeout = probe.timeoutHandled;
             }
         });
     }
@@ -92,11 +94,12 @@ final class Probes {
             boolean timeout = isTimedOut(probe, call);
             boolean over = call.isAtLeast(config.probeInterval(), probe.start);
             if (probe.answered) {
-                broken = Clause.P6;
+                broken = probe.answeredAfterTimeout ? Clause.P6_WHICH_ACK : Clause.P6;
             } else if (over || timeout && relayCandidates(probe).isEmpty()) {
                 probe.timeoutHandled = true;
                 return Optional.empty();
             } else if (timeout && call.actions().sends(PingReq.class).isEmpty()) {
+                probe.timeoutHandled = true;
                 broken = Clause.P4;
             }
         }
@@ -139,7 +142,7 @@ final class Probes {
                 .distinct()
                 .count();
         if (right != count || requests.size() != count) {
-            findings.add(Clause.P4, expectedRequests(probe), Wording.ofAll(requests));
+            findings.add(Clause.P4, expectedRequests(probe), Wording.withSenders(requests));
         }
     }
 
@@ -168,7 +171,7 @@ final class Probes {
             }
             if (alive && probe.tickAfterPeriod) {
                 view.isOverdue(probe.target.id(), MemberState.SUSPECT);
-                findings.diverge(
+                findings.add(
                         blame(probe, Clause.P5),
                         probe.target.id() + " to be SUSPECT, since a period has passed without a valid Ack",
                         held(probe));
@@ -178,7 +181,7 @@ final class Probes {
     }
 
     private static Clause blame(Probe probe, Clause otherwise) {
-        return probe.invalidAck ? Clause.P6_INVALID_ACK : otherwise;
+        return probe.invalidAck ? Clause.P6_WHICH_ACK : otherwise;
     }
 
     private boolean isTimedOut(Probe probe, Call call) {

@@ -44,6 +44,7 @@ final class Relays {
 
     /** A PingReq for another member has come. */
     void judgeRequest(Address from, PingReq request, Sends sends, Call call) {
+        sends.cameFrom(request.from());
         List<Send> pings = sends.take(Ping.class);
         Optional<Member> target = view.get(request.target()).filter(View::isActive);
         if (pings.isEmpty() && (target.isEmpty() || view.hasLeft())) {
@@ -62,7 +63,10 @@ final class Relays {
             sends.demandAccusation(pings.get(0), request.target(), Clause.T6);
         } else {
             findings.add(
-                    Clause.P7, "one Ping from " + view.self().id() + " to " + request.target(), Wording.ofAll(pings));
+                    Clause.P7,
+                    "one Ping from " + view.self().id() + " to "
+                            + Wording.receiver(target.get().address()),
+                    Wording.withSenders(pings));
         }
     }
 

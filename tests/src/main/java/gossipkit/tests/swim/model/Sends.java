@@ -58,6 +58,16 @@ final class Sends {
         return taken;
     }
 
+    /** Whether one of the messages has no room for more updates. */
+    boolean isAnyFull() {
+        for (Send send : all) {
+            if (!isWholeView(send) && send.message().updates().size() >= config.maxPiggyback()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     void forEachCopy(BiConsumer<Send, MemberUpdate> action) {
         all.forEach(send -> send.message().updates().forEach(claim -> action.accept(send, claim)));
     }
@@ -66,7 +76,12 @@ final class Sends {
         return ownClaimFirst && view.isSelf(about) || compulsory.contains(new Copy(send.to(), about));
     }
 
-    /** Whether a message of this call is meant for that member, at whichever address. */
+    /** That member has sent the message of this call. */
+    void cameFrom(MemberId sender) {
+        addressees.add(sender);
+    }
+
+    /** Whether a message of this call may be meant for that member, at whichever address. */
     boolean isAddressee(MemberId id) {
         return addressees.contains(id);
     }
@@ -149,7 +164,7 @@ final class Sends {
             findings.add(Clause.M6, "no claim about " + claim.id() + ", which is not in the view", Wording.of(send));
         } else if (!held.get().equals(claim)) {
             findings.add(
-                    Clause.G1_NEWEST,
+                    view.hasAlwaysLost(claim) ? Clause.M3 : Clause.G1_NEWEST,
                     "only what the view holds now: " + Wording.withAddress(held.get()),
                     Wording.withAddress(claim) + " in " + Wording.nameOf(send.message()));
         }

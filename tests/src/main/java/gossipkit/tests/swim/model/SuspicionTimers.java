@@ -2,6 +2,7 @@ package gossipkit.tests.swim.model;
 
 import gossipkit.swim.GossipAction.ScheduleTimer;
 import gossipkit.swim.GossipConfig;
+import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
@@ -11,9 +12,11 @@ import gossipkit.tests.swim.harness.Wording;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** T2 and T3: when each suspicion ends. */
@@ -31,7 +34,14 @@ final class SuspicionTimers {
     private final GossipConfig config;
     private final View view;
     private final Map<MemberId, Begun> begun = new TreeMap<>();
+
+    /** A suspicion whose timer was missing, or did nothing, is not among them: that mistake is reported only once. */
     private final Map<MemberId, Timer> running = new TreeMap<>();
+
+    private final Set<Timer> repeatedInCall = new HashSet<>();
+
+    /** Those for which the member has scheduled another timer when it heard the suspicion again. */
+    private final Set<Timer> restarted = new HashSet<>();
 
     /** Timers of suspicions that have ended otherwise. If the same suspicion comes again, their effect is free. */
     private final List<Timer> outdated = new ArrayList<>();
@@ -51,29 +61,49 @@ final class SuspicionTimers {
         }
     }
 
+    /** A claim has lost. */
+    void heardInVain(MemberUpdate claim) {
+        Optional.ofNullable(running.get(claim.id()))
+                .filter(timer -> timer.claim().equals(claim))
+                .ifPresent(repeatedInCall::add);
+    }
+
     /**
      * T2: the call must have a timer for each suspicion that began in it.
      *
      * @param deaths how many members died in the same instant, so that n may count them or not
      */
     void judgeTimers(Call call, int deaths, Findings findings) {
+        noteRestarts(call);
+        List<Duration> delays = begun.isEmpty() ? List.of() : call.actions().timers();
         for (Begun suspicion : begun.values()) {
-            List<Duration> delays = call.actions().timers();
             Duration delay = delay(suspicion.sizeFactor());
             if (deaths > 0 && !delays.contains(delay)) {
                 delay = delay(Active.sizeFactor(view.clusterSize() - 1 + deaths));
             }
-            if (!delays.contains(delay)) {
-                findings.diverge(
+            if (delays.contains(delay)) {
+                running.put(suspicion.claim().id(), new Timer(suspicion.claim(), call.now(), delay));
+            } else {
+                findings.add(
                         Clause.T2,
                         "a timer of " + delay.toMillis() + " ms for " + Wording.of(suspicion.claim()),
                         Wording.ofAll(call.actions().all().stream()
                                 .filter(ScheduleTimer.class::isInstance)
                                 .toList()));
             }
-            running.put(suspicion.claim().id(), new Timer(suspicion.claim(), call.now(), delay));
         }
         begun.clear();
+    }
+
+    /** Only a timer that belongs to no new suspicion and to no relayed Ping is taken for a restart. */
+    private void noteRestarts(Call call) {
+        if (!repeatedInCall.isEmpty()
+                && begun.isEmpty()
+                && call.actions().sends(Ping.class).isEmpty()
+                && call.actions().timers().contains(delay(Active.sizeFactor(view.clusterSize() - 1)))) {
+            restarted.addAll(repeatedInCall);
+        }
+        repeatedInCall.clear();
     }
 
     private Duration delay(int sizeFactor) {
@@ -83,7 +113,8 @@ final class SuspicionTimers {
     /** Whether the suspect may be declared dead now. */
     boolean allowsDeath(MemberId id, Call call) {
         Timer timer = running.get(id);
-        return timer.isDue(call)
+        return timer == null
+                || timer.isDue(call)
                 || outdated.stream()
                         .anyMatch(old -> old.isDue(call) && old.claim().equals(timer.claim()));
     }
@@ -99,12 +130,13 @@ final class SuspicionTimers {
         for (Timer timer : running.values()) {
             if (timer.isDue(call)) {
                 view.isOverdue(timer.claim().id(), MemberState.DEAD);
-                findings.diverge(
-                        Clause.T3,
+                findings.add(
+                        restarted.contains(timer) ? Clause.T4 : Clause.T3,
                         timer.claim().id() + " to be DEAD " + timer.delay().toMillis() + " ms after its suspicion",
                         timer.claim());
             }
         }
+        running.values().removeIf(timer -> timer.isDue(call));
         outdated.removeIf(old -> old.isDue(call));
     }
 }

@@ -46,7 +46,7 @@ final class Timeouts {
     }
 
     /**
-     * Takes over the suspicions and deaths that the call has made, if it may make them now.
+     * Takes over the suspicions and deaths that the call has made, and reports those that it may not make now.
      *
      * @param staleTimer whether it is a timer that the member does not wait for
      * @return the claims that they replace
@@ -58,11 +58,12 @@ final class Timeouts {
         List<MemberUpdate> replaced = new ArrayList<>();
         int sizeBefore = view.clusterSize();
         for (Difference difference : differences) {
-            Optional<Clause> broken = brokenBy(difference, call);
-            if (broken.isPresent()) {
-                difference.blame(staleTimer ? Clause.T5 : broken.get(), findings);
+            Optional<Clause> broken = brokenBy(difference, call).map(clause -> staleTimer ? Clause.T5 : clause);
+            if (broken.isPresent() && !isOwnStep(difference)) {
+                difference.blame(broken.get(), view, findings);
                 return replaced;
             }
+            broken.ifPresent(clause -> difference.report(clause, findings));
             MemberUpdate old = difference.expected().orElseThrow().toUpdate();
             MemberState state = difference.found().orElseThrow().state();
             beliefs.adopt(
@@ -70,10 +71,16 @@ final class Timeouts {
             replaced.add(old);
         }
         if (!differences.isEmpty()) {
-            Difference.between(view, call.view()).forEach(difference -> difference.blame(Clause.M2, findings));
+            Difference.between(view, call.view()).forEach(difference -> difference.blame(Clause.M2, view, findings));
         }
         suspicions.judgeTimers(call, sizeBefore - view.clusterSize(), findings);
         return replaced;
+    }
+
+    private boolean isOwnStep(Difference difference) {
+        return !view.isSelf(difference.id())
+                && (difference.isStep(MemberState.ALIVE, MemberState.SUSPECT)
+                        || difference.isStep(MemberState.SUSPECT, MemberState.DEAD));
     }
 
     private Optional<Clause> brokenBy(Difference difference, Call call) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** What the member must hold of itself and of the others. */
 final class View {
@@ -29,6 +30,9 @@ final class View {
 
     /** States that the member should have moved others to by now, and has not. */
     private final Map<Member, MemberState> overdue = new HashMap<>();
+
+    /** For each claim that was heard, whether it has ever won. */
+    private final Map<MemberUpdate, Boolean> heard = new HashMap<>();
 
     private int clusterSize = 1;
 
@@ -98,6 +102,7 @@ final class View {
         Member member =
                 new Member(claim.id(), claim.state(), claim.incarnation(), claim.address(), claim.metadata(), now);
         claims.put(claim.id(), claim);
+        heard.put(claim, true);
         Member before = replace(member);
         if (before == null && !isActive(member)) {
             deadStrangers.add(member.id());
@@ -107,6 +112,15 @@ final class View {
         if (!isSelf(member.id())) {
             clusterSize += (isActive(member) ? 1 : 0) - (before != null && isActive(before) ? 1 : 0);
         }
+    }
+
+    /** That claim was heard, and has lost. */
+    void lost(MemberUpdate claim) {
+        heard.putIfAbsent(claim, false);
+    }
+
+    boolean hasAlwaysLost(MemberUpdate claim) {
+        return !heard.getOrDefault(claim, true);
     }
 
     /** Stores a member without touching its claim, and returns what was held before, or null. */
@@ -138,6 +152,24 @@ final class View {
                 put(member.toUpdate(), member.lastUpdate());
             }
         }
+    }
+
+    /** Compares with what {@code allMembers()} has returned. */
+    void judge(List<Member> found, Function<Difference, Clause> blame, Findings findings) {
+        List<Difference> differences = Difference.between(this, found);
+        differences.forEach(difference -> difference.blame(blame.apply(difference), this, findings));
+        if (differences.isEmpty() && !isSortedById(found)) {
+            findings.add(Clause.V1, "each member once in allMembers(), sorted by id", found);
+        }
+    }
+
+    private static boolean isSortedById(List<Member> members) {
+        for (int place = 1; place < members.size(); place++) {
+            if (members.get(place - 1).id().compareTo(members.get(place).id()) >= 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     static boolean isActive(Member member) {

@@ -1,0 +1,161 @@
+package gossipkit.tests.swim.history;
+
+import gossipkit.net.Address;
+import gossipkit.swim.GossipConfig;
+import gossipkit.swim.GossipMessage;
+import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.swim.harness.Actions;
+import gossipkit.tests.swim.harness.Peer;
+import gossipkit.tests.swim.harness.Pinged;
+import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.model.Clause;
+import gossipkit.tests.swim.model.Finding;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * A short history that a check writes itself. It says only what happens: the model judges each call, and throws a {@link
+ * gossipkit.tests.RuleBroken} if one of the scene's clauses is broken.
+ *
+ * <p>If the model loses track of the member for a rule of the same or an earlier task, the scene fails too. If it is for
+ * a rule of a later task, which the learner need not have begun, the rest of the scene is not judged.
+ */
+public final class Scene {
+
+    /** Enough for all news of a small cluster, even with one update in each tick. */
+    private static final int DRAIN_TICKS_MAX = 200;
+
+    /** Brings the claims that come from nobody in particular. */
+    private static final Peer BYSTANDER = Peer.number(9);
+
+    private final WatchedMember watched;
+    private final Peers peers;
+    private final Queries queries;
+
+    /** @param member has not been called yet */
+    public Scene(SoloMember member, Clause... clauses) {
+        List<Clause> judged = List.of(clauses);
+        int task = judged.stream().mapToInt(Clause::task).max().orElseThrow();
+        Consumer<Finding> listener = finding -> {
+            if (judged.contains(finding.clause())
+                    || finding.diverged() && finding.clause().task() <= task) {
+                throw finding.asFailure();
+            }
+        };
+        watched = new WatchedMember(member, false, listener);
+        peers = new Peers(new Setup(List.of()), watched);
+        queries = new Queries(watched, listener);
+    }
+
+    /** A scene of {@code node1} with the default settings. */
+    public static Scene judging(Clause... clauses) {
+        return judging(GossipConfig.defaults(), clauses);
+    }
+
+    /** A scene of {@code node1}. */
+    public static Scene judging(GossipConfig config, Clause... clauses) {
+        return new Scene(SoloMember.start(config), clauses);
+    }
+
+    /** The name and address of the member. */
+    public Peer self() {
+        return watched.member().self();
+    }
+
+    /** Its settings. */
+    public GossipConfig config() {
+        return watched.member().config();
+    }
+
+    /** It hears that those peers are ALIVE, at incarnation 0. */
+    public Scene learns(List<Peer> others) {
+        receive(
+                others.get(0),
+                Peer.sync(others.stream().map(peer -> peer.alive(0)).toArray(MemberUpdate[]::new)));
+        return this;
+    }
+
+    /** One Gossip brings those claims. */
+    public Scene hears(MemberUpdate... claims) {
+        receive(BYSTANDER, Peer.gossip(claims));
+        return this;
+    }
+
+    /** A message from that peer arrives. */
+    public Actions receive(Peer from, GossipMessage message) {
+        return watched.receive(from.address(), message);
+    }
+
+    /** The next tick, which must ping somebody. Nobody answers. */
+    public Pinged probe() {
+        return Pinged.in(peers.tick(false), "P1");
+    }
+
+    /** So many ticks; nobody answers. */
+    public Scene ticks(int count) {
+        IntStream.range(0, count).forEach(tick -> peers.tick(false));
+        return this;
+    }
+
+    /** So many ticks; whoever is pinged answers at once. */
+    public Scene answeredTicks(int count) {
+        IntStream.range(0, count).forEach(tick -> peers.tick(true));
+        return this;
+    }
+
+    /** Answered ticks, until no news is left. */
+    public Scene drain() {
+        peers.drain(DRAIN_TICKS_MAX);
+        return this;
+    }
+
+    /** Time passes without a tick; the timers run when they are due. */
+    public Scene pass(Duration time) {
+        watched.stall(time);
+        return this;
+    }
+
+    /** The host calls handleTimer with a name that the member does not wait for. */
+    public Scene fireStale(String name) {
+        watched.fireStale(name);
+        return this;
+    }
+
+    /** Each timer that has fired fires again. */
+    public Scene repeatTimers() {
+        List.copyOf(watched.firedTimers()).forEach(watched::fireStale);
+        return this;
+    }
+
+    /** The host calls bootstrap. */
+    public Scene bootstrap(List<Address> seeds) {
+        watched.bootstrap(seeds);
+        return this;
+    }
+
+    /** The host calls updateMetadata. */
+    public Scene updateMetadata(String key, String value) {
+        watched.updateMetadata(key, value);
+        return this;
+    }
+
+    /** The host calls leave. */
+    public Scene leave() {
+        watched.leave();
+        return this;
+    }
+
+    /** The host passes null to each method of the first three tasks. */
+    public Scene passNulls() {
+        Queries.EARLY_NULLS.forEach(choice -> queries.passNull(choice, BYSTANDER.ping(1)));
+        return this;
+    }
+
+    /** The host calls all queries, about that peer where they take an id. */
+    public Scene ask(Peer about) {
+        queries.ask(about);
+        return this;
+    }
+}

@@ -1,0 +1,38 @@
+package gossipkit.tests.swim.model;
+
+import gossipkit.swim.GossipConfig;
+import gossipkit.swim.Member;
+import gossipkit.tests.Holdings;
+import gossipkit.tests.swim.harness.PendingTimers;
+import gossipkit.tests.swim.harness.ViewText;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a failure shows of the model: its view, with the times at which something is due. */
+record ViewTable(GossipConfig config, View view, Probes probes, SuspicionTimers suspicions) {
+
+    Holdings beside(List<Member> found) {
+        Map<String, String> notes = new HashMap<>();
+        List<Member> expected = view.all().stream().map(view::asItIsDue).toList();
+        for (Member member : expected) {
+            String note = Stream.of(probes.note(member.id()), suspicions.note(member.id()), retention(member))
+                    .flatMap(Optional::stream)
+                    .collect(Collectors.joining("; "));
+            if (!note.isEmpty()) {
+                notes.put(member.id().value(), note);
+            }
+        }
+        return ViewText.of(view.self().id(), found, expected).withNotes(notes);
+    }
+
+    private Optional<String> retention(Member member) {
+        return Optional.of(member)
+                .filter(gone -> !View.isActive(gone) && !view.isSelf(gone.id()))
+                .filter(gone -> config.deadRetention().compareTo(PendingTimers.FOR_EVER) < 0)
+                .map(gone -> "kept until " + ViewText.time(gone.lastUpdate().plus(config.deadRetention())));
+    }
+}
