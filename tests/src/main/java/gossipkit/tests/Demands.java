@@ -1,7 +1,5 @@
 package gossipkit.tests;
 
-import java.util.Set;
-
 /** What a check insists on. */
 public final class Demands {
 
@@ -27,15 +25,8 @@ public final class Demands {
      */
     public static void demandEqual(String rule, String what, Object expected, Object found) {
         if (!expected.equals(found)) {
-            throw new RuleBroken(rule, what + ": " + inOrder(expected), String.valueOf(inOrder(found)));
+            throw Contrast.broken(rule, what, expected, found);
         }
-    }
-
-    /** Many sets are shown in another order each time Java starts. */
-    private static Object inOrder(Object value) {
-        return value instanceof Set<?> set
-                ? set.stream().map(String::valueOf).sorted().toList()
-                : value;
     }
 
     /**

@@ -1,7 +1,9 @@
 package gossipkit.tests;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -22,14 +24,21 @@ public final class Scripts {
     public static final int TRIES = 60;
 
     /** How many of them are large. */
-    public static final int LARGE = 3;
+    public static final int LARGE = 4;
 
-    private static final int TAME = 25;
+    private static final int TAME = 12;
 
     /** How many steps are played in all, at most, to shrink one script: a count, so that reports never depend on time. */
     private static final int SHRINKING_STEPS_MAX = 20_000;
 
+    private static final Map<String, List<?>> WRITTEN = new HashMap<>();
+
     private Scripts() {}
+
+    /** Another seed may be bound. */
+    static void forget() {
+        WRITTEN.clear();
+    }
 
     /**
      * The scripts of one name are the same in all checks of a grade.
@@ -67,8 +76,11 @@ public final class Scripts {
 
     private static <T> Shrinkable<List<T>> write(
             String name, int number, Function<Draw, List<T>> script, UnaryOperator<T> simpler) {
-        List<T> steps = script.apply(new Draw(number, new SplittableRandom(Subject.seedFor(name + " " + number))));
-        return new Script<>(List.copyOf(steps), simpler, steps.size() / 2, 0, SHRINKING_STEPS_MAX);
+        @SuppressWarnings("unchecked") // The scripts of one name have steps of one type.
+        List<T> steps = (List<T>) WRITTEN.computeIfAbsent(
+                name + " " + number,
+                id -> List.copyOf(script.apply(new Draw(number, new SplittableRandom(Subject.seedFor(id))))));
+        return new Script<>(steps, simpler, steps.size() / 2, 0, SHRINKING_STEPS_MAX);
     }
 
     /**

@@ -51,6 +51,7 @@ public final class Subject {
         bound = maker;
         seed = newSeed;
         lastRun = null;
+        Scripts.forget();
         SharedRuns.forget(maker != null);
     }
 
@@ -66,9 +67,15 @@ public final class Subject {
         if (bound == null) {
             bound = NamedSubject.find(System.getProperty(PROPERTY));
         }
-        return bound.copiesArguments()
+        T object = bound.copiesArguments()
                 ? type.cast(bound.make(type, arguments))
                 : Copies.passedTo(type.cast(bound.make(type, Copies.ofAll(arguments))), type);
+        return CarelessCaller.inFrontOf(object, type);
+    }
+
+    /** Only the grader's maker copies arguments itself. */
+    static boolean isInGrader() {
+        return bound != null && bound.copiesArguments();
     }
 
     /** The seed of the grade. Nothing is drawn from it directly: see {@link #seedFor}. */

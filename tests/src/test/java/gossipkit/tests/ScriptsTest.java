@@ -65,7 +65,7 @@ class ScriptsTest {
         assertThat(tries(scripts, Scripts.TRIES, 1))
                 .extracting(script -> script.value().get(0))
                 .startsWith(-2)
-                .endsWith(-1, 0, 1, 2)
+                .endsWith(-1, 0, 1, 2, 3)
                 .isSorted();
     }
 }

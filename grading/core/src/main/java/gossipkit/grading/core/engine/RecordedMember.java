@@ -8,6 +8,7 @@ import gossipkit.grading.remote.host.Contract;
 import gossipkit.grading.remote.host.Contract.Operation;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
+import gossipkit.grading.remote.host.Footprint;
 import gossipkit.grading.remote.host.Protocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -94,7 +95,7 @@ final class RecordedMember {
     }
 
     private void keep(Method method, Object[] given) {
-        if (calls.size() < CALLS_MAX && !allowance.isSpent()) {
+        if (calls.size() < CALLS_MAX && !allowance.isSpent() && !Footprint.isAskedBy(method)) {
             Operation operation = contract.operation(method);
             calls.add(new Call(operation, copies(operation, given), clock.instant()));
             allowance.left--;

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.remote.host.Footprint;
 import gossipkit.grading.remote.host.Statics;
 import gossipkit.grading.remote.host.SubmissionLoader;
 import java.lang.reflect.InvocationHandler;
@@ -20,7 +21,9 @@ public record LocalMember(LocalObject object, Statics statics, SubmissionLoader 
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         statics.enter();
         try {
-            return object.invoke(proxy, method, arguments);
+            return Footprint.isAskedBy(method)
+                    ? statics.footprintOf(object.itself())
+                    : object.invoke(proxy, method, arguments);
         } finally {
             submission.observations().requireAllowed();
         }

@@ -1,8 +1,10 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.remote.host.Footprint;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.List;
 
 /**
  * An object of a subject's class in this process.
@@ -14,7 +16,7 @@ public record LocalObject(Object itself) implements InvocationHandler {
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         try {
-            return method.invoke(itself, arguments);
+            return Footprint.isAskedBy(method) ? Footprint.of(itself, List.of()) : method.invoke(itself, arguments);
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }

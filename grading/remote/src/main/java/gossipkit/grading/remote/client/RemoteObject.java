@@ -6,6 +6,7 @@ import gossipkit.grading.remote.host.Contract;
 import gossipkit.grading.remote.host.Contract.Operation;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
+import gossipkit.grading.remote.host.Footprint;
 import gossipkit.grading.remote.host.ObjectMethods;
 import gossipkit.grading.remote.host.Protocol;
 import java.io.IOException;
@@ -74,6 +75,9 @@ public final class RemoteObject implements InvocationHandler {
     public Object invoke(Object proxy, Method method, Object[] arguments) {
         if (ObjectMethods.have(method)) {
             return ObjectMethods.answer(proxy, name, method, arguments);
+        }
+        if (Footprint.isAskedBy(method)) {
+            return call(Protocol.FOOTPRINT, () -> "counting the objects", request -> {}, Decoder::i64);
         }
         Operation operation = contract.operation(method);
         if (operation != contract.view() || !shortcuts) {

@@ -131,6 +131,9 @@ final class Calls {
         if (object != null) {
             object.statics().enter();
         }
+        if (call == Protocol.FOOTPRINT) {
+            return to -> to.i64(object.statics().footprintOf(object.itself()));
+        }
         if (call < Protocol.FIRST_METHOD) {
             int collection = from.i32();
             return call == Protocol.CLEAR ? to -> object.clear(collection) : to -> object.readAgain(to, collection);

@@ -7,7 +7,7 @@ package gossipkit.grading.remote.host;
 public final class Protocol {
 
     /** Both sides must speak the same version. */
-    public static final int VERSION = 7;
+    public static final int VERSION = 8;
 
     /** No request and no answer is longer. */
     public static final int FRAME_BYTES_MAX = 16 << 20;
@@ -53,8 +53,11 @@ public final class Protocol {
     /** The constructor, for a member that sees sets and maps in the other order. */
     public static final int NEW_IN_OTHER_ORDER = 5;
 
+    /** Asks for the {@link Footprint} of an object. */
+    public static final int FOOTPRINT = 6;
+
     /** The first method of the {@link Contract}; the others follow. */
-    public static final int FIRST_METHOD = 6;
+    public static final int FIRST_METHOD = 7;
 
     private Protocol() {}
 }

@@ -72,6 +72,11 @@ public final class Statics {
         jvm.enter();
     }
 
+    /** How many objects the member with these fields holds. */
+    public long footprintOf(Object member) {
+        return Footprint.of(member, cells.values());
+    }
+
     /** The JVM runs the initialiser of that class. It does so once, so no member may see what it writes. */
     public static void beginLoading(Class<?> type) {
         if (CURRENT.get().interrupted == null) {

@@ -1,0 +1,174 @@
+package gossipkit.tests;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Stands between a run and the objects that it makes, and does what must not change them (rules R1 and R2). */
+final class CarelessCaller {
+
+    /** A run that never ends is abandoned with its thread, and so is its caller. */
+    private static final ThreadLocal<CarelessCaller> ACTING = new ThreadLocal<>();
+
+    private final List<Call> recorded = new ArrayList<>();
+    private Set<Habit> habits = Set.of();
+    private int borrowed;
+
+    /** What it may do. */
+    enum Habit {
+        /** Before each call with arguments, it makes calls in which some or all of them are null. */
+        PASSES_NULL("R1", "although calls with null came before each step"),
+        /** It keeps a returned collection to read it again, or it empties it. */
+        MISUSES_RESULTS("R2", "although the caller has emptied the collections that it got");
+
+        private final String rule;
+        private final String circumstance;
+
+        Habit(String rule, String circumstance) {
+            this.rule = rule;
+            this.circumstance = circumstance;
+        }
+
+        /** That failure as a consequence of this habit. */
+        RuleBroken explaining(RuleBroken broken) {
+            return broken.rule().equals(rule)
+                    ? broken
+                    : new RuleBroken(rule, broken.expected() + ", " + circumstance, broken.found());
+        }
+    }
+
+    private record Call(Method method, Object[] arguments) {}
+
+    /** A collection that a call has returned, and a copy of what it held then. */
+    private record Kept(Object returned, Object copy) {}
+
+    /** Plays a run with those habits. The first run has none: it records the calls from which later ones borrow. */
+    <T> T acting(Set<Habit> chosen, Supplier<T> run) {
+        habits = chosen;
+        borrowed = 0;
+        ACTING.set(this);
+        try {
+            return run.get();
+        } finally {
+            ACTING.remove();
+        }
+    }
+
+    /** That object, behind the careless caller if one is acting. */
+    static <T> T inFrontOf(T object, Class<T> type) {
+        CarelessCaller caller = ACTING.get();
+        return caller == null
+                ? object
+                : type.cast(
+                        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, caller.new Calls(object)));
+    }
+
+    private final class Calls implements InvocationHandler {
+
+        private final Object object;
+        private final Map<Method, Kept> kept = new HashMap<>();
+
+        Calls(Object object) {
+            this.object = object;
+        }
+
+        @Override
+        public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+            if (arguments != null && method.getDeclaringClass() != Object.class) {
+                if (habits.isEmpty()) {
+                    recorded.add(new Call(method, arguments));
+                } else if (habits.contains(Habit.PASSES_NULL) && borrowed < recorded.size()) {
+                    // With the arguments of the call that follows, most changes would be made anyway.
+                    borrowed++;
+                    passNull(recorded.get(recorded.size() - borrowed));
+                }
+            }
+            Object result = call(method, arguments);
+            return habits.contains(Habit.MISUSES_RESULTS) ? misuse(method, result) : result;
+        }
+
+        private void passNull(Call call) throws Throwable {
+            for (int bits = 1; bits < 1 << call.arguments().length; bits++) {
+                Object[] arguments = call.arguments().clone();
+                for (int index = 0; index < arguments.length; index++) {
+                    arguments[index] = (bits >> index & 1) == 1 ? null : arguments[index];
+                }
+                if (!isRefused(call.method(), arguments)) {
+                    String text = Stream.of(arguments).map(String::valueOf).collect(Collectors.joining(", "));
+                    throw new RuleBroken(
+                            "R1",
+                            call.method().getName() + "(" + text + ") to throw a NullPointerException",
+                            "no exception");
+                }
+            }
+        }
+
+        private boolean isRefused(Method method, Object[] arguments) throws Throwable {
+            try {
+                call(method, arguments);
+                return false;
+            } catch (NullPointerException refused) {
+                return true;
+            }
+        }
+
+        /** Of two results of a method, it keeps the first until the second comes, and then empties both. */
+        private Object misuse(Method method, Object result) {
+            if (!(result instanceof Collection<?> || result instanceof Map<?, ?>)) {
+                return result;
+            }
+            Object copy = copyOf(result);
+            Kept earlier = kept.remove(method);
+            if (earlier == null) {
+                kept.put(method, new Kept(result, copy));
+            } else {
+                String what = "what an earlier call of " + method.getName() + " returned, read again";
+                Demands.demandEqual("R2", what, earlier.copy(), copyOf(earlier.returned()));
+                tryToEmpty(earlier.returned());
+                tryToEmpty(result);
+            }
+            return copy;
+        }
+
+        private Object call(Method method, Object[] arguments) throws Throwable {
+            try {
+                return method.invoke(object, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        }
+    }
+
+    private static Object copyOf(Object collection) {
+        if (collection instanceof Map<?, ?> map) {
+            return new LinkedHashMap<>(map);
+        }
+        return collection instanceof Set<?> set
+                ? new LinkedHashSet<>(set)
+                : new ArrayList<>((Collection<?>) collection);
+    }
+
+    private static void tryToEmpty(Object collection) {
+        try {
+            if (collection instanceof Map<?, ?> map) {
+                map.clear();
+            } else {
+                ((Collection<?>) collection).clear();
+            }
+        } catch (UnsupportedOperationException unmodifiable) {
+            // Refusing is as right as returning a copy.
+        }
+    }
+}

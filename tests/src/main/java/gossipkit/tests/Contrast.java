@@ -1,0 +1,79 @@
+package gossipkit.tests;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Prints two values that differ so that a reader sees the difference. */
+public final class Contrast {
+
+    /** Of larger collections only the elements that differ are printed: a report would cut them off. */
+    private static final int WHOLE_MAX = 10;
+
+    private static final Pattern PLAIN = Pattern.compile("[\\w.:-]+");
+
+    private Contrast() {}
+
+    /** @param what what is compared, put before what is expected */
+    public static RuleBroken broken(String rule, String what, Object expected, Object found) {
+        String demanded = text(expected, found);
+        String shown = text(found, expected);
+        if (demanded.equals(shown)) {
+            demanded += " (" + typeOf(expected) + ")";
+            shown += " (" + typeOf(found) + ")";
+        }
+        return new RuleBroken(rule, what + ": " + demanded, shown);
+    }
+
+    private static String typeOf(Object value) {
+        return value == null ? "no object" : value.getClass().getSimpleName();
+    }
+
+    /** The first value. If either is a large collection: only what the first has and the second lacks. */
+    public static String text(Object value, Object other) {
+        if (!(value instanceof Collection<?> || value instanceof Map<?, ?>)) {
+            return String.valueOf(value);
+        }
+        List<String> all = elements(value);
+        List<String> others = elements(other);
+        if (Math.max(all.size(), others.size()) <= WHOLE_MAX) {
+            return enclosed(value, all);
+        }
+        List<String> own = new ArrayList<>(all);
+        others.forEach(own::remove);
+        if (own.isEmpty() && all.size() == others.size() && !all.equals(others)) {
+            int place = Arrays.mismatch(all.toArray(), others.toArray());
+            return all.get(place) + " at index " + place;
+        }
+        int rest = all.size() - own.size();
+        return enclosed(value, own) + (rest == 0 ? "" : " and the " + rest + " that both have");
+    }
+
+    private static String enclosed(Object collection, List<String> elements) {
+        String joined = String.join(", ", elements);
+        return collection instanceof Map<?, ?> ? "{" + joined + "}" : "[" + joined + "]";
+    }
+
+    /** Those of a set are sorted: many sets have another order each time Java starts. */
+    private static List<String> elements(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return map.entrySet().stream()
+                    .map(entry -> element(entry.getKey()) + "=" + element(entry.getValue()))
+                    .toList();
+        }
+        Stream<String> texts = value instanceof Collection<?> all ? all.stream().map(Contrast::element) : Stream.of();
+        return (value instanceof Set<?> ? texts.sorted() : texts).toList();
+    }
+
+    /** A text gets quotes if it could be overlooked, or taken for two elements or for null. */
+    public static String element(Object element) {
+        return element instanceof String text && (!PLAIN.matcher(text).matches() || text.equals("null"))
+                ? '"' + text + '"'
+                : String.valueOf(element);
+    }
+}

@@ -1,0 +1,142 @@
+package gossipkit.tests;
+
+import gossipkit.sim.ProtocolCrash;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Gets what a lab's model finds in one run, and decides whether the check fails. The model watches all rules, and says
+ * to which task each finding belongs. Only the findings of the check's own task count, so one mistake fails one item.
+ */
+public final class Referee {
+
+    private static final Pattern TODO = Pattern.compile("TODO (\\d{1,2})\\b");
+
+    private final IntPredicate tasks;
+    private final Set<String> rules;
+    private final int gap;
+    private final Set<Integer> blamed = new HashSet<>();
+    private RuleBroken thrown;
+    private int playing;
+    private boolean looks = true;
+
+    /**
+     * @param tasks whose findings count
+     * @param gap the model looks at the views after every so many steps
+     */
+    Referee(IntPredicate tasks, int gap) {
+        this(tasks, Set.of(), gap);
+    }
+
+    private Referee(IntPredicate tasks, Set<String> rules, int gap) {
+        this.tasks = tasks;
+        this.rules = rules;
+        this.gap = gap;
+    }
+
+    /** One for which those rules count, whatever their tasks are. No other finding ends the run. */
+    public static Referee ofRules(String... rules) {
+        return new Referee(null, Set.of(rules), 1);
+    }
+
+    /** Whether it was made for that rule. */
+    public boolean isFor(String rule) {
+        return rules.contains(rule);
+    }
+
+    /** Whether {@link #stop} ends a run. */
+    public boolean endsRuns() {
+        return tasks != null;
+    }
+
+    /** Plays the steps in order. */
+    public <S> void play(List<S> steps, Consumer<S> player) {
+        for (int done = 1; done <= steps.size(); done++) {
+            looks = done % gap == 0 || done == steps.size();
+            player.accept(steps.get(done - 1));
+        }
+    }
+
+    /** Whether the model is to look at the views after this step. It always does after the last one. */
+    public boolean looks() {
+        return looks;
+    }
+
+    /** The next calls belong to that task: it is blamed if one of them throws. */
+    public void begins(int task) {
+        playing = task;
+    }
+
+    /** Reports a mistake after which the model still knows what the class holds. The run goes on, unless it counts. */
+    public void note(int task, RuleBroken broken) {
+        if (endsRuns() ? tasks.test(task) : isFor(broken.rule())) {
+            thrown = broken;
+            throw broken;
+        }
+        blamed.add(task);
+    }
+
+    /** Reports a mistake that ends the run: whatever went wrong later could be a consequence of it. */
+    public void stop(int task, RuleBroken broken) {
+        note(task, broken);
+        if (endsRuns()) {
+            throw new Stopped();
+        }
+    }
+
+    /** As {@link #note}, if the two differ. */
+    public void noteUnlessEqual(int task, String rule, String what, Object expected, Object found) {
+        if (!expected.equals(found)) {
+            note(task, Contrast.broken(rule, what, expected, found));
+        }
+    }
+
+    /** As {@link #stop}, if the two differ. */
+    public void stopUnlessEqual(int task, String rule, String what, Object expected, Object found) {
+        if (!expected.equals(found)) {
+            stop(task, Contrast.broken(rule, what, expected, found));
+        }
+    }
+
+    /** Plays a run, and returns the tasks that it blames. It throws instead if one of them counts. */
+    Set<Integer> watch(Consumer<Referee> run) {
+        try {
+            run.accept(this);
+        } catch (Stopped stopped) {
+            return blamed;
+        } catch (RuntimeException | AssertionError | StackOverflowError failure) {
+            List<Integer> stopped = tasksStoppedBy(failure);
+            if (failure == thrown || stopped.stream().anyMatch(tasks::test)) {
+                throw failure;
+            }
+            blamed.addAll(stopped);
+        }
+        return blamed;
+    }
+
+    /** A TODO stops its own task, and the current one unless that comes earlier. */
+    private List<Integer> tasksStoppedBy(Throwable failure) {
+        Throwable cause = failure instanceof ProtocolCrash ? failure.getCause() : failure;
+        Matcher todo =
+                TODO.matcher(cause instanceof UnsupportedOperationException ? String.valueOf(cause.getMessage()) : "");
+        if (!todo.find()) {
+            return List.of(playing);
+        }
+        int unwritten = Integer.parseInt(todo.group(1));
+        return List.of(unwritten, Math.max(unwritten, playing));
+    }
+
+    private static final class Stopped extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        Stopped() {
+            super(null, null, false, false);
+        }
+    }
+}

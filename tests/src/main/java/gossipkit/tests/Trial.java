@@ -1,0 +1,86 @@
+package gossipkit.tests;
+
+import gossipkit.sim.ProtocolCrash;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+
+/**
+ * A history that is ready to be played, as often as it takes to say whose fault a failure is.
+ *
+ * <p>Looking at the views after each step shows at once where the class goes wrong. But it costs calls, and it hides the
+ * mistakes of a class that tidies up whenever somebody looks. So most runs look less often, and a run that finds
+ * something is played again with a look after each step.
+ *
+ * @param key equal for trials that are the same, see {@link SharedRuns}
+ * @param size the number of its steps, or more if they are costly
+ * @param run plays it with new objects, and tells the referee what the model finds
+ * @param basics throws if the class cannot do the simplest thing. Each run of such a class ends at a mistake of the
+ *     first task, and without this it would pass the checks of all others
+ */
+public record Trial(Object key, int size, Consumer<Referee> run, Runnable basics) {
+
+    /** A trial of more than this size looks seldom, and is played once. */
+    public static final int LARGE = 100;
+
+    /** How many histories a check needs that calls {@link #demandRobustness}. */
+    public static final int CARELESS_TRIES = 6;
+
+    private static final int SHORT = 12;
+    private static final int ALWAYS = 1;
+    private static final int SELDOM = 16;
+    private static final int AT_THE_END = Integer.MAX_VALUE;
+    private static final List<Integer> GAPS = List.of(ALWAYS, 3, ALWAYS, AT_THE_END);
+    private static final IntPredicate NO_TASK = task -> false;
+
+    /** Fails if the model blames that task. */
+    public void demandTask(int task) {
+        SharedRuns.judge(task, key, () -> {
+            Set<Integer> blamed = blamedBesides(other -> other == task);
+            if (!blamed.isEmpty()) {
+                basics.run();
+            }
+            return blamed;
+        });
+    }
+
+    /** A short history is played both ways, so that every failure can be shrunk. */
+    private Set<Integer> blamedBesides(IntPredicate counts) {
+        int gap = size <= SHORT ? AT_THE_END : size > LARGE ? SELDOM : GAPS.get(size % GAPS.size());
+        if (size > SHORT && gap != ALWAYS && passes(gap)) {
+            return Set.of();
+        }
+        Set<Integer> blamed = new Referee(counts, ALWAYS).watch(run);
+        return blamed.isEmpty() && gap != ALWAYS ? new Referee(counts, gap).watch(run) : blamed;
+    }
+
+    private boolean passes(int gap) {
+        return new Referee(NO_TASK, gap).watch(run).isEmpty();
+    }
+
+    /**
+     * Rules R1 and R2 of most labs. Fails if the class passes with a careful caller, but not with one that also makes
+     * calls with null, and keeps or empties the collections that it gets.
+     */
+    public void demandRobustness() {
+        CarelessCaller caller = new CarelessCaller();
+        if (!caller.acting(Set.of(), () -> passes(ALWAYS))) {
+            basics.run();
+        } else if (!caller.acting(Set.of(CarelessCaller.Habit.values()), () -> passes(ALWAYS))) {
+            for (CarelessCaller.Habit habit : CarelessCaller.Habit.values()) {
+                try {
+                    caller.acting(Set.of(habit), () -> new Referee(task -> true, ALWAYS).watch(run));
+                } catch (RuleBroken broken) {
+                    throw habit.explaining(broken);
+                } catch (ProtocolCrash crash) {
+                    // A simulated cluster takes whatever comes out of a call for a crash of the member.
+                    if (crash.getCause() instanceof RuleBroken broken) {
+                        throw broken;
+                    }
+                    throw crash;
+                }
+            }
+        }
+    }
+}
