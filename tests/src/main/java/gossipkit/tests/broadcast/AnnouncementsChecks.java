@@ -79,9 +79,9 @@ public class AnnouncementsChecks {
     }
 
     @Property(tries = Scripts.TRIES)
-    @Check(rules = {"B3", "A1", "A2"})
+    @Check(rules = {"B3", "A1", "A2", "R1"})
     void anyHistoryOfAnnouncements(@ForAll("histories") List<Input> inputs) {
-        History.demand(BroadcastSettings.defaults(), inputs, "B3", "A1", "A2");
+        History.trial(BroadcastSettings.defaults(), inputs).demandTask(3);
     }
 
     @Provide

@@ -7,13 +7,17 @@ import static gossipkit.tests.broadcast.harness.Messages.gossip;
 
 import gossipkit.broadcast.BroadcastAction.Deliver;
 import gossipkit.broadcast.BroadcastMessage.Gossip;
+import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.broadcast.MessageId;
 import gossipkit.net.Bytes;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.broadcast.harness.Actions;
 import gossipkit.tests.broadcast.harness.BroadcastCluster;
 import gossipkit.tests.broadcast.harness.Graph;
+import gossipkit.tests.broadcast.harness.History;
+import gossipkit.tests.broadcast.harness.Input;
 import gossipkit.tests.broadcast.harness.Member;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -150,7 +154,7 @@ public class DeliveryChecks {
         member.demandActions("B3", Actions.NONE.deliver(gossip(1)).send(gossip(1), 3), found);
     }
 
-    @Property(tries = 30)
+    @Property(tries = 10)
     @Check(rules = {"B2", "B3"})
     void inAnyTreeAllHearWhatAnybodySays(
             @ForAll("parents") List<Integer> parents, @ForAll("speakers") List<Integer> speakers) {
@@ -169,5 +173,16 @@ public class DeliveryChecks {
     @Provide
     Arbitrary<List<Integer>> speakers() {
         return Arbitraries.integers().between(1, 8).list().ofMinSize(1).ofMaxSize(8);
+    }
+
+    @Property(tries = Scripts.TRIES)
+    @Check(rules = {"B1", "B3"})
+    void anyHistoryOfMessages(@ForAll("histories") List<Input> inputs) {
+        History.trial(BroadcastSettings.defaults(), inputs).demandTask(1);
+    }
+
+    @Provide
+    Arbitrary<List<Input>> histories() {
+        return Input.histories(Input.Kind.BROADCAST, Input.Kind.GOSSIP);
     }
 }

@@ -70,7 +70,7 @@ public class MemoryChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = "M1")
     void anyHistoryWithLittleMemory(@ForAll("histories") List<Input> inputs) {
-        History.demand(TWO, inputs, "M1");
+        History.trial(TWO, inputs).demandTask(6);
     }
 
     @Provide

@@ -11,6 +11,7 @@ import gossipkit.net.Address;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
+import gossipkit.tests.Trial;
 import gossipkit.tests.broadcast.harness.Actions;
 import gossipkit.tests.broadcast.harness.History;
 import gossipkit.tests.broadcast.harness.Input;
@@ -144,12 +145,23 @@ public class PeersChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = {"P1", "P2", "P3"})
     void anyHistoryOfPeers(@ForAll("histories") List<Input> inputs) {
-        History.demand(SETTINGS, inputs, "P1", "P2", "P3");
+        History.trial(SETTINGS, inputs).demandTask(5);
     }
 
     @Provide
     Arbitrary<List<Input>> histories() {
         return Input.histories(
                 Kind.UP, Kind.DOWN, Kind.GOSSIP, Kind.PRUNE, Kind.PASS, Kind.I_HAVE, Kind.GRAFT, Kind.BROADCAST);
+    }
+
+    @Property(tries = Trial.CARELESS_TRIES)
+    @Check(rules = {"R1", "R2"})
+    void anyCarelessCaller(@ForAll("mixed") List<Input> steps) {
+        History.trial(SETTINGS, steps).demandRobustness();
+    }
+
+    @Provide
+    Arbitrary<List<Input>> mixed() {
+        return Input.mixed();
     }
 }

@@ -147,7 +147,7 @@ public class RepairChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = {"G1", "G2", "G3", "G4"})
     void anyHistoryOfRepairs(@ForAll("histories") List<Input> inputs) {
-        History.demand(BroadcastSettings.defaults(), inputs, "G1", "G2", "G3", "G4");
+        History.trial(BroadcastSettings.defaults(), inputs).demandTask(4);
     }
 
     @Provide

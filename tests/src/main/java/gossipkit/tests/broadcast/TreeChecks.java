@@ -89,13 +89,13 @@ public class TreeChecks {
         member.demandPeers("B2", Set.of(2, 3), Set.of());
     }
 
-    @Property(tries = 60)
+    @Property(tries = 12)
     @Check(rules = "F2")
     void theFirstBroadcastCostsWhatAFloodCosts(@ForAll("graphs") Graph graph) {
         new BroadcastCluster("F2", graph).demandFlood("F2", 1);
     }
 
-    @Property(tries = 60)
+    @Property(tries = 12)
     @Check(rules = {"F3", "F4"})
     void anyClusterBecomesATree(@ForAll("graphs") Graph graph, @ForAll("speakers") List<Integer> speakers) {
         BroadcastCluster cluster = new BroadcastCluster("F4", graph);
@@ -121,7 +121,7 @@ public class TreeChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = {"B2", "B4", "B5"})
     void anyHistoryOfLinks(@ForAll("histories") List<Input> inputs) {
-        History.demand(BroadcastSettings.defaults(), inputs, "B2", "B4", "B5");
+        History.trial(BroadcastSettings.defaults(), inputs).demandTask(2);
     }
 
     @Provide

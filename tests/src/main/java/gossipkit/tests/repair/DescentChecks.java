@@ -11,6 +11,7 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
+import gossipkit.tests.repair.harness.History;
 import gossipkit.tests.repair.harness.Letter;
 import gossipkit.tests.repair.harness.Replicas;
 import gossipkit.tests.repair.harness.Step;
@@ -25,7 +26,6 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.constraints.IntRange;
 
 /** Task 3: from the root down to the buckets that differ. */
 @Checks("descent")
@@ -123,29 +123,13 @@ public class DescentChecks {
     }
 
     @Property(tries = Scripts.TRIES)
-    @Check(rules = "S2")
-    void anyNodesMayBeNamed(@ForAll("puts") List<Step> steps, @ForAll @IntRange(max = 15) int first) {
-        Replicas replicas = Replicas.begin(CONFIG, "S2");
-        steps.forEach(step -> replicas.put(step.replica(), step.key(), step.entry()));
-        for (Letter root : replicas.sync("a", "b")) {
-            for (Letter children : replicas.deliver(root)) {
-                replicas.deliver(from(Integer.toHexString(first), children));
-            }
-        }
-    }
-
-    /** The same without the nodes before that one. */
-    private static Letter from(String first, Letter letter) {
-        if (letter.message() instanceof Hashes all) {
-            Map<String, Bytes> some = new TreeMap<>(all.hashes());
-            some.keySet().removeIf(path -> path.compareTo(first) < 0);
-            return letter.saying(new Hashes(some));
-        }
-        return letter;
+    @Check(rules = {"T1", "T3", "S1", "S2"})
+    void anyHistory(@ForAll("histories") List<Step> steps) {
+        History.demand(3, steps);
     }
 
     @Provide
-    Arbitrary<List<Step>> puts() {
-        return Step.runs(10, List.of("a", "b"), Action.PUT);
+    Arbitrary<List<Step>> histories() {
+        return Step.runs(10, List.of("a", "b"), Action.PUT, Action.SYNC, Action.DELIVER);
     }
 }

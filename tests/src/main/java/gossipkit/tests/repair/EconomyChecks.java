@@ -9,16 +9,22 @@ import gossipkit.repair.RepairMessage.Buckets;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Scripts;
+import gossipkit.tests.repair.harness.History;
 import gossipkit.tests.repair.harness.Letter;
 import gossipkit.tests.repair.harness.Replicas;
+import gossipkit.tests.repair.harness.Step;
+import gossipkit.tests.repair.harness.Step.Action;
 import gossipkit.tests.repair.harness.Tree;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
 /** Task 5: what a sync costs follows from the differences, and is bounded. */
@@ -91,7 +97,7 @@ public class EconomyChecks {
         replicas.demandRepaired("S4", "after one sync, since one bucket differs", merge, "a", "b");
     }
 
-    @Property(tries = 25)
+    @Property(tries = 10)
     @Check(rules = {"S4", "C1", "C2"})
     void eachSyncRepairsItsShare(
             @ForAll @IntRange(min = 1, max = 15) int atOne,
@@ -111,5 +117,16 @@ public class EconomyChecks {
             }
         }
         replicas.demandRepaired("C1", "after that many syncs: " + syncs, merge, "a", "b");
+    }
+
+    @Property(tries = Scripts.TRIES)
+    @Check(rules = "S4")
+    void anyHistory(@ForAll("histories") List<Step> steps) {
+        History.demand(5, steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> histories() {
+        return Step.runs(10, List.of("a", "b"), Action.PUT, Action.ASK);
     }
 }

@@ -7,10 +7,10 @@ import gossipkit.repair.Entry;
 import gossipkit.repair.RepairConfig;
 import gossipkit.repair.RepairMessage.Buckets;
 import gossipkit.repair.RepairMessage.Entries;
-import gossipkit.tests.Awkward;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
+import gossipkit.tests.repair.harness.History;
 import gossipkit.tests.repair.harness.Replicas;
 import gossipkit.tests.repair.harness.Step;
 import gossipkit.tests.repair.harness.Step.Action;
@@ -23,7 +23,6 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.constraints.IntRange;
 
 /** Task 4: both replicas get what they lack. */
 @Checks("exchange")
@@ -120,18 +119,13 @@ public class ExchangeChecks {
     }
 
     @Property(tries = Scripts.TRIES)
-    @Check(rules = {"S3", "S5", "S6", "C1"})
-    void anySync(@ForAll("puts") List<Step> steps, @ForAll @IntRange(min = 1, max = 2) int depth) {
-        // The depth decides which side sends Buckets and which Entries: a large run needs both.
-        for (int levels : steps.size() > Awkward.MANY ? List.of(1, 2) : List.of(depth)) {
-            Replicas replicas = Replicas.begin(CONFIG.withDepth(levels), "S3", "S5", "S6");
-            steps.forEach(step -> replicas.put(step.replica(), step.key(), step.entry()));
-            demandRepairedByOneSync(replicas);
-        }
+    @Check(rules = {"S3", "S5", "S6"})
+    void anyHistory(@ForAll("histories") List<Step> steps) {
+        History.demand(4, steps);
     }
 
     @Provide
-    Arbitrary<List<Step>> puts() {
-        return Step.runs(12, List.of("a", "b"), Action.PUT);
+    Arbitrary<List<Step>> histories() {
+        return Step.runs(10, List.of("a", "b"), Action.PUT, Action.SHOW, Action.GIVE, Action.WHOLE_SYNC);
     }
 }

@@ -17,6 +17,8 @@ import gossipkit.repair.Replica;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
+import gossipkit.tests.Trial;
+import gossipkit.tests.repair.harness.History;
 import gossipkit.tests.repair.harness.Letter;
 import gossipkit.tests.repair.harness.Replicas;
 import gossipkit.tests.repair.harness.Step;
@@ -185,42 +187,25 @@ public class FaultsChecks {
     }
 
     @Property(tries = Scripts.TRIES)
-    @Check(rules = {"S7", "C3"})
-    void anyNetwork(@ForAll("steps") List<Step> steps, @ForAll @IntRange(min = 1, max = 2) int maxBranches) {
-        Replicas replicas = Replicas.begin(new RepairConfig(1, maxBranches), "S7", "C3");
-        List<Letter> underWay = new ArrayList<>();
-        for (Step step : steps) {
-            play(step, replicas, underWay);
-        }
-        demandRepairedByNextSyncs(replicas, "a", "b");
-        demandRepairedByNextSyncs(replicas, "b", "c");
-        demandRepairedByNextSyncs(replicas, "c", "a");
-    }
-
-    private static void play(Step step, Replicas replicas, List<Letter> underWay) {
-        if (step.action() == Action.PUT) {
-            replicas.put(step.replica(), step.key(), step.entry());
-        } else if (step.action() == Action.SYNC) {
-            underWay.addAll(replicas.sync(step.replica(), step.peer()));
-        } else if (!underWay.isEmpty()) {
-            Letter letter = step.chosenFrom(underWay);
-            switch (step.action()) {
-                case REPEAT -> underWay.addAll(replicas.deliverCopy(letter));
-                case DELIVER -> {
-                    underWay.remove(letter);
-                    underWay.addAll(replicas.deliver(letter));
-                }
-                default -> {
-                    underWay.remove(letter);
-                    replicas.lose(letter);
-                }
-            }
-        }
+    @Check(rules = {"T4", "S7"})
+    void anyHistory(@ForAll("histories") List<Step> steps) {
+        History.demand(6, steps);
     }
 
     @Provide
-    Arbitrary<List<Step>> steps() {
+    Arbitrary<List<Step>> histories() {
         return Step.runs(
-                40, List.of("a", "b", "c"), Action.PUT, Action.SYNC, Action.DELIVER, Action.REPEAT, Action.LOSE);
+                20, List.of("a", "b", "c"), Action.PUT, Action.SYNC, Action.DELIVER, Action.REPEAT, Action.LOSE);
+    }
+
+    @Property(tries = Trial.CARELESS_TRIES)
+    @Check(rules = {"R1", "R2"})
+    void anyCarelessCaller(@ForAll("mixed") List<Step> steps) {
+        History.trial(6, steps).demandRobustness();
+    }
+
+    @Provide
+    Arbitrary<List<Step>> mixed() {
+        return Step.mixed();
     }
 }

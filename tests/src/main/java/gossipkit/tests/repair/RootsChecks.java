@@ -5,11 +5,11 @@ import static gossipkit.tests.Demands.demandEqual;
 import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
 import gossipkit.repair.RepairConfig;
-import gossipkit.tests.Awkward;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
+import gossipkit.tests.repair.harness.History;
 import gossipkit.tests.repair.harness.Pairs;
 import gossipkit.tests.repair.harness.Pairs.Pair;
 import gossipkit.tests.repair.harness.Replicas;
@@ -17,7 +17,6 @@ import gossipkit.tests.repair.harness.Step;
 import gossipkit.tests.repair.harness.Step.Action;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -95,30 +94,7 @@ public class RootsChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = {"T2", "T4"})
     void anyPutsAtTwoReplicas(@ForAll("puts") List<Step> steps) {
-        Replicas replicas = Replicas.begin(CONFIG);
-        // A class may compute the whole tree in each call: so of a large run, only the end is watched.
-        int unwatched = Math.max(0, steps.size() - Awkward.SIZES.get(0));
-        steps.subList(0, unwatched).forEach(step -> replicas.put(step.replica(), step.key(), step.entry()));
-        for (Step step : steps.subList(unwatched, steps.size())) {
-            Bytes before = replicas.root(step.replica());
-            Map<String, Entry> held = replicas.entries(step.replica());
-            replicas.put(step.replica(), step.key(), step.entry());
-            if (held.equals(replicas.entries(step.replica()))) {
-                demandEqual("T4", "root() as before, since nothing has changed", before, replicas.root(step.replica()));
-            } else if (before.equals(replicas.root(step.replica()))) {
-                throw new RuleBroken(
-                        "T4", "another root() than before, since " + step.key() + " is new", before.toString());
-            }
-        }
-        if (replicas.entries("a").equals(replicas.entries("b"))) {
-            demandEqualRoots("T2", replicas);
-        } else {
-            demandOtherRoots("T2", replicas);
-        }
-        new TreeMap<>(replicas.entries("a")).descendingMap().forEach((key, entry) -> replicas.put("c", key, entry));
-        if (replicas.entries("a").equals(replicas.entries("c"))) {
-            demandEqual("T2", "root of c, as that of a", replicas.root("a"), replicas.root("c"));
-        }
+        History.demand(2, steps);
     }
 
     @Provide

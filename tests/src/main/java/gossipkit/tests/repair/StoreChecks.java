@@ -11,10 +11,10 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
+import gossipkit.tests.repair.harness.History;
 import gossipkit.tests.repair.harness.Replicas;
 import gossipkit.tests.repair.harness.Step;
 import gossipkit.tests.repair.harness.Step.Action;
-import gossipkit.tests.repair.harness.Tree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,17 +109,9 @@ public class StoreChecks {
     }
 
     @Property(tries = Scripts.TRIES)
-    @Check(rules = {"M1", "M2"})
+    @Check(rules = {"M1", "M2", "M3"})
     void anyPuts(@ForAll("puts") List<Step> steps) {
-        Replicas replicas = Replicas.begin(CONFIG);
-        Map<String, Entry> expected = new TreeMap<>();
-        for (Step step : steps) {
-            Entry entry = step.entry();
-            replicas.put("a", step.key(), entry);
-            expected.putAll(Tree.merged(expected, Map.of(step.key(), entry)));
-            boolean deletion = expected.get(step.key()).value().isEmpty();
-            demandHeld(deletion ? "M2" : "M1", replicas, expected);
-        }
+        History.demand(1, steps);
     }
 
     @Provide

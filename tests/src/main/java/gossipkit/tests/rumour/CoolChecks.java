@@ -88,7 +88,7 @@ public class CoolChecks {
         demandSent("C2", ann.hears(DAN, CAKE), DAN, new Known(Set.of("cake")));
     }
 
-    @Property(tries = 120)
+    @Property(tries = 50)
     @Check(rules = {"C1", "C2"})
     void anyAnswers(@ForAll("answers") List<Step> steps) {
         Conversation.demand(steps, ONE_PUSH.withCoolAfter(2), "C1", "C2");

@@ -1,5 +1,6 @@
 package gossipkit.tests.rumour;
 
+import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.rumour.harness.Demands.demandDelivered;
 import static gossipkit.tests.rumour.harness.Values.BOB;
@@ -20,7 +21,9 @@ import gossipkit.tests.rumour.harness.Step.Kind;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -35,6 +38,13 @@ public class ExpireChecks {
     private static final Rumour BUS = rumour("bus", Duration.ofMillis(3_500));
 
     private static final Rumour SALE = rumour("sale", Duration.ofMillis(5_500));
+
+    private static final int FEW_ROUNDS = 3;
+    private static final int ROUND_TICKS = 2;
+    private static final int RUMOURS_OF_A_ROUND = 4;
+
+    /** A class may free its memory so much later. */
+    private static final int TICKS_TO_TIDY_UP = 61;
 
     @Example
     @Check(rules = "E2")
@@ -82,7 +92,46 @@ public class ExpireChecks {
         demandEqual("E2", "hot()", Set.of("soup"), ann.hot());
     }
 
-    @Property(tries = 120)
+    /** Each round has the same calls, so a member that keeps nothing of what is over is as large after each. */
+    @Example
+    @Check(rules = "E2")
+    void nothingIsKeptOfWhatIsOver() {
+        Member ann = Member.start(RumourSettings.defaults().withCoolAfter(2));
+        OptionalLong few = heldAfter(ann, 0, FEW_ROUNDS);
+        OptionalLong many = heldAfter(ann, FEW_ROUNDS * ROUND_TICKS + TICKS_TO_TIDY_UP, 9 * FEW_ROUNDS);
+        if (few.isPresent() && many.isPresent()) {
+            int more = 9 * FEW_ROUNDS * RUMOURS_OF_A_ROUND;
+            demand(
+                    "E2",
+                    many.getAsLong() - few.getAsLong() < 9 * FEW_ROUNDS,
+                    "about " + few.getAsLong() + " objects in ann, as before " + more + " more rumours came and ended",
+                    many.getAsLong());
+        }
+    }
+
+    /** In each round rumours come in every way, some cool, all end, and others still speak of them. */
+    private static OptionalLong heldAfter(Member ann, int firstSecond, int rounds) {
+        for (int round = 0; round < rounds; round++) {
+            int second = firstSecond + round * ROUND_TICKS;
+            Rumour[] news = IntStream.range(0, RUMOURS_OF_A_ROUND)
+                    .mapToObj(number ->
+                            rumour("news" + second + "." + number, Duration.ofMillis(second * 1_000L + 1_500)))
+                    .toArray(Rumour[]::new);
+            demandDelivered("E2", ann.publish(news[0]), news[0]);
+            ann.hears(BOB, news[0], news[1], news[2]);
+            ann.learnsKnown(CAT, news[0], news[1]);
+            ann.learnsKnown(BOB, news[0]);
+            ann.isAsked(CAT, news[2]);
+            IntStream.range(0, ROUND_TICKS).forEach(tick -> ann.tick(List.of(BOB, CAT)));
+            ann.hears(CAT, news[1], news[3]);
+            ann.learnsKnown(BOB, news[2], news[3]);
+        }
+        IntStream.range(0, TICKS_TO_TIDY_UP).forEach(tick -> ann.tick(List.of(BOB, CAT)));
+        demandEqual("E2", "held()", Set.of(), ann.held());
+        return ann.heldObjects();
+    }
+
+    @Property(tries = 50)
     @Check(rules = {"E1", "E2"})
     void anyEnds(@ForAll("ends") List<Step> steps) {
         Conversation.demand(steps, RumourSettings.defaults().withFanout(1).withPullEvery(2), "E1", "E2");

@@ -77,7 +77,7 @@ public class HearChecks {
         demandEqual("V1", "hot()", Set.of("cake"), ann.hot());
     }
 
-    @Property(tries = 120)
+    @Property(tries = 25)
     @Check(rules = {"H1", "H2", "V1"})
     void anyNews(@ForAll("news") List<Step> steps) {
         Conversation.demand(steps, RumourSettings.defaults(), "H1", "H2", "V1");

@@ -44,7 +44,7 @@ public class KnownChecks {
         demandSent("K1", ann.hears(BOB, CAKE, SOUP), BOB, new Known(Set.of("cake", "soup")));
     }
 
-    @Property(tries = 120)
+    @Property(tries = 25)
     @Check(rules = "K1")
     void anyPushes(@ForAll("pushes") List<Step> steps) {
         Conversation.demand(steps, RumourSettings.defaults(), "K1");

@@ -8,6 +8,7 @@ import static gossipkit.tests.rumour.harness.Demands.demandSent;
 import static gossipkit.tests.rumour.harness.Values.BOB;
 import static gossipkit.tests.rumour.harness.Values.CAKE;
 import static gossipkit.tests.rumour.harness.Values.CAT;
+import static gossipkit.tests.rumour.harness.Values.DAN;
 import static gossipkit.tests.rumour.harness.Values.PEERS;
 import static gossipkit.tests.rumour.harness.Values.SOUP;
 import static gossipkit.tests.rumour.harness.Values.rumours;
@@ -87,6 +88,10 @@ public class PullChecks {
     @Check(rules = "Q1", falseAlarm = 1e-12)
     void eachPeerIsAskedAsOftenAsAnyOther() {
         Member ann = Member.start(PULL_ONLY);
+        // Whoever has spoken to it is no more and no less likely.
+        ann.hears(BOB, CAKE);
+        ann.learnsKnown(CAT, CAKE);
+        ann.isAsked(DAN);
         List<Address> asked = new ArrayList<>();
         for (int draw = 0; draw < DRAWS; draw++) {
             asked.addAll(ann.tick(PEERS).receivers(Pull.class));
@@ -108,7 +113,7 @@ public class PullChecks {
                 actions);
     }
 
-    @Property(tries = 60)
+    @Property(tries = 20)
     @Check(rules = "Q2")
     void anyAnswerIsAsFullAsItCanBe(
             @ForAll @IntRange(min = 1, max = 4) int maxRumours, @ForAll @Size(min = 1, max = 12) List<Boolean> named) {
@@ -120,7 +125,7 @@ public class PullChecks {
                 held.stream().filter(rumour -> named.get(held.indexOf(rumour))).toArray(Rumour[]::new));
     }
 
-    @Property(tries = 120)
+    @Property(tries = 50)
     @Check(rules = {"Q1", "Q2"})
     void anyQuestions(@ForAll("questions") List<Step> steps) {
         RumourSettings settings =

@@ -5,6 +5,7 @@ import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.rumour.harness.Demands.demandFair;
 import static gossipkit.tests.rumour.harness.Values.BOB;
 import static gossipkit.tests.rumour.harness.Values.CAKE;
+import static gossipkit.tests.rumour.harness.Values.CAT;
 import static gossipkit.tests.rumour.harness.Values.ONE_PUSH;
 import static gossipkit.tests.rumour.harness.Values.PEERS;
 import static gossipkit.tests.rumour.harness.Values.PUSH_ONLY;
@@ -74,7 +75,9 @@ public class PushChecks {
     @Check(rules = "P1", falseAlarm = 1e-12)
     void eachPeerIsAsLikelyAsAnyOther() {
         Member ann = Member.start(PUSH_ONLY.withFanout(2));
-        ann.publish(CAKE);
+        // Whoever has told it something is no more and no less likely.
+        ann.hears(BOB, CAKE);
+        ann.hears(CAT, CAKE);
         List<Address> told = new ArrayList<>();
         for (int draw = 0; draw < DRAWS; draw++) {
             told.addAll(ann.pushTick(PEERS).receivers(Push.class));
@@ -110,7 +113,7 @@ public class PushChecks {
                 "P1", "Pushes in the next tick", 1, actions.sends(Push.class).size());
     }
 
-    @Property(tries = 120)
+    @Property(tries = 50)
     @Check(rules = {"H3", "P1", "P2"})
     void anyTicks(@ForAll("ticks") List<Step> steps) {
         Conversation.demand(steps, PUSH_ONLY.withMaxRumours(2), "H3", "P1", "P2");

@@ -22,15 +22,22 @@ import gossipkit.sim.ProtocolCrash;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Trial;
 import gossipkit.tests.rumour.harness.Actions;
+import gossipkit.tests.rumour.harness.Conversation;
 import gossipkit.tests.rumour.harness.Member;
+import gossipkit.tests.rumour.harness.Step;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 
 /** Task 7: the same calls give the same run, and nobody outside can change a member. */
 @Checks("replay")
@@ -134,5 +141,16 @@ public class ReplayChecks {
             throw crash;
         }
         throw new RuleBroken("R1", what + " to throw a NullPointerException", "no exception");
+    }
+
+    @Property(tries = Trial.CARELESS_TRIES)
+    @Check(rules = {"R1", "R2"})
+    void anyCarelessCaller(@ForAll("mixed") List<Step> steps) {
+        Conversation.trial(steps, RumourSettings.defaults().withCoolAfter(2)).demandRobustness();
+    }
+
+    @Provide
+    Arbitrary<List<Step>> mixed() {
+        return Step.mixed();
     }
 }

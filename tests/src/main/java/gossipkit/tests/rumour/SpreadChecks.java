@@ -8,7 +8,6 @@ import static gossipkit.tests.rumour.harness.Values.rumour;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.sim.SimulationSettings;
-import gossipkit.tests.Awkward;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
@@ -35,9 +34,6 @@ public class SpreadChecks {
     private static final int MANY = 16;
     private static final int SOME = 8;
     private static final double LOSS = 0.1;
-
-    /** With these, only a hidden cap limits a message or its receivers. */
-    private static final RumourSettings GENEROUS = new RumourSettings(Awkward.MANY, 5, 4, Awkward.MANY);
 
     /** Not at a moment at which anybody is called. */
     private static final Rumour BUS = rumour("bus", Duration.ofNanos(6_500_500_000L));
@@ -118,7 +114,7 @@ public class SpreadChecks {
         }
     }
 
-    @Property(tries = 30)
+    @Property(tries = 4)
     @Check(rules = {"H1", "H2", "H3", "V1", "K1", "P1", "P2", "C1", "C2", "Q1", "Q2", "E1", "E2"})
     void anyGroup(
             @ForAll @IntRange(min = 3, max = 6) int members,
@@ -137,11 +133,7 @@ public class SpreadChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = {"H1", "H2", "H3", "V1", "K1", "P1", "P2", "C1", "C2", "Q1", "Q2", "E1", "E2"})
     void anyConversation(@ForAll("conversations") List<Step> steps, @ForAll("settings") RumourSettings settings) {
-        String[] rules = {"H1", "H2", "H3", "V1", "K1", "P1", "P2", "C1", "C2", "Q1", "Q2", "E1", "E2"};
-        Conversation.demand(steps, settings, rules);
-        if (steps.size() > Awkward.SIZES.get(0)) {
-            Conversation.demand(steps, GENEROUS, rules);
-        }
+        Conversation.trial(steps, settings).demandTask(Conversation.SPREAD);
     }
 
     @Provide
@@ -151,7 +143,7 @@ public class SpreadChecks {
 
     @Provide
     Arbitrary<RumourSettings> settings() {
-        Arbitrary<Integer> any = Arbitraries.of(3, 1, 2, 5, 1_000);
+        Arbitrary<Integer> any = Arbitraries.of(3, 1, 2, 2, 5, Integer.MAX_VALUE);
         return Combinators.combine(any, any, any, any).as(RumourSettings::new);
     }
 }

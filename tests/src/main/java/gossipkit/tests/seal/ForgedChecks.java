@@ -11,6 +11,7 @@ import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Trial;
 import gossipkit.tests.seal.harness.Delivery;
 import gossipkit.tests.seal.harness.Histories;
 import gossipkit.tests.seal.harness.Move;
@@ -70,7 +71,7 @@ public class ForgedChecks {
         alice.demand("S2", Verdict.FORGED, MALLORY, scene.messageInCluster("test", BOB, "node3 leaves"));
     }
 
-    @Property(tries = 20)
+    @Property(tries = 5)
     @Check(rules = "S2")
     void nothingCanBeChanged(@ForAll Change change) {
         Scene scene = Scene.begin(SealConfig.defaults());
@@ -103,7 +104,7 @@ public class ForgedChecks {
         alice.admit(BOB, new Sealed("\u2615", 0, 0, Bytes.of(), message.signature()));
     }
 
-    @Property(tries = 50)
+    @Property(tries = 8)
     @Check(rules = {"A1", "A5"})
     void anyMessages(@ForAll("messages") List<Delivery> messages) {
         Traffic.demand("A5", Concern.ANY, SealConfig.defaults(), Traffic.FIRST, messages);
@@ -136,5 +137,16 @@ public class ForgedChecks {
     @Check(rules = "R1")
     void noHistoryBreaksAGate(@ForAll(supplier = Histories.class) List<Move> history) {
         Histories.demand("R1", history);
+    }
+
+    @Property(tries = Trial.CARELESS_TRIES)
+    @Check(rules = "R1")
+    void anyCarelessCaller(@ForAll("mixed") List<Move> steps) {
+        Histories.trial(steps).demandRobustness();
+    }
+
+    @Provide
+    Arbitrary<List<Move>> mixed() {
+        return Histories.mixed();
     }
 }

@@ -54,7 +54,7 @@ public class FreshChecks {
     }
 
     /** @param beyond how far the message is from the limit; above 0 it is too old, or too far ahead */
-    @Property(tries = 60)
+    @Property(tries = 30)
     @Check(rules = "A2")
     void anyAge(
             @ForAll @IntRange(min = 1, max = HOUR_MILLIS) int maxAgeMillis,

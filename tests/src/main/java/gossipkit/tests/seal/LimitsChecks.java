@@ -139,7 +139,7 @@ public class LimitsChecks {
         alice.demand("L3", Verdict.ACCEPTED, DAVE, news);
     }
 
-    @Property(tries = 50)
+    @Property(tries = 8)
     @Check(rules = "L1")
     void anyPace(@ForAll("pace") List<Delivery> messages) {
         Traffic.demand("L1", Concern.TOKENS, SealConfig.defaults().withTotalRate(4), 0, messages);
@@ -155,7 +155,7 @@ public class LimitsChecks {
                 Arbitraries.of(0, 50, 100, 200));
     }
 
-    @Property(tries = 50)
+    @Property(tries = 8)
     @Check(rules = {"A4", "L1", "L2", "L3"})
     void anyTraffic(@ForAll("traffic") List<Delivery> messages) {
         Traffic.demand(

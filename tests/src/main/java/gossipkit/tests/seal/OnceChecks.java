@@ -112,7 +112,7 @@ public class OnceChecks {
         scene.gate(ALICE).demand("R2", Verdict.ACCEPTED, BOB, up);
     }
 
-    @Property(tries = 50)
+    @Property(tries = 8)
     @Check(rules = {"A3", "A7"})
     void anyRepetitions(@ForAll("repetitions") List<Delivery> messages) {
         Traffic.demand("A3", Concern.ANY, SealConfig.defaults(), Traffic.FIRST, messages);

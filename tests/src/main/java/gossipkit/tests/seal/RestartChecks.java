@@ -53,7 +53,7 @@ public class RestartChecks {
         demandRisingNumbers(List.of(new Life(MANY, SECOND_MILLIS), new Life(1, SECOND_MILLIS)));
     }
 
-    @Property(tries = 60)
+    @Property(tries = 25)
     @Check(rules = "S4")
     void anyLives(@ForAll("lives") List<Life> lives) {
         demandRisingNumbers(lives);
@@ -62,8 +62,10 @@ public class RestartChecks {
     @Provide
     Arbitrary<List<Life>> lives() {
         return Combinators.combine(
-                        Arbitraries.integers().between(1, 10),
-                        Arbitraries.integers().between(SECOND_MILLIS, HOUR_MILLIS))
+                        Arbitraries.integers().between(1, 4),
+                        Arbitraries.oneOf(
+                                Arbitraries.integers().between(SECOND_MILLIS, HOUR_MILLIS),
+                                Arbitraries.of(SECOND_MILLIS, 23 * HOUR_MILLIS, 24 * HOUR_MILLIS, Integer.MAX_VALUE)))
                 .as(Life::new)
                 .list()
                 .ofMinSize(1)

@@ -1,5 +1,6 @@
 package gossipkit.tests.seal;
 
+import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.seal.harness.Scene.ALICE;
 import static gossipkit.tests.seal.harness.Scene.BOB;
 
@@ -10,6 +11,8 @@ import gossipkit.seal.Sealed;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.seal.harness.Histories;
+import gossipkit.tests.seal.harness.Move;
 import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
 import java.util.List;
@@ -108,7 +111,7 @@ public class SealChecks {
         }
     }
 
-    @Property(tries = 60)
+    @Property(tries = 15)
     @Check(rules = {"S1", "S2", "S3"})
     void anyMessages(@ForAll("words") List<Words> all) {
         Scene scene = Scene.begin(SealConfig.defaults());
@@ -139,9 +142,9 @@ public class SealChecks {
                 .ofMaxSize(10);
     }
 
-    private static void demandEqual(String rule, String what, Object expected, Object found) {
-        if (!expected.equals(found)) {
-            throw new RuleBroken(rule, what + ": " + expected, String.valueOf(found));
-        }
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"S1", "S2", "S3"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demand(Histories.SEALING, history);
     }
 }

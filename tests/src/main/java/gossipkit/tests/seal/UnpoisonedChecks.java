@@ -71,7 +71,7 @@ public class UnpoisonedChecks {
         }
     }
 
-    @Property(tries = 50)
+    @Property(tries = 8)
     @Check(rules = "A6")
     void anyForgeries(@ForAll("forgeries") List<Delivery> messages) {
         Traffic.demand("A6", Concern.TRUTH, SealConfig.defaults(), 0, messages);

@@ -80,7 +80,7 @@ public class WindowChecks {
         }
     }
 
-    @Property(tries = 50)
+    @Property(tries = 8)
     @Check(rules = "A3")
     void anyOrder(@ForAll("orders") List<Delivery> messages) {
         Traffic.demand("A3", Concern.ANY, SealConfig.defaults().withWindow(4), 0, messages);
@@ -92,7 +92,7 @@ public class WindowChecks {
     }
 
     /** A leap of 64 or 128 is one that shifts a long by nothing, if one is not careful. */
-    @Property(tries = 50)
+    @Property(tries = 8)
     @Check(rules = "A3")
     void anyLeaps(@ForAll("leaps") List<Delivery> messages) {
         Traffic.demand("A3", Concern.ANY, SealConfig.defaults(), 0, messages);

@@ -8,13 +8,12 @@ import gossipkit.sets.SetState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
+import gossipkit.tests.sets.harness.History;
 import gossipkit.tests.sets.harness.Step;
 import gossipkit.tests.sets.harness.Step.Action;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -114,60 +113,14 @@ public class AddWinsChecks {
         demandElements("M1", b, "bread");
     }
 
-    /** Both begin with milk and bread, edit them without hearing of each other, and then swap their states. */
-    @Property(tries = 100)
-    @Check(rules = {"E4", "M1"})
-    void anyConcurrentEdits(@ForAll("edits") List<Step> steps) {
-        SetReplica a = Subject.make(SetReplica.class, "a");
-        SetReplica b = Subject.make(SetReplica.class, "b");
-        a.add("milk");
-        a.add("bread");
-        b.merge(a.state());
-        Map<String, Action> ofA = new HashMap<>();
-        Map<String, Action> ofB = new HashMap<>();
-        for (Step step : steps) {
-            boolean atA = step.replica().equals("a");
-            edit(atA ? a : b, step);
-            (atA ? ofA : ofB).put(step.element(), step.action());
-        }
-        swapStates(a, b);
-        for (String element : List.of("milk", "bread")) {
-            boolean expected = isThere(ofA.get(element), ofB.get(element));
-            demand(expected, element, a);
-            demand(expected, element, b);
-        }
-    }
-
-    private static void edit(SetReplica replica, Step step) {
-        if (step.action() == Action.ADD) {
-            replica.add(step.element());
-        } else {
-            replica.remove(step.element());
-        }
-    }
-
-    /**
-     * Whether an element is there in the end.
-     *
-     * @param one the last thing that one replica did to it, or null
-     * @param other the same of the other replica
-     */
-    private static boolean isThere(Action one, Action other) {
-        boolean untouched = Objects.isNull(one) && Objects.isNull(other);
-        return untouched || one == Action.ADD || other == Action.ADD;
-    }
-
-    private static void demand(boolean expected, String element, SetReplica replica) {
-        if (replica.elements().contains(element) != expected) {
-            String there = element + " in " + replica;
-            throw expected
-                    ? new RuleBroken("M1", there + ": no remove has seen its last add", "it is gone")
-                    : new RuleBroken("E4", "no " + there + ": it was removed, and not added again", "it is there");
-        }
+    @Property(tries = Scripts.TRIES)
+    @Check(rules = {"E2", "E4"})
+    void anyHistoryOfEdits(@ForAll("histories") List<Step> steps) {
+        History.demand(4, steps);
     }
 
     @Provide
-    Arbitrary<List<Step>> edits() {
-        return Step.edits("a", "b");
+    Arbitrary<List<Step>> histories() {
+        return Step.withStates(Action.ADD, Action.REMOVE);
     }
 }

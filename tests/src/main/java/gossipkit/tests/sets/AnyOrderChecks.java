@@ -111,7 +111,7 @@ public class AnyOrderChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = {"E3", "M1", "M2", "M3"})
     void anyHistoryOfDeltas(@ForAll("histories") List<Step> steps) {
-        History.demand(steps, "E3", "M1", "M2", "M3");
+        History.demand(6, steps);
     }
 
     @Provide

@@ -106,7 +106,7 @@ public class CounterChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = {"C1", "C2", "C3"})
     void anyHistoryOfCounts(@ForAll("histories") List<Step> steps) {
-        History.demand(steps, "C1", "C2", "C3");
+        History.demand(1, steps);
     }
 
     @Provide

@@ -95,7 +95,7 @@ public class DeltasChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = "D1")
     void anyHistoryTellsWhatChanged(@ForAll("histories") List<Step> steps) {
-        History.demand(steps, "D1");
+        History.demand(5, steps);
     }
 
     @Provide

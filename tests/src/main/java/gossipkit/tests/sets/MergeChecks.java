@@ -153,7 +153,7 @@ public class MergeChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = {"E3", "E4", "M1", "M3"})
     void anyHistoryOfStates(@ForAll("histories") List<Step> steps) {
-        History.demand(steps, "E3", "E4", "M1", "M3");
+        History.demand(3, steps);
     }
 
     @Provide

@@ -87,7 +87,7 @@ public class NormalFormChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = {"N1", "D1"})
     void anyHistoryInNormalForm(@ForAll("histories") List<Step> steps) {
-        History.demand(steps, "N1", "D1");
+        History.demand(7, steps);
     }
 
     @Provide

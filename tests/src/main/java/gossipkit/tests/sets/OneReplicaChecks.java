@@ -10,6 +10,8 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
+import gossipkit.tests.Trial;
+import gossipkit.tests.sets.harness.History;
 import gossipkit.tests.sets.harness.Step;
 import gossipkit.tests.sets.harness.Step.Action;
 import java.util.List;
@@ -117,15 +119,19 @@ public class OneReplicaChecks {
     void anyEditsOfOneReplica(@ForAll("edits") List<Step> steps) {
         SetReplica a = Subject.make(SetReplica.class, "a");
         Set<String> expected = new TreeSet<>();
-        for (Step step : steps) {
-            if (step.action() == Action.ADD) {
+        for (int done = 1; done <= steps.size(); done++) {
+            Step step = steps.get(done - 1);
+            boolean adds = step.action() == Action.ADD;
+            if (adds) {
                 a.add(step.element());
                 expected.add(step.element());
-                demandElements("E2", a, expected.toArray(String[]::new));
             } else {
                 a.remove(step.element());
                 expected.remove(step.element());
-                demandElements("E4", a, expected.toArray(String[]::new));
+            }
+            // Of a long run, only some steps are compared: each costs as much as the set is large.
+            if (steps.size() < Trial.LARGE || (steps.size() - done) % 20 == 0) {
+                demandElements(adds ? "E2" : "E4", a, expected.toArray(String[]::new));
             }
         }
     }
@@ -133,5 +139,16 @@ public class OneReplicaChecks {
     @Provide
     Arbitrary<List<Step>> edits() {
         return Step.growingEdits();
+    }
+
+    @Property(tries = Trial.CARELESS_TRIES)
+    @Check(rules = {"R1", "R2"})
+    void anyCarelessCaller(@ForAll("mixed") List<Step> steps) {
+        History.trial(2, steps).demandRobustness();
+    }
+
+    @Provide
+    Arbitrary<List<Step>> mixed() {
+        return Step.mixed();
     }
 }

@@ -82,7 +82,7 @@ public class AnswerChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = "A1")
     void anyHistoryOfAnswers(@ForAll("histories") List<Step> steps) {
-        History.demand(steps, "A1");
+        History.demand(5, steps);
     }
 
     @Provide

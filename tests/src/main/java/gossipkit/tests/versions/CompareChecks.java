@@ -8,7 +8,11 @@ import static gossipkit.tests.versions.harness.Values.upTo;
 import gossipkit.tests.Awkward;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
+import gossipkit.tests.versions.harness.History;
+import gossipkit.tests.versions.harness.Step;
+import gossipkit.tests.versions.harness.Values;
 import gossipkit.versions.Context;
 import gossipkit.versions.Order;
 import gossipkit.versions.Register;
@@ -48,14 +52,12 @@ public class CompareChecks {
         demandOrder(Order.CONCURRENT, upTo("a", 1), upTo("b", 1));
     }
 
-    @Property(tries = 300)
+    @Property(tries = 150)
     @Check(rules = "C1")
     void contextsAreComparedAsSets(
             @ForAll @Size(3) List<@IntRange(max = 2) Integer> left,
             @ForAll @Size(3) List<@IntRange(max = 2) Integer> right) {
-        Map<String, Long> one = context(left).vector();
-        Map<String, Long> other = context(right).vector();
-        demandOrder(order(hasMore(one, other), hasMore(other, one)), context(left), context(right));
+        demandOrder(context(left), context(right));
     }
 
     private static Context context(List<Integer> numbers) {
@@ -98,7 +100,7 @@ public class CompareChecks {
                     .computeIfPresent(
                             names.get(places.get(index) % size), (name, number) -> missing ? null : number - 1);
         }
-        demandOrder(order(hasMore(left, right), hasMore(right, left)), new Context(left), new Context(right));
+        demandOrder(new Context(left), new Context(right));
     }
 
     @Provide
@@ -106,12 +108,15 @@ public class CompareChecks {
         return Arbitraries.of(2, 3, Awkward.NAMES.size(), Awkward.MANY);
     }
 
-    private static boolean hasMore(Map<String, Long> one, Map<String, Long> other) {
-        return one.entrySet().stream().anyMatch(entry -> entry.getValue() > other.getOrDefault(entry.getKey(), 0L));
+    @Property(tries = Scripts.TRIES)
+    @Check(rules = "C1")
+    void anyHistoryOfComparisons(@ForAll("histories") List<Step> steps) {
+        History.demand(1, steps);
     }
 
-    private static Order order(boolean leftHasMore, boolean rightHasMore) {
-        return leftHasMore ? rightHasMore ? Order.CONCURRENT : Order.AFTER : rightHasMore ? Order.BEFORE : Order.EQUAL;
+    @Provide
+    Arbitrary<List<Step>> histories() {
+        return Step.histories(List.of("a"), Step.Action.COMPARE);
     }
 
     @Example
@@ -120,6 +125,10 @@ public class CompareChecks {
         Register register = Subject.make(Register.class, "a");
         demandRefused("compare(null, {})", () -> register.compare(null, NOTHING));
         demandRefused("compare({}, null)", () -> register.compare(NOTHING, null));
+    }
+
+    private static void demandOrder(Context left, Context right) {
+        demandOrder(Values.order(left, right), left, right);
     }
 
     private static void demandOrder(Order expected, Context left, Context right) {

@@ -121,9 +121,9 @@ public class ConflictChecks {
     }
 
     @Property(tries = Scripts.TRIES)
-    @Check(rules = {"V1", "E1"})
+    @Check(rules = {"V1", "V2", "E1"})
     void anyHistoryAtOneReplica(@ForAll("histories") List<Step> steps) {
-        History.demand(steps, "V1", "E1");
+        History.demand(3, steps);
     }
 
     @Provide

@@ -14,6 +14,7 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
+import gossipkit.tests.Trial;
 import gossipkit.tests.versions.harness.History;
 import gossipkit.tests.versions.harness.Step;
 import gossipkit.tests.versions.harness.Step.Action;
@@ -105,12 +106,23 @@ public class DeleteChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = {"E1", "V1", "A1"})
     void anyHistoryWithDeletes(@ForAll("histories") List<Step> steps) {
-        History.demand(steps, "E1", "V1", "A1");
+        History.demand(6, steps);
     }
 
     @Provide
     Arbitrary<List<Step>> histories() {
         return Step.histories(
                 List.of("a", "b", "c"), Action.WRITE, Action.DELETE, Action.READ, Action.MERGE, Action.MERGE_OLD);
+    }
+
+    @Property(tries = Trial.CARELESS_TRIES)
+    @Check(rules = "R1")
+    void anyCarelessCaller(@ForAll("mixed") List<Step> steps) {
+        History.trial(6, steps).demandRobustness();
+    }
+
+    @Provide
+    Arbitrary<List<Step>> mixed() {
+        return Step.mixed();
     }
 }

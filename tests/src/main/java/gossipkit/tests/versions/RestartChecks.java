@@ -73,7 +73,7 @@ public class RestartChecks {
     @Property(tries = Scripts.TRIES)
     @Check(rules = {"E1", "M1", "A1"})
     void anyHistoryWithRestarts(@ForAll("histories") List<Step> steps) {
-        History.demand(steps, "E1", "M1", "A1");
+        History.demand(7, steps);
     }
 
     @Provide

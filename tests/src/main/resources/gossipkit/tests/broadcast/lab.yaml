@@ -106,6 +106,12 @@ exercise:
           - Follow one message through the picture. Who is the first that does not get it, or gets it twice?
           - Look at what that member's neighbour returned when it heard the message, and compare it with B3.
           - "A new message is delivered and sent to each peer except its sender: in a tree, all hear it once."
+        any-history-of-messages:
+          - Look at the last call. What is unusual about its message, or about what came before?
+          - B1 and B3 hold for any id, any payload and any number of peers. List who is eager, and compare with what the
+            call sends.
+          - Each new message gets one Deliver, and one Gossip for each eager peer except its sender. Compare ids and
+            addresses as a whole, with equals.
 
     tree:
       category: Core
@@ -264,6 +270,13 @@ exercise:
           - "Look at the last step: is that address a peer at this moment?"
           - Follow one address through the picture, from peerUp to peerDown. P1 to P3 say what is left of it.
           - After peerDown nothing of the peer is left, and only peerUp brings it back.
+        any-careless-caller:
+          - Your class passes this run with a careful caller. This caller also passes null, and keeps or empties the
+            collections that it gets. What does that change?
+          - For R1, look at what each method does before it has looked at all its arguments. For R2, look for a
+            collection that you return and also keep.
+          - Begin each public method with Objects.requireNonNull for each argument. Return a new collection, or an
+            unmodifiable copy, from each call.
 
     memory:
       category: Edge
@@ -283,9 +296,10 @@ exercise:
           - By M1, own messages are remembered like all others, and count like them.
           - Let broadcast and handleMessage add a new message in the same method.
         any-history-with-little-memory:
-          - Which two messages were new last?
-          - Write down the messages in the order in which they were new, and cross out the oldest ones. M1 keeps two here.
-          - "A forgotten message is new in every way: it is delivered, passed on, and remembered again."
+          - Which messages were new last, and how many of them are remembered in this run?
+          - Write down the messages in the order in which they were new, and cross out the oldest ones. M1 keeps
+            maxRemembered of them.
+          - "A forgotten message is new in every way: it is asked for, delivered, passed on, and remembered again."
 
     deaths:
       category: Safety

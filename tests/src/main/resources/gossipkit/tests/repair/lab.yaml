@@ -147,10 +147,12 @@ exercise:
           - Several nodes differ. How many of them are in your answer?
           - Look for a return inside your loop. S2 wants the children of each node that differs.
           - Collect the children of all nodes that differ, and send them in one Hashes.
-        any-nodes-may-be-named:
-          - The message does not name all nodes. What does your answer say of the others?
-          - S2 compares the nodes that the message names, and no others, however many there are.
-          - Go through the hashes in the message. For each that is not yours, answer with the 16 children of that node.
+        any-history:
+          - Look at the last message. Which nodes does it name, and which of them differ?
+          - S2 compares the nodes that a message names, and no others. T1 and T3 say what is below each node, at any
+            depth.
+          - For each hash in the message that is not yours, answer with the 16 children of that node. If you keep
+            hashes, forget all on the path of a new entry.
 
     exchange:
       category: Core
@@ -185,10 +187,11 @@ exercise:
           - A message brings an old value for a key that was deleted here. What should be there afterwards?
           - Do you merge what comes in messages by the same rule as what is put? S5 and S6 say merged, as in M1.
           - Use the same method for put and for messages. putAll would overwrite newer entries.
-        any-sync:
-          - "Look at the first message that is not what you would send: what is in the bucket at both replicas?"
+        any-history:
+          - Look at the last message that arrived. What is in its buckets at both replicas?
           - Go through S3, S5 and S6 by hand for that bucket. Each demands something of one message.
-          - The first one shows its whole bucket, the second merges it and sends back what is lacking, the first merges that.
+          - The first one shows its whole bucket, the second merges it and sends back what is lacking, the first merges
+            that.
 
     economy:
       category: Core
@@ -215,6 +218,10 @@ exercise:
           - How many buckets does each of these syncs repair, and how many could it?
           - S4 says exactly maxBranches if more differ, and C1 counts the syncs.
           - Do not take fewer nodes than allowed. Then each sync repairs maxBranches buckets, until none is left.
+        any-history:
+          - How many nodes of the last message differ, and into how many does your answer go?
+          - S4 counts the nodes that differ, at each level and for any maxBranches.
+          - First find all nodes that differ. Then keep exactly maxBranches of them, or all if there are fewer.
 
     faults:
       category: Safety
@@ -253,10 +260,18 @@ exercise:
           - Where does your class make a choice that is another one in the next run?
           - D1 forbids luck. Look for identity hash codes, and for the order of Set.of and Map.of.
           - If more nodes differ than an answer may go into, take the first ones in the order of their paths.
-        any-network:
-          - "Look at the last message that arrived: what was held before, and what is held now?"
-          - By C3 an old message is merged like a new one, and by S7 it is answered to its sender.
-          - Merge by supersedes alone, and let each answer follow from the message and from what is held.
+        any-history:
+          - Look at the last message that arrived. Who sent it, and what did it change?
+          - By S7 it is answered to the whole address of its sender, or not at all. By T4 the hashes follow what it
+            brought.
+          - Let each answer follow from the message and from what is held. Store the entries of a message as put does.
+        any-careless-caller:
+          - Your class passes this run with a careful caller. This caller also passes null, and keeps or empties the
+            collections that it gets. What does that change?
+          - For R1, look at what each method does before it has looked at all its arguments. For R2, look for a
+            collection that you return and also keep.
+          - Begin each public method with Objects.requireNonNull for each argument. Return a new collection, or an
+            unmodifiable copy, from each call.
 
 # Any one of them means "not passed".
 classicMistakes:

@@ -219,6 +219,12 @@ exercise:
           - Which rumours are over at the time of the last call? Where do you still keep one of them?
           - Compare the time on the left with the end of each rumour. E1 is about what comes, E2 about ticks.
           - Everything that you keep of a rumour goes in the first tick after its end, and no late copy brings it back.
+        nothing-is-kept-of-what-is-over:
+          - All rumours of this run are over. Why is your member larger after 120 of them than after 12?
+          - E2 says that nothing is kept of a rumour that is over, not even its id. Look at each of your fields, and at
+            who removes from it.
+          - Remove the id from every map, set and list when the rumour ends. Note nothing for a late copy, or for a
+            Known of an id that you do not hold.
 
     replay:
       category: Safety
@@ -246,6 +252,13 @@ exercise:
           - What did the starter do with null? Is it still there?
           - Look at the first lines of publish, tick and handleMessage. R1 wants the exception before anything changes.
           - Begin each of these methods with Objects.requireNonNull for each argument.
+        any-careless-caller:
+          - Your class passes this run with a careful caller. This caller also passes null, and keeps or empties the
+            collections that it gets. What does that change?
+          - For R1, look at what each method does before it has looked at all its arguments. For R2, look for a
+            collection that you return and also keep.
+          - Begin each public method with Objects.requireNonNull for each argument. Return a new collection, or an
+            unmodifiable copy, from each call.
 
     spread:
       category: Safety
@@ -266,13 +279,13 @@ exercise:
             (C2).
           - All that is held goes into the answer to a Pull, hot or cold. And what is cold is still held.
         any-group:
-          - "Look at the last call in the diagram: what had this member heard until then?"
-          - The report names the rule that is broken. Grade the task of that rule, and read the rule again, such as P1.
+          - Look at the last call in the diagram. What had this member heard until then?
+          - The failure names the rule that this call breaks, one of H1 to E2. Read that rule again, and apply it to
+            this call by hand.
           - Messages come late, twice, or not at all, and a member may start again. Each call still follows the rules.
         any-conversation:
-          - >-
-            Look at the last call of the run. What is unusual there: an id, an end, a setting, or how many there are?
-          - The failure names the rule. R1 says that it holds for any id, any time and any number, however large.
+          - "Look at the last call of the run. What is unusual there: an id, an end, a setting, or how many there are?"
+          - The failure names the rule, one of H1 to E2. It holds for any id, any time and any number, however large.
           - Tell rumours apart by their whole id, and peers by their whole address. Compare instants as they are, and
             read each limit from the settings.
 

@@ -63,9 +63,9 @@ exercise:
           - S2 wants the length in bytes of what follows, written in four bytes.
           - Convert the text with Bytes.utf8 first, and write its size() as an int. String.length() counts something else.
         null-is-refused-and-uses-no-number:
-          - What has changed already when seal(null) throws?
+          - What does seal(null) do, and what has it changed by then?
           - R1 wants a NullPointerException, and everything as it was before.
-          - Count the number only when the message is complete, or call Objects.requireNonNull first.
+          - Begin seal with Objects.requireNonNull, before you take the next number.
         gates-made-alike-seal-alike:
           - What does this gate know that its twin does not?
           - Look for something that differs from gate to gate, such as an identity hash code. R2 allows nothing of the kind.
@@ -74,6 +74,11 @@ exercise:
           - Which field of the message is not what you would expect?
           - S1 says where each field comes from. Compare them one by one for the last message of the run.
           - The origin is keys.self(), the time is clock.millis() at the call, and the payload is what was passed.
+        any-history:
+          - Look at the last message that your gate has sealed. What is unusual about it, or about what came before?
+          - S1 to S3 hold for any payload, any name and any time, and whatever admit was given.
+          - Sign the bytes of the payload as they are, write each length in 4 bytes, and let only seal change the
+            number.
 
     restart:
       category: Edge
@@ -115,9 +120,10 @@ exercise:
           - Compare the fields that you check with those that S2 lists. Each has to be that of the message as it came.
           - Use one method for the signed bytes, in seal and in admit, and pass it all fields of the message.
         null-is-refused-and-nothing-else-throws:
-          - Which call throws, or does not throw, and what was odd about its argument?
-          - R1 allows a NullPointerException for null, and no exception for anything else.
-          - Call Objects.requireNonNull for from and message first. Then look for sums that overflow and for missing keys.
+          - Look at the last call. Is one of its arguments null, or only odd?
+          - R1 wants a NullPointerException for null, before anything changes, and a verdict for everything else.
+          - Begin admit with Objects.requireNonNull for both arguments. Expect any name, any number and any time in a
+            message.
         any-messages:
           - Look at the last message. Is its origin a member, and does its signature fit?
           - Ask A1 first and A5 after it. The neighbour that brings the message plays no part.
@@ -134,10 +140,14 @@ exercise:
           - Verify each message anew, with the key of its origin. Count lengths in bytes of UTF-8, and write all 8 bytes
             of each number.
         no-history-breaks-a-gate:
-          - Which step of the run makes your code throw, and what is unusual about it or about the settings?
-          - Look at the line that the exception names. R1 holds for any number, any time and any setting.
+          - Look at the last call of the run. What is unusual about it, or about the settings?
+          - R1 wants an answer for any number, any time and any setting. If the report names a line, start there.
           - Numbers and times go up to Long.MAX_VALUE, and a gate may be idle for years. Check a distance before you use
             it as an index or multiply it.
+        any-careless-caller:
+          - Your class passes this run with a careful caller. This caller also passes null. What does that change?
+          - For R1, look at what each method does before it has looked at all its arguments.
+          - Begin each public method with Objects.requireNonNull for each argument.
 
     once:
       category: Core

@@ -104,6 +104,13 @@ exercise:
           - "Look at the last call: which elements should be there after it, and which are?"
           - Compare with a plain set that gets the same adds and removes. E2 and E4 ask for the same at one replica.
           - After add(e), e is there once. After remove(e), it is not. All other elements stay.
+        any-careless-caller:
+          - Your class passes this run with a careful caller. This caller also passes null, and keeps or empties the
+            collections that it gets. What does that change?
+          - For R1, look at what each method does before it has looked at all its arguments. For R2, look for a
+            collection that you return and also keep.
+          - Begin each public method with Objects.requireNonNull for each argument. Return a new collection, or an
+            unmodifiable copy, from each call.
 
     merge:
       category: Core
@@ -171,10 +178,11 @@ exercise:
           - Two replicas added milk, and a has heard of both. What is left after a removes it?
           - Look at how many dots your remove takes away. E4 says all that are alive with the element.
           - remove lets a:1 and b:1 die, and b learns it from the state of a.
-        any-concurrent-edits:
-          - "Look at the element in question: what did each replica do to it last?"
-          - List the dots of this element, and who has seen which of them. Then apply E4 and M1.
-          - The element is there if the last edit of one of them was an add, or if nobody touched it.
+        any-history-of-edits:
+          - Look at the last call. Which dots were alive with its element before it, and which are now?
+          - List the dots of this element, whoever made them. Then apply E2 to an add, or E4 to a remove.
+          - Both calls kill every dot that is alive with exactly this element, and no other. An add then makes one new
+            dot.
 
     deltas:
       category: Core

@@ -57,6 +57,10 @@ exercise:
             compare two numbers.
           - Go through the replicas of both sides, and take 0 for one that is missing. Compare the numbers as long
             values, not as objects.
+        any-history-of-comparisons:
+          - Would a new register give the same answer for these two contexts?
+          - C1 uses nothing of the register. Look for a field that compare reads or writes.
+          - "Let the answer follow from left and right alone: not from the own id, the own context, or an earlier call."
 
     overwrite:
       category: Basic
@@ -119,6 +123,7 @@ exercise:
           - "Look at the last call: which events has it seen, and which values were there before?"
           - Write down what each write has seen. Then apply V1 to each value, and E1 to the number.
           - A write gets the next number of its replica, removes the values whose writes seen covers, and adds its own.
+            A read changes nothing.
 
     merge:
       category: Core
@@ -147,10 +152,6 @@ exercise:
           - A client read a value at b and replaced it at a. Then a hears of b for the first time. What does it know?
           - "Look at what write does with events that only the client knew: E2 says that the register learns them."
           - After that write, the context of a covers the event of b. So the value in the state of b is dead.
-        none-of-a-hundred-replicas-is-forgotten:
-          - Does your context have room for every replica that it ever heard of?
-          - Look for a limit, or for entries that you remove. M1 forgets nothing.
-          - The context keeps an entry for each replica, however many there are and however old they are.
         null-is-refused-and-nothing-is-no-news:
           - What does a state without events change, and what does null?
           - R1 wants a NullPointerException for null. And an empty state is well-formed.
@@ -209,13 +210,17 @@ exercise:
           - "Compare your delete with your write: E1 and A1 hold for both."
           - A delete takes the next number and answers like a write. It only adds no value.
         null-is-refused-and-changes-nothing:
-          - What does delete(null) change before it throws?
+          - What does delete(null) do, and what has it changed by then?
           - R1 wants a NullPointerException, and everything as it was before.
           - Call Objects.requireNonNull at the beginning of delete, before you count the event.
         any-history-with-deletes:
           - "Look at the last call: which events are known, and which of them are deletes?"
           - Treat each delete as a write without a value. Then apply E1, V1 and A1 to the last call.
           - Both take the next number, remove what seen covers, and answer. Only write adds a value.
+        any-careless-caller:
+          - Your class passes this run with a careful caller. This caller also passes null. What does that change?
+          - For R1, look at what each method does before it has looked at all its arguments.
+          - Begin each public method with Objects.requireNonNull for each argument.
 
     restart:
       category: Edge

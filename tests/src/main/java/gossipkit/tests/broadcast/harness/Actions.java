@@ -13,7 +13,9 @@ import gossipkit.sim.Step;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -84,10 +86,12 @@ public record Actions(List<BroadcastAction> all) {
 
     /** Whether both are the same, whatever their order. */
     public boolean isSameAs(Actions other) {
-        return sorted().equals(other.sorted());
+        return all.equals(other.all) || counts().equals(other.counts());
     }
 
-    private List<String> sorted() {
-        return all.stream().map(BroadcastAction::toString).sorted().toList();
+    private Map<BroadcastAction, Integer> counts() {
+        Map<BroadcastAction, Integer> counts = new HashMap<>();
+        all.forEach(action -> counts.merge(action, 1, Integer::sum));
+        return counts;
     }
 }

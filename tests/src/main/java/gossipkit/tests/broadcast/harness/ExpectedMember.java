@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** What one member should do and hold, by the rules, word for word. Calls return what should be sent and delivered. */
 final class ExpectedMember {
@@ -21,18 +22,24 @@ final class ExpectedMember {
     /**
      * What should happen in a call.
      *
-     * @param rule the rule that demands it
+     * @param rule the rule that is broken if something else happens; it depends on what
      */
-    record Expected(String rule, Actions actions) {}
+    record Expected(Function<Actions, String> rule, Actions actions) {
+
+        Expected(String rule, Actions actions) {
+            this(found -> rule, actions);
+        }
+    }
 
     private final BroadcastSettings settings;
     private final Set<Address> eager = new HashSet<>();
     private final Set<Address> lazy = new HashSet<>();
-    private final Set<Address> gone = new HashSet<>();
+    private final Map<Address, Set<MessageId>> dropped = new HashMap<>();
     private final Map<MessageId, Bytes> remembered = new LinkedHashMap<>();
     private final Set<MessageId> forgotten = new HashSet<>();
     private final Map<MessageId, Set<Address>> announcers = new HashMap<>();
     private final Set<MessageId> announcedByStrangers = new HashSet<>();
+    private final Set<MessageId> announcedLate = new HashSet<>();
     private final Map<MessageId, ExpectedSearch> searches = new TreeMap<>();
     private final ExpectedAnnouncements announcements;
     private String peersRule = "P1";
@@ -43,10 +50,9 @@ final class ExpectedMember {
     }
 
     Expected up(Address peer) {
-        if (!lazy.contains(peer)) {
+        if (!lazy.contains(peer) && !peer.equals(Member.address(Member.SELF))) {
             eager.add(peer);
         }
-        gone.remove(peer);
         peersRule = "P1";
         return new Expected("P1", Actions.NONE);
     }
@@ -54,7 +60,11 @@ final class ExpectedMember {
     Expected down(Address peer, long now) {
         eager.remove(peer);
         lazy.remove(peer);
-        gone.add(peer);
+        Set<MessageId> ids = dropped.computeIfAbsent(peer, same -> new HashSet<>());
+        ids.addAll(announcements.allowed(peer));
+        searches.keySet().stream()
+                .filter(id -> searches.get(id).hasHolder(peer))
+                .forEach(ids::add);
         announcements.drop(peer);
         searches.values().forEach(search -> search.drop(peer, now));
         peersRule = "P1";
@@ -63,6 +73,7 @@ final class ExpectedMember {
 
     /** The application says something, under a name that the member has chosen. */
     Expected broadcast(Gossip message, long now) {
+        peersRule = "B3";
         return new Expected("B3", spread(message, message.id().origin(), now));
     }
 
@@ -71,10 +82,23 @@ final class ExpectedMember {
             makeLazy(from, "B4");
             announcements.isKnownTo(from, message.id());
             return new Expected(
-                    forgotten.isEmpty() ? ruleFor(from, "B4") : "M1", Actions.NONE.send(new Prune(), List.of(from)));
+                    found -> ruleFor(from, found, isFull() && !found.delivered().isEmpty() ? "M1" : "B4"),
+                    Actions.NONE.send(new Prune(), List.of(from)));
         }
         makeEager(from, "B2");
-        return new Expected(forgotten.contains(message.id()) ? "M1" : ruleFor(from, "B3"), spread(message, from, now));
+        String ifTakenForOld = forgotten.contains(message.id()) ? "M1" : "B2";
+        return new Expected(
+                found -> ruleFor(from, found, found.sent(Prune.class).isEmpty() ? "B3" : ifTakenForOld),
+                spread(message, from, now));
+    }
+
+    private boolean isFull() {
+        return remembered.size() == settings.maxRemembered();
+    }
+
+    /** A class that does nothing for an address that is no peer breaks P2. */
+    private String ruleFor(Address from, Actions found, String rule) {
+        return isPeer(from) || !found.all().isEmpty() && (rule.equals("M1") || rule.equals("B3")) ? rule : "P2";
     }
 
     private Actions spread(Gossip message, Address from, long now) {
@@ -102,7 +126,7 @@ final class ExpectedMember {
 
     Expected prune(Address from) {
         makeLazy(from, "B5");
-        return new Expected("B5", Actions.NONE);
+        return new Expected(ruleFor(from, "B5"), Actions.NONE);
     }
 
     Expected iHave(Address from, Set<MessageId> ids, long now) {
@@ -112,7 +136,9 @@ final class ExpectedMember {
             if (!isPeer(from)) {
                 announcedByStrangers.add(id);
             }
-            if (!remembered.containsKey(id)) {
+            if (remembered.containsKey(id)) {
+                announcedLate.add(id);
+            } else {
                 searches.computeIfAbsent(
                                 id,
                                 same -> new ExpectedSearch(
@@ -121,6 +147,7 @@ final class ExpectedMember {
                         .announce(from, now);
             }
         }
+        peersRule = ruleFor(from, "G1");
         return new Expected("G1", Actions.NONE);
     }
 
@@ -131,7 +158,8 @@ final class ExpectedMember {
             return new Expected(forgotten.contains(id) ? "M1" : "G4", Actions.NONE);
         }
         announcements.isKnownTo(from, id);
-        return new Expected(ruleFor(from, "G4"), Actions.NONE.send(new Gossip(id, payload), List.of(from)));
+        return new Expected(
+                ruleFor(from, isFull() ? "M1" : "G4"), Actions.NONE.send(new Gossip(id, payload), List.of(from)));
     }
 
     /** It has asked that peer for a message (G2). */
@@ -161,7 +189,9 @@ final class ExpectedMember {
 
     /** The rule by which a holder of that message has to be asked. */
     String searchRule(MessageId id, ExpectedSearch search) {
-        if (announcedByStrangers.contains(id)) {
+        if (forgotten.contains(id)) {
+            return "M1";
+        } else if (announcedByStrangers.contains(id)) {
             return "P2";
         }
         return search.isRepeated() ? "G3" : "G2";
@@ -184,9 +214,17 @@ final class ExpectedMember {
         return lazy;
     }
 
-    /** Whether it was a peer, and has gone down. */
-    boolean isGone(Address peer) {
-        return gone.contains(peer);
+    /** Whether the peer has gone down while that id waited for it, or while it was a holder of that message (P3). */
+    boolean wasDropped(Address peer, MessageId id) {
+        return dropped.getOrDefault(peer, Set.of()).contains(id);
+    }
+
+    /** The rule that forbids a Graft to somebody who is no holder of that message. */
+    String ruleAgainstAsking(Address peer, MessageId id) {
+        if (wasDropped(peer, id)) {
+            return "P3";
+        }
+        return !announcedLate.contains(id) || !remembers(id) ? "G2" : isFull() ? "M1" : "G1";
     }
 
     boolean remembers(MessageId id) {

@@ -22,6 +22,10 @@ final class ExpectedSearch {
     private long mustAskAt = NEVER;
     private Address askedLast;
     private boolean repeated;
+    private boolean came;
+
+    /** It came and was forgotten during a wait, whose timer may still run: when holders are asked is free. */
+    private boolean anyTime;
 
     ExpectedSearch(long graftMillis, long retryMillis) {
         this.graftMillis = graftMillis;
@@ -30,6 +34,8 @@ final class ExpectedSearch {
 
     /** Somebody announces it. */
     void announce(Address holder, long now) {
+        anyTime |= came && !isOver(now);
+        came = false;
         if (isOver(now)) {
             repeated |= !asked.isEmpty();
             asked.clear();
@@ -55,6 +61,7 @@ final class ExpectedSearch {
 
     /** The message has come. */
     void found() {
+        came = true;
         holders.clear();
         holdersAgain.clear();
         mustAskAt = NEVER;
@@ -77,7 +84,7 @@ final class ExpectedSearch {
     }
 
     boolean mayAskAt(long now) {
-        return mayAskAt.contains(now);
+        return anyTime || mayAskAt.contains(now);
     }
 
     /** Whether nobody has been asked since it was announced. */

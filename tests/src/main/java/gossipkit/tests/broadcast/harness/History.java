@@ -1,6 +1,7 @@
 package gossipkit.tests.broadcast.harness;
 
 import gossipkit.broadcast.BroadcastAction.Deliver;
+import gossipkit.broadcast.BroadcastAction.ScheduleTimer;
 import gossipkit.broadcast.BroadcastAction.Send;
 import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastMessage.Graft;
@@ -11,10 +12,15 @@ import gossipkit.broadcast.MessageId;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
 import gossipkit.sim.Step;
+import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Subject;
+import gossipkit.tests.Trial;
 import gossipkit.tests.broadcast.harness.ExpectedMember.Expected;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -23,75 +29,104 @@ public final class History {
 
     /** In milliseconds: announceDelay, graftTimeout, and retryTimeout. The model needs the last to be no longer. */
     static final List<List<Integer>> DELAYS =
-            List.of(List.of(50, 500, 200), List.of(1_100, 330, 70), List.of(7, 1_250, 1_250), List.of(200, 200, 1));
+            List.of(List.of(50, 500, 200), List.of(1_100, 330, 70), List.of(70, 1_250, 1_250), List.of(200, 200, 1));
 
-    private static final int LAST_PEER = 4;
-    private static final Bytes WORDS = Bytes.of((byte) 0);
+    /** In a small history it is no peer at first. */
+    static final int STRANGER = 5;
 
-    private final Set<String> rules;
-    private final int[] peers;
+    /** The rules of each task, in the order of the tasks. */
+    private static final List<String> TASKS = List.of("B1 B3", "B2 B4 B5", "A1 A2 R1", "G1 G2 G3 G4", "P1 P2 P3", "M1");
+
+    private static final int ANNOUNCEMENTS = 3;
+    private static final List<Bytes> PAYLOADS =
+            List.of(Bytes.of((byte) 0), Bytes.of((byte) 0), Bytes.of(), Messages.LONG);
+
+    private final BroadcastSettings given;
+    private final List<Input> inputs;
+    private final Referee referee;
+    private final int lastPeer;
+    private final Optional<List<Address>> addresses;
     private final Member member;
     private final BroadcastWords words;
     private final ExpectedMember expected;
+    private final Waits waits;
+    private final Set<MessageId> own = new HashSet<>();
     private Gossip ownLast = Messages.gossip(1);
 
-    private History(BroadcastSettings settings, int lastPeer, Set<String> rules) {
-        this.rules = rules;
-        this.peers = IntStream.rangeClosed(2, lastPeer).toArray();
-        this.member = new Member(settings, peers);
+    private History(BroadcastSettings given, List<Input> inputs, Referee referee) {
+        BroadcastSettings settings = Input.settings(given, inputs);
+        this.given = given;
+        this.inputs = inputs;
+        this.referee = referee;
+        this.lastPeer = inputs.stream().mapToInt(Input::peer).reduce(STRANGER, Math::max);
+        this.addresses = Input.choice(Input.Kind.ADDRESSES, inputs).map(OddAddresses.CHOICES::get);
+        int[] peers = IntStream.rangeClosed(2, lastPeer == STRANGER ? STRANGER - 1 : lastPeer)
+                .toArray();
+        referee.begins(1);
+        this.member = new Member(
+                settings, made -> addresses.isPresent() ? new OddAddresses(made, addresses.get()) : made, peers);
         this.words = member.words();
         this.expected = new ExpectedMember(settings);
-        for (int peer : peers) {
-            expected.up(Member.address(peer));
-        }
+        this.waits = new Waits(
+                expected,
+                words,
+                (rule, demanded, found) ->
+                        broken(rule.equals("B3") ? ANNOUNCEMENTS : taskOf(rule), rule, demanded, found));
+        IntStream.of(peers).mapToObj(Member::address).forEach(expected::up);
     }
 
     /** Plays the steps, beginning with three peers or as many as the steps name, and looks at what those rules demand. */
     public static void demand(BroadcastSettings settings, List<Input> inputs, String... rules) {
-        BroadcastSettings changed = settings;
-        for (Input input : inputs) {
-            if (input.kind() == Input.Kind.DELAYS) {
-                List<Duration> delays = DELAYS.get(input.message()).stream()
-                        .map(Duration::ofMillis)
-                        .toList();
-                changed = new BroadcastSettings(delays.get(0), delays.get(1), delays.get(2), changed.maxRemembered());
-            } else if (input.kind() == Input.Kind.MEMORY && List.of(rules).contains("M1")) {
-                // Forgetting is a task of its own.
-                changed = changed.withMaxRemembered(input.message());
-            }
+        trial(settings, inputs).run().accept(Referee.ofRules(rules));
+    }
+
+    /** The steps, to be judged by all rules. Steps that choose a setting win over those that are given. */
+    public static Trial trial(BroadcastSettings settings, List<Input> inputs) {
+        boolean large = inputs.stream().anyMatch(input -> input.message() > Trial.LARGE);
+        return new Trial(
+                List.of(Input.settings(settings, inputs), inputs),
+                inputs.size() + (large ? Trial.LARGE : 0),
+                referee -> referee.play(inputs, new History(settings, inputs, referee)::play),
+                History::demandBasics);
+    }
+
+    private static void demandBasics() {
+        Member member = new Member(2);
+        if (member.hear(2, Messages.gossip(1)).delivered().isEmpty()
+                && member.broadcast(Bytes.of()).delivered().isEmpty()) {
+            throw new RuleBroken("B3", "a new message to be delivered", "nothing");
         }
-        int lastPeer = inputs.stream().mapToInt(Input::peer).reduce(LAST_PEER, Math::max);
-        History history = new History(changed, lastPeer, Set.of(rules));
-        inputs.forEach(history::play);
     }
 
     private void play(Input input) {
         Address peer = Member.address(input.peer());
         Gossip message = input.message() == 0 ? ownLast : Messages.ofHistory(input.message());
-        long now = member.now();
+        referee.begins(input.kind().task());
         switch (input.kind()) {
             case BROADCAST -> broadcast();
-            case GOSSIP -> compare(expected.gossip(peer, message, now), member.hear(input.peer(), message));
+            case GOSSIP -> hear(input.peer(), message);
+            case GOSSIP_ALL -> input.messages().forEach(each -> hear(input.peer(), each));
             case PRUNE -> compare(expected.prune(peer), member.hear(input.peer(), Messages.PRUNE));
             case PASS -> pass(Duration.ofMillis(input.millis()));
             case I_HAVE -> announce(input.peer(), message);
-            case I_HAVE_ALL ->
-                announce(
-                        input.peer(),
-                        IntStream.rangeClosed(1, input.message())
-                                .mapToObj(Messages::ofHistory)
-                                .toArray(Gossip[]::new));
-            case DELAYS, MEMORY -> {
-                // They hold from the start.
-            }
+            case I_HAVE_ALL -> announce(input.peer(), input.messages().toArray(Gossip[]::new));
             case GRAFT ->
                 compare(expected.graft(peer, message.id()), member.hear(input.peer(), Messages.graft(message)));
             case UP -> compare(expected.up(peer), member.up(input.peer()));
-            case DOWN -> compare(expected.down(peer, now), member.down(input.peer()));
-            default -> throw new IllegalArgumentException("no such step: " + input.kind());
+            case DOWN -> compare(expected.down(peer, member.now()), member.down(input.peer()));
+            case UNKNOWN_TIMER -> unknownTimer();
+            default -> {
+                // A setting holds from the start.
+            }
         }
-        comparePeers("eager peers: ", expected.eager(), member.protocol().eagerPeers());
-        comparePeers("lazy peers: ", expected.lazy(), member.protocol().lazyPeers());
+        if (referee.looks()) {
+            comparePeers("eager peers: ", expected.eager(), member.protocol().eagerPeers());
+            comparePeers("lazy peers: ", expected.lazy(), member.protocol().lazyPeers());
+        }
+    }
+
+    private void hear(int peer, Gossip message) {
+        compare(expected.gossip(Member.address(peer), message, member.now()), member.hear(peer, message));
     }
 
     private void announce(int peer, Gossip... messages) {
@@ -102,21 +137,41 @@ public final class History {
     }
 
     private void broadcast() {
-        Actions found = member.broadcast(WORDS);
+        Bytes payload = PAYLOADS.get(own.size() % PAYLOADS.size());
+        Actions found = member.broadcast(payload);
         List<Deliver> delivered = found.delivered();
-        if (delivered.size() == 1) {
-            ownLast = new Gossip(delivered.get(0).id(), WORDS);
-            compare(expected.broadcast(ownLast, member.now()), found);
-        } else {
+        if (delivered.size() != 1) {
             broken("B3", "one message delivered", words.of(found));
+            return;
+        }
+        ownLast = new Gossip(delivered.get(0).id(), payload);
+        if (!own.add(ownLast.id()) || !ownLast.id().origin().equals(Member.address(Member.SELF))) {
+            broken("B1", "a new id with the address of node1", ownLast.id().toString());
+        }
+        compare(expected.broadcast(ownLast, member.now()), found);
+    }
+
+    /** Its name begins like the last one that the member has chosen. */
+    private void unknownTimer() {
+        String last = member.returned().stream()
+                .flatMap(List::stream)
+                .filter(ScheduleTimer.class::isInstance)
+                .map(timer -> ((ScheduleTimer) timer).name())
+                .reduce("", (earlier, later) -> later);
+        Actions found = member.timer(last + "?");
+        if (!found.all().isEmpty()) {
+            broken("R1", "nothing to come of a timer that was never set", words.of(found));
         }
     }
 
     private void pass(Duration howLong) {
+        referee.begins(expected.searches().isEmpty() ? ANNOUNCEMENTS : ANNOUNCEMENTS + 1);
         for (Step<BroadcastProtocol> timer : member.timersIn(howLong)) {
-            compare(new Expected("A1", Actions.NONE), Actions.of(List.of(timer)), timer.atMillis());
+            if (!timer.actions().isEmpty()) {
+                compare(new Expected("A1", Actions.NONE), Actions.of(List.of(timer)), timer.atMillis());
+            }
         }
-        demandNothingOverdue(member.now());
+        waits.demandNothingOverdue(lastPeer, member.now());
     }
 
     private void compare(Expected demanded, Actions found) {
@@ -125,14 +180,15 @@ public final class History {
 
     /** When ids are announced and messages asked for is partly free; all else is not. */
     private void compare(Expected demanded, Actions found, long now) {
-        List<Send> announcements = found.sent(IHave.class);
-        List<Send> requests = found.sent(Graft.class);
-        Actions rest = found.only(action -> !announcements.contains(action) && !requests.contains(action));
+        Actions rest = found.only(action ->
+                !(action instanceof Send send && (send.message() instanceof IHave || send.message() instanceof Graft)));
         if (!rest.isSameAs(demanded.actions())) {
-            broken(demanded.rule(), words.of(demanded.actions()), words.of(rest));
+            broken(demanded.rule().apply(rest), words.of(demanded.actions()), words.of(rest));
         }
-        announcements.forEach(send -> compareAnnouncement(send.to(), ((IHave) send.message()).ids(), now));
-        requests.forEach(send -> compareRequest(send.to(), ((Graft) send.message()).id(), now));
+        if (rest.all().size() < found.all().size()) {
+            found.sent(IHave.class).forEach(send -> waits.compareAnnouncement(send, now));
+            found.sent(Graft.class).forEach(send -> waits.compareRequest(send, now));
+        }
     }
 
     private void comparePeers(String what, Set<Address> demanded, Set<Address> found) {
@@ -141,58 +197,23 @@ public final class History {
         }
     }
 
-    private void compareAnnouncement(Address to, Set<MessageId> ids, long now) {
-        ExpectedAnnouncements waiting = expected.announcements();
-        String found = words.of(new Actions(List.of(new Send(to, new IHave(ids))))) + " at " + now + " ms";
-        for (MessageId id : ids) {
-            if (!waiting.allowed(to).contains(id)) {
-                broken(expected.isGone(to) ? "P3" : "A1", "no " + words.of(id) + " for " + words.of(Set.of(to)), found);
-            }
-        }
-        waiting.lackingIn(ids, to).ifPresent(id -> broken(announcing(to), words.of(id) + " in that IHave, too", found));
-        if (!waiting.mayComeAt(now)) {
-            broken("A1", "an IHave one announceDelay after the first id began to wait", found);
-        }
-        waiting.drop(to);
-    }
-
-    private void compareRequest(Address to, MessageId id, long now) {
-        String found = words.of(new Actions(List.of(new Send(to, new Graft(id))))) + " at " + now + " ms";
-        ExpectedSearch search = expected.searches().get(id);
-        if (search == null || !search.hasHolder(to)) {
-            String why = expected.remembers(id) ? "for a message that is here" : "to somebody who is no holder of it";
-            broken(expected.isGone(to) ? "P3" : "G2", "no Graft " + why, found);
-        } else if (!search.mayAskAt(now)) {
-            broken(search.isFirstWait() ? "G1" : "G2", "a Graft only when the wait is over", found);
-        }
-        if (search != null) {
-            expected.asks(to, search, now);
-        }
-    }
-
-    private void demandNothingOverdue(long now) {
-        for (int number : peers) {
-            Address peer = Member.address(number);
-            expected.announcements()
-                    .overdue(peer, now)
-                    .ifPresent(id -> broken(
-                            announcing(peer), "IHave " + words.of(id) + " to " + words.of(Set.of(peer)), "no IHave"));
-        }
-        expected.searches().forEach((id, search) -> {
-            if (search.isOverdue(now)) {
-                broken(expected.searchRule(id, search), "Graft " + words.of(id), "no Graft");
-            }
-        });
-    }
-
-    /** The rule by which that peer is told of what waits for it. */
-    private String announcing(Address peer) {
-        return expected.eager().contains(peer) ? "A2" : "B3";
-    }
-
     private void broken(String rule, String demanded, String found) {
-        if (rules.contains(rule)) {
-            throw new RuleBroken(rule, demanded, found);
+        broken(taskOf(rule), rule, demanded, found);
+    }
+
+    private static int taskOf(String rule) {
+        return (int) TASKS.stream().takeWhile(rules -> !rules.contains(rule)).count() + 1;
+    }
+
+    private void broken(int task, String rule, String demanded, String found) {
+        // The same mistake may show among peers, or with room for all messages. Then it breaks an earlier rule.
+        List<Input> control = Input.withoutOccasionFor(rule, inputs);
+        if (referee.endsRuns() && !control.equals(inputs)) {
+            trial(given, control).run().accept(referee);
+            Subject.began(words.run());
         }
+        String where =
+                addresses.map(odd -> " (node2..node4 are at " + odd + ")").orElse("");
+        referee.stop(task, new RuleBroken(rule, demanded + where, found));
     }
 }

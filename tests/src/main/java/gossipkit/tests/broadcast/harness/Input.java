@@ -1,10 +1,17 @@
 package gossipkit.tests.broadcast.harness;
 
+import gossipkit.broadcast.BroadcastMessage.Gossip;
+import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.tests.Awkward;
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -27,83 +34,165 @@ public record Input(Kind kind, int peer, int message, int millis) {
     /** What can happen. */
     public enum Kind {
         /** The application says something. */
-        BROADCAST,
+        BROADCAST(1),
         /** A peer sends a message with its payload. */
-        GOSSIP,
+        GOSSIP(1),
         /** A peer wants ids only. */
-        PRUNE,
+        PRUNE(2),
         /** Time passes. */
-        PASS,
+        PASS(3),
         /** A peer announces a message. */
-        I_HAVE,
+        I_HAVE(4),
         /** A peer asks for a message. */
-        GRAFT,
+        GRAFT(4),
         /** A peer comes up. */
-        UP,
+        UP(5),
         /** A peer goes down. */
-        DOWN,
+        DOWN(5),
         /** A peer announces all messages from the first to that one. */
-        I_HAVE_ALL,
+        I_HAVE_ALL(4),
         /** From the start, the three waits are those of {@link History#DELAYS} at the place {@code message}. */
-        DELAYS,
+        DELAYS(1),
         /** From the start, so many messages are remembered. */
-        MEMORY
+        MEMORY(1),
+        /** From the start, the peers have the addresses of {@link OddAddresses#CHOICES} at the place {@code message}. */
+        ADDRESSES(1),
+        /** A peer sends all messages from the first to that one. */
+        GOSSIP_ALL(1),
+        /** A timer runs out that the member has never set. */
+        UNKNOWN_TIMER(3);
+
+        private final int task;
+
+        Kind(int task) {
+            this.task = task;
+        }
+
+        /** The task in which the member learns to handle it. */
+        int task() {
+            return task;
+        }
     }
 
-    /** Histories with steps of those kinds, as {@link Scripts#growing}. */
+    /** As {@link Scripts#growing}: the tame histories have steps of those kinds, the others are the same for all checks. */
     public static Arbitrary<List<Input>> histories(Kind... kinds) {
-        List<Kind> all = new ArrayList<>(List.of(kinds));
-        if (all.contains(Kind.I_HAVE)) {
-            all.add(Kind.I_HAVE_ALL);
-        }
-        return Scripts.growing("broadcast " + all, tame(kinds), draw -> awkward(draw, all), draw -> large(draw, all));
+        return Scripts.growing("broadcast", tame(kinds), Input::awkward, Input::large);
     }
 
-    private static List<Input> awkward(Draw draw, List<Kind> kinds) {
+    /** Only awkward histories. */
+    public static Arbitrary<List<Input>> mixed() {
+        return Scripts.of("broadcast mixed", Input::awkward, UnaryOperator.identity());
+    }
+
+    /** Those settings, unless steps choose others. */
+    static BroadcastSettings settings(BroadcastSettings given, List<Input> inputs) {
+        int memory = choice(Kind.MEMORY, inputs).orElse(given.maxRemembered());
+        return choice(Kind.DELAYS, inputs)
+                .map(place -> History.DELAYS.get(place).stream()
+                        .map(Duration::ofMillis)
+                        .toList())
+                .map(delays -> new BroadcastSettings(delays.get(0), delays.get(1), delays.get(2), memory))
+                .orElse(given.withMaxRemembered(memory));
+    }
+
+    static Optional<Integer> choice(Kind setting, List<Input> inputs) {
+        return inputs.stream()
+                .filter(input -> input.kind() == setting)
+                .map(Input::message)
+                .findFirst();
+    }
+
+    /** The steps without what that rule is about: for P2 and P3 all are peers, and for M1 nothing is forgotten. */
+    static List<Input> withoutOccasionFor(String rule, List<Input> inputs) {
+        boolean aboutPeers = rule.equals("P2") || rule.equals("P3");
+        List<Input> control = new ArrayList<>(inputs);
+        control.removeIf(input -> aboutPeers && input.kind() == Kind.DOWN);
+        Input first = aboutPeers ? new Input(Kind.UP, History.STRANGER, 0, 0) : setting(Kind.MEMORY, Integer.MAX_VALUE);
+        if ((aboutPeers || rule.equals("M1"))
+                && !control.subList(0, Math.min(2, control.size())).contains(first)) {
+            control.add(0, first);
+        }
+        return control;
+    }
+
+    /** Those from the first to its own. */
+    List<Gossip> messages() {
+        return IntStream.rangeClosed(1, message).mapToObj(Messages::ofHistory).toList();
+    }
+
+    private static Input setting(Kind kind, int choice) {
+        return new Input(kind, 2, choice, 0);
+    }
+
+    private static List<Input> awkward(Draw draw) {
+        int delays = draw.below(History.DELAYS.size());
         List<Input> inputs = new ArrayList<>();
-        inputs.add(new Input(Kind.DELAYS, 2, draw.below(History.DELAYS.size()), 0));
-        inputs.add(new Input(Kind.MEMORY, 2, draw.of(1, 3), 0));
-        int first = 1 + draw.number() % (Messages.AWKWARD_MAX - 2);
-        inputs.addAll(any(draw, kinds, LENGTH_MAX, PEER_MAX, first, first + 2));
+        inputs.add(setting(Kind.DELAYS, delays));
+        inputs.add(setting(Kind.MEMORY, draw.of(1, 2, 3, 4, 50, 50, 50)));
+        if (draw.oneIn(2)) {
+            inputs.add(setting(Kind.ADDRESSES, draw.below(OddAddresses.CHOICES.size())));
+        }
+        int first = 1 + draw.number() % (Messages.AWKWARD_MAX - 1);
+        inputs.addAll(any(draw, draw.between(45, 75), History.DELAYS.get(delays), first));
         return inputs;
     }
 
-    /** A long life; many messages at once; or many peers, of which every second one is lazy. */
-    private static List<Input> large(Draw draw, List<Kind> kinds) {
-        List<Input> inputs = new ArrayList<>(List.of(new Input(Kind.MEMORY, 2, Awkward.MANY / 2, 0)));
-        if (draw.number() == 0) {
-            inputs.addAll(any(draw, kinds, Awkward.MANY, PEER_MAX, 1, Awkward.MANY));
-            return inputs;
-        }
-        int peers = draw.number() == 1 ? PEER_MAX : Awkward.SIZES.get(2);
-        int messages = draw.number() == 1 ? Awkward.MANY : 2;
-        for (int peer = 2; peer <= peers && kinds.contains(Kind.PRUNE); peer += 2) {
-            inputs.add(new Input(Kind.PRUNE, peer, 0, 0));
-        }
-        for (int peer = 2; peer <= peers && kinds.contains(Kind.I_HAVE); peer += 2) {
-            inputs.add(new Input(Kind.I_HAVE_ALL, peer, 2 + messages, 0));
-        }
-        for (int message = 1; message <= messages; message++) {
-            inputs.add(new Input(Kind.GOSSIP, 3, message, 0));
-        }
-        if (kinds.contains(Kind.PASS)) {
-            inputs.add(new Input(Kind.PASS, 2, 0, peers * 200));
-        }
-        inputs.addAll(any(draw, kinds, LENGTH_MAX, peers, 1, messages));
-        return inputs;
-    }
-
-    private static List<Input> any(Draw draw, List<Kind> kinds, int length, int lastPeer, int first, int last) {
-        List<Kind> mix = draw.mix(kinds);
-        return draw.steps(length, () -> {
+    /**
+     * Messages are new for a short time only, so the few that the steps are about move on during the run.
+     *
+     * @param delays time passes in steps that let these waits overlap
+     */
+    private static List<Input> any(Draw draw, int length, List<Integer> delays, int first) {
+        List<Kind> mix = new ArrayList<>(draw.mix(List.of(
+                Kind.BROADCAST, Kind.GOSSIP, Kind.GOSSIP, Kind.PRUNE, Kind.PRUNE, Kind.GRAFT, Kind.UP, Kind.DOWN)));
+        mix.addAll(draw.mix(List.of(Kind.I_HAVE, Kind.I_HAVE, Kind.I_HAVE, Kind.PASS, Kind.PASS, Kind.PASS)));
+        mix.addAll(List.of(Kind.UP, draw.oneIn(3) ? Kind.I_HAVE_ALL : Kind.UNKNOWN_TIMER));
+        List<Integer> peers =
+                draw.mix(IntStream.rangeClosed(2, PEER_MAX).boxed().toList());
+        int stepsPerMessage = draw.of(4, 7, 12);
+        List<Input> inputs = new ArrayList<>();
+        while (inputs.size() < length) {
             Kind kind = draw.of(mix);
-            int message = draw.oneIn(5) ? 0 : draw.between(first, last);
-            return new Input(
+            int message = first + inputs.size() / stepsPerMessage + draw.below(3) + (kind == Kind.I_HAVE ? 1 : 0);
+            boolean rare = draw.oneIn(8);
+            int odd = (kind == Kind.UP || kind == Kind.DOWN) && draw.oneIn(2) ? Member.SELF : History.STRANGER;
+            inputs.add(new Input(
                     kind,
-                    draw.between(2, lastPeer),
-                    kind == Kind.I_HAVE_ALL ? draw.between(2, Messages.AWKWARD_MAX) : message,
-                    draw.of(1, 20, 49, 50, 130, 200, 500, 1_100));
-        });
+                    rare ? odd : draw.of(peers),
+                    kind != Kind.I_HAVE_ALL && draw.oneIn(8) ? 0 : message,
+                    Math.max(1, draw.of(delays) / draw.of(1, 1, 2, 3))));
+        }
+        return inputs;
+    }
+
+    /** Many messages that come, many that are missing, many peers of which every second one is lazy, or a long life. */
+    private static List<Input> large(Draw draw) {
+        int many = Collections.max(Awkward.SIZES);
+        int half = Awkward.MANY / 2;
+        List<Input> inputs = new ArrayList<>(List.of(setting(Kind.MEMORY, draw.number() == 3 ? half : many - 2)));
+        switch (draw.number()) {
+            case 0 -> {
+                inputs.add(new Input(Kind.PRUNE, 3, 0, 0));
+                inputs.add(new Input(Kind.GOSSIP_ALL, 2, many, 0));
+                inputs.add(new Input(Kind.PASS, 2, 0, 50));
+                IntStream.of(3, 2, half, many).forEach(message -> inputs.add(new Input(Kind.GRAFT, 3, message, 0)));
+                IntStream.of(3, 2, 3).forEach(message -> inputs.add(new Input(Kind.GOSSIP, 3, message, 0)));
+            }
+            case 1 -> {
+                inputs.add(new Input(Kind.I_HAVE_ALL, 2, many, 0));
+                inputs.add(new Input(Kind.PASS, 2, 0, 500));
+            }
+            case 2 -> {
+                for (int peer = 2; peer <= Awkward.MANY + 1; peer += 2) {
+                    inputs.add(new Input(Kind.PRUNE, peer, 0, 0));
+                    inputs.add(new Input(Kind.I_HAVE, peer, 2, 0));
+                }
+                inputs.add(new Input(Kind.GOSSIP, Awkward.MANY + 1, 1, 0));
+                inputs.add(new Input(Kind.PASS, 2, 0, 200 * (half + 3)));
+            }
+            default -> inputs.addAll(any(draw, 2 * Awkward.MANY, History.DELAYS.get(0), 1));
+        }
+        return inputs;
     }
 
     private static Arbitrary<List<Input>> tame(Kind... kinds) {

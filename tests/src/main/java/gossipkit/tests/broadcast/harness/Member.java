@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -46,13 +47,18 @@ public final class Member {
 
     /** With those settings, and those peers. */
     public Member(BroadcastSettings settings, int... peers) {
+        this(settings, UnaryOperator.identity(), peers);
+    }
+
+    /** @param host puts something between the cluster and the member */
+    Member(BroadcastSettings settings, UnaryOperator<BroadcastProtocol> host, int... peers) {
         int nodes = Arrays.stream(peers).reduce(NODES, Math::max);
         SimulationSettings calm = SimulationSettings.of(nodes, Subject.seedFor("one member"))
                 .withLatency(Duration.ZERO, Duration.ZERO)
                 .withEventBudget(EVENTS_MAX);
         BroadcastAdapter adapter = new BroadcastAdapter(
                 (self, same, random) ->
-                        self.equals(address(SELF)) ? Members.make(self, same, random) : new SilentPeer(),
+                        self.equals(address(SELF)) ? host.apply(Members.make(self, same, random)) : new SilentPeer(),
                 settings);
         cluster = new Cluster<>(adapter, calm, List.of(new Recorder()));
         words = new BroadcastWords(cluster);

@@ -22,7 +22,7 @@ public final class Messages {
 
     /**
      * Neighbours have equal numbers, ids that read alike, equal hash codes, or an origin that the member knows. Their
-     * payloads are all empty.
+     * payloads are empty, or long.
      */
     private static final List<MessageId> AWKWARD = List.of(
             new MessageId(new Address("far.away", 7947), 3),
@@ -36,8 +36,11 @@ public final class Messages {
             new MessageId(new Address("fd00::1", 7946), 1L << 32),
             new MessageId(new Address("fd00::1", 7946), Long.MAX_VALUE),
             new MessageId(new Address("fd00::1", 7946), Long.MAX_VALUE - 1),
+            new MessageId(new Address("fd00::1", 7946), Long.MIN_VALUE),
             new MessageId(Member.address(2), Long.MIN_VALUE),
             new MessageId(Member.address(Member.SELF), -7));
+
+    static final Bytes LONG = Bytes.parse("80ff".repeat(1_100));
 
     private static final int TAME = 3;
 
@@ -49,7 +52,7 @@ public final class Messages {
     /** The message with that number in a history: three tame ones, then the awkward ones, then any number of tame ones. */
     static Gossip ofHistory(int number) {
         return number > TAME && number <= AWKWARD_MAX
-                ? new Gossip(AWKWARD.get(number - TAME - 1), Bytes.of())
+                ? new Gossip(AWKWARD.get(number - TAME - 1), number % 5 == 0 ? LONG : Bytes.of())
                 : gossip(number);
     }
 

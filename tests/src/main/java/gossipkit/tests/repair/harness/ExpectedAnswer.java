@@ -6,6 +6,7 @@ import gossipkit.repair.RepairMessage;
 import gossipkit.repair.RepairMessage.Buckets;
 import gossipkit.repair.RepairMessage.Entries;
 import gossipkit.repair.RepairMessage.Hashes;
+import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import java.util.List;
 import java.util.Map;
@@ -17,19 +18,22 @@ import java.util.TreeSet;
 /** What the rules demand of a replica to which a message has come, word for word. */
 final class ExpectedAnswer {
 
+    private static final Map<String, Integer> TASKS =
+            Map.of("S2", 3, "S3", 4, "S5", 4, "S6", 4, "S4", 5, "S7", 6, "C3", 6);
+
     private final RepairConfig config;
-    private final Set<String> rules;
+    private final Referee referee;
     private final Letter letter;
     private final Map<String, Entry> held;
 
     /**
-     * @param rules those that are looked at; what others demand does not matter
+     * @param referee is told what breaks a rule
      * @param letter what has come
      * @param held what the replica held before
      */
-    ExpectedAnswer(RepairConfig config, Set<String> rules, Letter letter, Map<String, Entry> held) {
+    ExpectedAnswer(RepairConfig config, Referee referee, Letter letter, Map<String, Entry> held) {
         this.config = config;
-        this.rules = rules;
+        this.referee = referee;
         this.letter = letter;
         this.held = held;
     }
@@ -41,11 +45,9 @@ final class ExpectedAnswer {
      */
     void demand(Map<String, Entry> heldNow, List<Letter> letters) {
         for (Letter answer : letters) {
-            demand(
-                    "S7",
-                    "an answer to " + letter.from(),
-                    "one to " + answer.to(),
-                    answer.to().equals(letter.from()));
+            if (!answer.to().equals(letter.from())) {
+                broken("S7", "an answer to " + letter.from(), "one to " + answer.to());
+            }
         }
         List<RepairMessage> answer = Letter.messages(letters);
         if (letter.message() instanceof Hashes hashes) {
@@ -78,19 +80,23 @@ final class ExpectedAnswer {
                 : Set.of();
         SortedSet<String> parents = new TreeSet<>();
         paths.forEach(path -> parents.add(path.substring(0, Math.max(0, path.length() - 1))));
-        String expected = "Hashes of the children of " + choice(differing);
-        demandChoice("S2", expected, differing, parents, answer);
-        demand("S2", expected, Words.of(answer), Tree.childrenOf(parents).equals(paths));
+        String kind = "Hashes of the children of ";
+        demandChoice("S2", kind, differing, parents, answer);
+        if (!Tree.childrenOf(parents).equals(paths)) {
+            broken("S2", kind + choice(differing), Words.of(answer));
+        }
     }
 
     private void demandBuckets(SortedSet<String> differing, List<RepairMessage> answer) {
         Buckets found = answer.size() == 1 && answer.get(0) instanceof Buckets buckets
                 ? buckets
                 : new Buckets(Set.of(), Map.of());
-        String expected = "Buckets " + choice(differing);
-        demandChoice("S3", expected, differing, found.buckets(), answer);
-        Map<String, Entry> whole = Tree.in(found.buckets(), config.depth(), held);
-        demand("S3", expected + " with " + Words.of(whole), Words.of(answer), whole.equals(found.entries()));
+        demandChoice("S3", "Buckets ", differing, found.buckets(), answer);
+        demandEntries(
+                "S3",
+                "Buckets " + Words.paths(found.buckets()) + " with ",
+                Tree.in(found.buckets(), config.depth(), held),
+                found.entries());
     }
 
     private String choice(SortedSet<String> differing) {
@@ -100,12 +106,13 @@ final class ExpectedAnswer {
 
     /** All nodes that differ; or, by S4, as many of them as one answer may go into. */
     private void demandChoice(
-            String rule, String expected, Set<String> differing, Set<String> chosen, List<RepairMessage> answer) {
+            String rule, String kind, SortedSet<String> differing, Set<String> chosen, List<RepairMessage> answer) {
         int max = config.maxBranches();
-        boolean right = differing.containsAll(chosen) && chosen.size() == Math.min(differing.size(), max);
-        String tree =
-                right ? "" : "\n" + TreeDrawing.of(config.depth(), letter.to(), held, letter.from(), letter.held());
-        demand(differing.size() > max ? "S4" : rule, expected, Words.of(answer) + tree, right);
+        if (!differing.containsAll(chosen) || chosen.size() != Math.min(differing.size(), max)) {
+            String tree = TreeDrawing.of(config.depth(), letter.to(), held, letter.from(), letter.held());
+            boolean aboutBound = differing.size() > max && differing.containsAll(chosen);
+            broken(aboutBound ? "S4" : rule, kind + choice(differing), Words.of(answer) + "\n" + tree);
+        }
     }
 
     private void demandAnswerTo(Buckets buckets, List<RepairMessage> answer) {
@@ -116,25 +123,36 @@ final class ExpectedAnswer {
         });
         if (lacking.isEmpty()) {
             demandSilence("S7", "no answer where nothing is lacking", answer);
+        } else if (answer.size() == 1 && answer.get(0) instanceof Entries found) {
+            demandEntries("S5", "Entries with ", lacking, found.entries());
         } else {
-            List<RepairMessage> expected = List.of(new Entries(lacking));
-            demand("S5", Words.of(expected), Words.of(answer), expected.equals(answer));
+            broken("S5", Words.of(new Entries(lacking)), Words.of(answer));
         }
     }
 
     private void demandMerged(String rule, Map<String, Entry> news, Map<String, Entry> heldNow) {
-        Map<String, Entry> merged = Tree.merged(held, news);
-        String expected = letter.to() + " holds " + Words.of(merged);
-        demand(rules.contains("C3") ? "C3" : rule, expected, Words.of(heldNow), merged.equals(heldNow));
+        demandEntries(referee.isFor("C3") ? "C3" : rule, letter.to() + " holds ", Tree.merged(held, news), heldNow);
+    }
+
+    private void demandEntries(String rule, String what, Map<String, Entry> expected, Map<String, Entry> found) {
+        if (!expected.equals(found)) {
+            broken(rule, what + Words.apart(expected, found), what + Words.apart(found, expected));
+        }
     }
 
     private void demandSilence(String rule, String expected, List<RepairMessage> answer) {
-        demand(rule, expected, Words.of(answer), answer.isEmpty());
+        if (!answer.isEmpty()) {
+            broken(rule, expected, Words.of(answer));
+        }
     }
 
-    private void demand(String rule, String expected, String found, boolean kept) {
-        if (!kept && rules.contains(rule)) {
-            throw new RuleBroken(rule, expected, found);
+    /** An answer that goes into too many nodes or too few is still one that a replica can handle. */
+    private void broken(String rule, String expected, String found) {
+        RuleBroken broken = new RuleBroken(rule, expected, found);
+        if (rule.equals("S4")) {
+            referee.note(TASKS.get(rule), broken);
+        } else {
+            referee.stop(TASKS.get(rule), broken);
         }
     }
 }

@@ -154,7 +154,21 @@ public final class Pairs {
     /** Two entries, and others with the same parts if one does not see which belong together, or counts them twice. */
     public static List<Pair> changingPlaces() {
         Map<String, Entry> equal = Map.of("max", Entry.of(1, ONE), "zoe", Entry.of(1, ONE));
+        List<String> digits = IntStream.iterate(1, number -> number + 1)
+                .mapToObj(String::valueOf)
+                .filter(Pairs::isNeighbour)
+                .limit(2)
+                .toList();
         return List.of(
+                // The fields of one entry change places, as texts and as eight bytes.
+                new Pair(entry("zoe", 1, Bytes.utf8("2")), entry("zoe", 2, Bytes.utf8("1"))),
+                new Pair(
+                        entry("zoe", 1, Bytes.parse("0000000000000002")),
+                        entry("zoe", 2, Bytes.parse("0000000000000001"))),
+                new Pair(entry("max", 1, Bytes.utf8("zoe")), entry("zoe", 1, Bytes.utf8("max"))),
+                new Pair(
+                        entry(digits.get(0), Long.parseLong(digits.get(1)), ONE),
+                        entry(digits.get(1), Long.parseLong(digits.get(0)), ONE)),
                 new Pair(equal, Map.of()),
                 new Pair(equal, Map.of("max", Entry.of(1, TWO), "zoe", Entry.of(1, TWO))),
                 new Pair(equal, Map.of("fay", Entry.of(1, ONE), "val", Entry.of(1, ONE))),

@@ -8,6 +8,7 @@ import gossipkit.repair.RepairAction.Send;
 import gossipkit.repair.RepairConfig;
 import gossipkit.repair.RepairMessage;
 import gossipkit.repair.Replica;
+import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Run;
 import gossipkit.tests.Subject;
@@ -15,8 +16,8 @@ import gossipkit.tests.story.Story;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Replicas of the implementation under test, and a network that delivers what they send when it is told to. */
 public final class Replicas implements Run {
@@ -26,13 +27,16 @@ public final class Replicas implements Run {
     private static final int LETTERS_MAX = 8;
 
     private final RepairConfig config;
-    private final Set<String> rules;
+    private final Referee referee;
+    private final Consumer<Letter> listener;
     private final Map<String, Replica> replicas = new TreeMap<>();
     private final Diary diary;
+    private boolean holdsSomething;
 
-    private Replicas(RepairConfig config, Set<String> rules) {
+    private Replicas(RepairConfig config, Referee referee, Consumer<Letter> listener) {
         this.config = config;
-        this.rules = rules;
+        this.referee = referee;
+        this.listener = listener;
         this.diary = new Diary("depth " + config.depth() + ", maxBranches " + config.maxBranches());
     }
 
@@ -42,7 +46,12 @@ public final class Replicas implements Run {
      * @param rules each answer is compared with what these demand
      */
     public static Replicas begin(RepairConfig config, String... rules) {
-        Replicas replicas = new Replicas(config, Set.of(rules));
+        return begin(config, Referee.ofRules(rules), letter -> {});
+    }
+
+    /** @param listener sees each letter that a replica sends */
+    static Replicas begin(RepairConfig config, Referee referee, Consumer<Letter> listener) {
+        Replicas replicas = new Replicas(config, referee, listener);
         Subject.began(replicas);
         return replicas;
     }
@@ -64,9 +73,10 @@ public final class Replicas implements Run {
         // Two replicas that hold nothing would agree on everything.
         boolean anyValue =
                 entries.values().stream().anyMatch(entry -> entry.value().isPresent());
-        if (anyValue && entries(name).isEmpty()) {
+        if (anyValue && !holdsSomething && entries(name).isEmpty()) {
             throw new AssertionError("entries() of " + name + " is empty after put");
         }
+        holdsSomething |= anyValue;
     }
 
     /** What a replica holds now. */
@@ -84,15 +94,15 @@ public final class Replicas implements Run {
     /** One replica begins a sync with another one. What it sends is not delivered yet. */
     public List<Letter> sync(String from, String to) {
         diary.called(from, "sync(" + to + ")");
-        return sent(from, returned("sync(...)", replica(from).sync(address(to))));
+        List<RepairAction> actions = returned("sync(...)", replica(from).sync(address(to)));
+        return sent(from, actions, entries(from));
     }
 
-    private List<Letter> sent(String from, List<RepairAction> actions) {
-        Map<String, Entry> held = entries(from);
+    private List<Letter> sent(String from, List<RepairAction> actions, Map<String, Entry> held) {
         List<Letter> letters = new ArrayList<>();
         for (RepairAction action : actions) {
             Send send = (Send) returned("an element of a list", action);
-            letters.add(diary.sent(from, send.to().host(), send.message(), held));
+            letters.add(diary.sent(from, nameOf(send.to()), send.message(), held));
         }
         return letters;
     }
@@ -109,15 +119,22 @@ public final class Replicas implements Run {
         Map<String, Entry> before = entries(name);
         List<RepairAction> actions =
                 returned("handleMessage(...)", replica(name).handleMessage(address(letter.from()), letter.message()));
-        diary.changed(name, before, entries(name));
-        List<Letter> answer = sent(name, actions);
-        new ExpectedAnswer(config, rules, letter, before).demand(entries(name), answer);
+        Map<String, Entry> after = entries(name);
+        diary.changed(name, before, after);
+        List<Letter> answer = sent(name, actions, after);
+        new ExpectedAnswer(config, referee, letter, before).demand(after, answer);
+        answer.forEach(listener);
         return answer;
     }
 
     /** A message that the check has written arrives, as if it came from a replica. */
     public List<Letter> tell(String from, String to, RepairMessage message) {
-        return deliver(diary.sent(from, to, message, entries(from)));
+        return tell(from, to, message, entries(from));
+    }
+
+    /** The same from a replica that holds those entries. */
+    List<Letter> tell(String from, String to, RepairMessage message, Map<String, Entry> held) {
+        return deliver(diary.sent(from, to, message, held));
     }
 
     /** The network delivers a message, and will deliver it once more. */
@@ -143,7 +160,12 @@ public final class Replicas implements Run {
      * @return its messages, in order
      */
     public List<Letter> syncUndisturbed(String from, String to) {
-        List<Letter> letters = new ArrayList<>(sync(from, to));
+        return deliverAll(from, to, sync(from, to));
+    }
+
+    /** The rest of a sync that has begun with those letters. */
+    List<Letter> deliverAll(String from, String to, List<Letter> first) {
+        List<Letter> letters = new ArrayList<>(first);
         for (int next = 0; next < letters.size(); next++) {
             if (next == LETTERS_MAX) {
                 throw new AssertionError("a sync of " + from + " and " + to + " does not end");
@@ -166,14 +188,23 @@ public final class Replicas implements Run {
             return;
         }
         String found = heldByOne.equals(heldByOther)
-                ? "both hold " + Words.of(heldByOne)
+                ? "both hold " + Words.apart(heldByOne, merge)
                 : "they differ in " + Words.someOf(Tree.keysThatDiffer(heldByOne, heldByOther)) + "\n"
                         + TreeDrawing.of(config.depth(), one, heldByOne, other, heldByOther);
-        throw new RuleBroken(rule, one + " and " + other + " hold the same " + when + ": " + Words.of(merge), found);
+        throw new RuleBroken(
+                rule,
+                one + " and " + other + " hold the same " + when + ": "
+                        + Words.apart(merge, heldByOne.equals(merge) ? heldByOther : heldByOne),
+                found);
     }
 
+    /** {@code b:2} is another process on the host of b. */
     private static Address address(String name) {
-        return new Address(name, PORT);
+        return name.contains(":") ? Address.parse(name) : new Address(name, PORT);
+    }
+
+    private static String nameOf(Address address) {
+        return address.port() == PORT ? address.host() : address.toString();
     }
 
     private static <T> T returned(String call, T result) {

@@ -6,7 +6,14 @@ import gossipkit.tests.Awkward;
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -28,7 +35,10 @@ public record Step(Action action, String replica, String peer, String key, int n
     private static final List<String> KEYS = List.of("ann", "ida", "bob", "eve", "leo");
 
     private static final int NUMBER_MAX = 3;
-    private static final int AWKWARD_KEYS = 4;
+    private static final int LONGER_THAN_A_SHORT = 66_000;
+    private static final List<Long> VERSIONS = Stream.concat(
+                    Awkward.NUMBERS.stream(), Stream.of(Long.MAX_VALUE - 1, Long.MAX_VALUE))
+            .toList();
 
     /** Empty; long, and equal but for the end; and two that are in another order as UTF-8 than as a String. */
     private static final List<String> ODD_KEYS =
@@ -45,7 +55,23 @@ public record Step(Action action, String replica, String peer, String key, int n
         /** A message arrives, and will arrive once more. */
         REPEAT,
         /** A message is lost. */
-        LOSE
+        LOSE,
+        /** As REPEAT, but Hashes arrive with only some of their nodes. */
+        PART,
+        /** A sync runs to its end. */
+        WHOLE_SYNC,
+        /** The peer tells its hash of the node on the way to the key, at the level that the number selects. */
+        ASK,
+        /** The peer shows its bucket of the key. */
+        SHOW,
+        /** The peer sends all its entries, and this one. */
+        GIVE,
+        /** As many entries are put as the number says. Their keys begin with this one; if it is empty, they lie in one bucket. */
+        PUT_MANY,
+        /** From the start, the number is the depth. */
+        DEPTH,
+        /** From the start, the number is maxBranches. */
+        BRANCHES
     }
 
     /** What can be put. */
@@ -57,12 +83,21 @@ public record Step(Action action, String replica, String peer, String key, int n
         /** Its first byte is negative in Java, and no character in UTF-8. */
         HIGH,
         /** The same with another such byte. */
-        HIGHER
+        HIGHER,
+        /** Many bytes. */
+        LONG,
+        /** The same but for the last byte. */
+        LONG_TOO,
+        /** More bytes than a short can count. */
+        HUGE
     }
 
     /** The entry that is put. */
     public Entry entry() {
-        long version = number <= NUMBER_MAX ? number : Awkward.NUMBERS.get(number - NUMBER_MAX - 1);
+        return entry(number <= NUMBER_MAX ? number : VERSIONS.get(number - NUMBER_MAX - 1));
+    }
+
+    private Entry entry(long version) {
         return switch (content) {
             case ONE -> Entry.of(version, Bytes.of((byte) 1));
             case TWO -> Entry.of(version, Bytes.of((byte) 2));
@@ -70,7 +105,26 @@ public record Step(Action action, String replica, String peer, String key, int n
             case DELETED -> Entry.deleted(version);
             case HIGH -> Entry.of(version, Bytes.parse("8000"));
             case HIGHER -> Entry.of(version, Bytes.parse("ff00"));
+            case LONG -> Entry.of(version, Bytes.parse("00".repeat(Awkward.MANY) + "01"));
+            case LONG_TOO -> Entry.of(version, Bytes.parse("00".repeat(Awkward.MANY) + "02"));
+            case HUGE -> Entry.of(version, Bytes.of(new byte[LONGER_THAN_A_SHORT]));
         };
+    }
+
+    /** The entries of PUT_MANY. */
+    Map<String, Entry> manyEntries() {
+        Map<String, Entry> entries = new TreeMap<>();
+        for (int index = 0; index < number; index++) {
+            entries.put(key.isEmpty() ? Pairs.NEIGHBOURS.get(index) : key + index, entry(1));
+        }
+        return entries;
+    }
+
+    static Optional<Integer> setting(Action setting, List<Step> steps) {
+        return steps.stream()
+                .filter(step -> step.action() == setting)
+                .map(Step::number)
+                .findFirst();
     }
 
     /** One of those that are there. */
@@ -79,48 +133,86 @@ public record Step(Action action, String replica, String peer, String key, int n
     }
 
     /**
-     * Runs as {@link Scripts#growing}; all but the large ones have that many steps at most.
+     * As {@link Scripts#growing}. All but the tame runs are the same for all checks.
      *
+     * @param lengthMax of the tame ones
      * @param replicas where they happen
-     * @param actions what can happen
+     * @param actions what can happen in them
      */
     public static Arbitrary<List<Step>> runs(int lengthMax, List<String> replicas, Action... actions) {
-        return Scripts.growing(
-                "repair " + lengthMax + replicas,
-                tame(lengthMax, replicas, actions),
-                draw -> any(draw, 2 * lengthMax / 3, replicas, keys(draw), List.of(actions)),
-                draw -> large(draw, lengthMax, replicas, List.of(actions)));
+        return Scripts.growing("repair", tame(lengthMax, replicas, actions), Step::awkward, Step::large);
     }
 
-    private static List<String> keys(Draw draw) {
-        return draw.oneIn(4) ? ODD_KEYS : draw.names(draw.between(1, AWKWARD_KEYS));
+    /** Only awkward runs. */
+    public static Arbitrary<List<Step>> mixed() {
+        return Scripts.of("repair mixed", Step::awkward, UnaryOperator.identity());
     }
 
-    private static List<Step> any(
-            Draw draw, int length, List<String> replicas, List<String> keys, List<Action> actions) {
-        List<Action> mix = draw.mix(actions);
-        int lowest = draw.below(NUMBER_MAX + Awkward.NUMBERS.size() - 1);
-        return draw.steps(
-                length,
-                () -> new Step(
-                        draw.of(mix),
-                        draw.of(replicas),
-                        draw.of(replicas),
-                        draw.of(keys),
-                        lowest + draw.below(3),
-                        draw.of(List.of(Content.values()))));
+    private static List<Step> settings(int depth, int maxBranches) {
+        return new ArrayList<>(List.of(
+                new Step(Action.DEPTH, "a", "a", "", depth, Content.ONE),
+                new Step(Action.BRANCHES, "a", "a", "", maxBranches, Content.ONE)));
     }
 
-    /** A long run; or many values or many deletions, in keys that lie so close together that one sync repairs them. */
-    private static List<Step> large(Draw draw, int length, List<String> replicas, List<Action> actions) {
+    private static List<Step> awkward(Draw draw) {
+        List<String> keys = switch (draw.number() % 5) {
+            case 0 -> ODD_KEYS;
+            case 1 -> KEYS;
+            case 2 -> Pairs.NEIGHBOURS.subList(0, 4);
+            default -> draw.names(draw.between(2, 8));
+        };
+        List<Action> mix = new ArrayList<>(draw.mix(List.of(
+                Action.SYNC,
+                Action.DELIVER,
+                Action.DELIVER,
+                Action.REPEAT,
+                Action.PART,
+                Action.ASK,
+                Action.SHOW,
+                Action.GIVE)));
+        mix.addAll(Collections.nCopies(mix.size() * 2 / 3, Action.PUT));
+        mix.addAll(List.of(Action.LOSE, Action.WHOLE_SYNC, Action.WHOLE_SYNC));
+        List<String> replicas = List.of("a", "b", "b:2").subList(0, draw.between(2, 3));
+        int lowest = draw.oneIn(3) ? 0 : draw.below(NUMBER_MAX + VERSIONS.size() - 1);
+        List<String> favourites = draw.mix(keys);
+        List<Content> contents = draw.mix(List.of(Content.values()).subList(0, Content.HUGE.ordinal()));
+        List<Step> steps = settings(draw.of(1, 1, 2), draw.of(1, 2, 3, 16, Integer.MAX_VALUE));
+        steps.addAll(draw.steps(draw.between(25, 40), () -> {
+            int replica = draw.below(replicas.size());
+            return new Step(
+                    draw.of(mix),
+                    replicas.get(replica),
+                    replicas.get((replica + draw.between(1, replicas.size() - 1)) % replicas.size()),
+                    draw.of(favourites),
+                    lowest + draw.below(3),
+                    draw.oneIn(6) ? Content.DELETED : draw.of(contents));
+        }));
+        return steps;
+    }
+
+    /** The deepest tree, a deep one, many nodes that differ, or many values and deletions in one bucket. */
+    private static List<Step> large(Draw draw) {
+        List<Step> steps;
         if (draw.number() == 0) {
-            return any(draw, Awkward.SIZES.get(1), replicas, KEYS, actions);
+            steps = settings(History.DEEPEST, 1);
+            for (int version = 1; version <= 2; version++) {
+                steps.add(new Step(Action.PUT, "a", "b", "ann", version, Content.ONE));
+                IntStream.rangeClosed(1, History.DEEPEST)
+                        .forEach(level -> steps.add(new Step(Action.ASK, "a", "b", "ann", level, Content.ONE)));
+            }
+            steps.add(new Step(Action.SHOW, "a", "b", "ann", 0, Content.ONE));
+            return steps;
         }
-        List<String> keys = draw.number() == 1 ? Pairs.NEIGHBOURS : Pairs.NEIGHBOURS.subList(0, Awkward.SIZES.get(0));
-        Content content = draw.number() == 1 ? Content.ONE : Content.DELETED;
-        List<Step> steps = new ArrayList<>();
-        keys.forEach(key -> steps.add(new Step(Action.PUT, replicas.get(0), replicas.get(0), key, 1, content)));
-        steps.addAll(any(draw, length, replicas, keys, actions));
+        steps = draw.number() == 1 ? settings(3, 2) : draw.number() == 2 ? settings(2, 66) : settings(1, 1);
+        int count = List.of(3, 130, 300).get(draw.number() - 1);
+        String keys = draw.number() == 3 ? "" : "k";
+        steps.add(new Step(Action.PUT_MANY, "a", "a", keys, count, Content.ONE));
+        steps.add(new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE));
+        if (draw.number() == 1) {
+            steps.add(new Step(Action.PUT, "b", "b", "k".repeat(LONGER_THAN_A_SHORT), 1, Content.HUGE));
+        }
+        steps.add(new Step(Action.PUT_MANY, "b", "b", keys, count * 9 / 10, Content.DELETED));
+        steps.add(new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE));
         return steps;
     }
 

@@ -10,13 +10,17 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Messages in words, without the hashes: what counts is whose they are. */
 public final class Words {
 
     private static final int SHOWN_MAX = 5;
+    private static final int KEY_MAX = 40;
+    private static final Pattern PLAIN = Pattern.compile("\\w+");
 
     private Words() {}
 
@@ -56,9 +60,23 @@ public final class Words {
                         .toList());
     }
 
+    /** The first entries; of many, only those that the others do not have. */
+    static String apart(Map<String, Entry> entries, Map<String, Entry> others) {
+        if (Math.max(entries.size(), others.size()) <= SHOWN_MAX) {
+            return of(entries);
+        }
+        Map<String, Entry> own = new TreeMap<>(entries);
+        own.keySet().retainAll(Tree.keysThatDiffer(entries, others));
+        return of(own) + ", besides the " + (entries.size() - own.size()) + " that are as expected";
+    }
+
     /** In quotes if it could be taken for more than a key. */
     static String key(String key) {
-        return key.matches("\\w+") ? key : '"' + key + '"';
+        if (key.length() > KEY_MAX) {
+            return '"' + key.substring(0, KEY_MAX / 4) + "..." + key.substring(key.length() - KEY_MAX / 4) + "\" ("
+                    + key.length() + " characters)";
+        }
+        return PLAIN.matcher(key).matches() ? key : '"' + key + '"';
     }
 
     /** All, or the first few and how many more there are. */

@@ -6,7 +6,9 @@ import gossipkit.rumour.RumourAction.Deliver;
 import gossipkit.rumour.RumourAction.Send;
 import gossipkit.rumour.RumourMessage;
 import gossipkit.rumour.RumourMessage.Push;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,6 +54,13 @@ public record Actions(List<?> all) {
         return messages(Push.class).stream()
                 .flatMap(push -> push.rumours().stream())
                 .anyMatch(told -> told.id().equals(rumour.id()));
+    }
+
+    /** The ids that its messages name. */
+    Set<String> ids() {
+        Set<String> ids = new HashSet<>();
+        sends().forEach(send -> ids.addAll(RumourWords.idsIn(send.message())));
+        return ids;
     }
 
     private <A> Stream<A> only(Class<A> kind) {

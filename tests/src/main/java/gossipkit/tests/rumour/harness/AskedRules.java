@@ -3,6 +3,7 @@ package gossipkit.tests.rumour.harness;
 import gossipkit.tests.RuleBroken;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The rules that a check asks for. Whoever breaks another one has not solved an earlier task, or has not come to a
@@ -19,10 +20,10 @@ record AskedRules(Set<String> ids) {
      * @param rules those that demand it; the first one that is asked for is blamed
      * @throws RuleBroken if it is not so, and one of them is asked for
      */
-    void demand(boolean holds, String expected, Object found, String... rules) {
+    void demand(boolean holds, Supplier<String> expected, Object found, String... rules) {
         if (!holds) {
             Arrays.stream(rules).filter(ids::contains).findFirst().ifPresent(rule -> {
-                throw new RuleBroken(rule, expected, String.valueOf(found));
+                throw new RuleBroken(rule, expected.get(), String.valueOf(found));
             });
         }
     }

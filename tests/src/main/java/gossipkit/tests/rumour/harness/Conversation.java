@@ -1,84 +1,82 @@
 package gossipkit.tests.rumour.harness;
 
-import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourSettings;
-import gossipkit.tests.Awkward;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
+import gossipkit.tests.Referee;
+import gossipkit.tests.Trial;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Plays generated steps with one member, and a model beside it. */
 public final class Conversation {
 
-    /** So many of them last, at the beginning. The others end soon, but never with a tick: then both would be right. */
-    static final int LASTING = 3;
+    private static final String[] ALL_RULES = {
+        "H1", "H2", "H3", "V1", "K1", "P1", "P2", "C1", "C2", "Q1", "Q2", "E1", "E2"
+    };
 
-    /** So many have tame names. */
-    static final int TAME = 5;
-
-    /** The tame ones, then the odd ones, then many that last. */
-    static final List<Rumour> RUMOURS = Stream.of(
-                    List.of(
-                            Values.CAKE,
-                            Values.SOUP,
-                            Values.RAIN,
-                            Values.rumour("bus", Duration.ofMillis(3_500)),
-                            Values.rumour("sale", Duration.ofMillis(7_500))),
-                    oddRumours(),
-                    Values.rumours(Awkward.MANY))
-            .flatMap(List::stream)
-            .toList();
-
-    /** Five tame ones, then others on the host of the first. */
-    static final List<Address> PEERS = Stream.concat(
-                    Values.PEERS.stream(),
-                    IntStream.rangeClosed(1, Awkward.MANY).mapToObj(port -> new Address(Values.BOB.host(), port)))
-            .toList();
+    /** The task that asks for all rules together. */
+    public static final int SPREAD = 8;
 
     private final Member ann;
+    private final Referee referee;
     private final Set<Rumour> told = new HashSet<>();
 
-    /** Odd ends, and awkward ids, which all come with the same text and end. */
-    private static List<Rumour> oddRumours() {
-        List<Rumour> odd = new ArrayList<>(List.of(
-                Values.rumour("soon", Duration.ofNanos(2_900_000_001L)),
-                Values.rumour("sooner", Duration.ofNanos(1_999_999_999L)),
-                new Rumour("for ever", Instant.MAX, "news"),
-                new Rumour("long ago", Instant.MIN, "news"),
-                new Rumour("", Values.CAKE.expires(), "")));
-        Awkward.NAMES.forEach(id -> odd.add(new Rumour(id, Values.CAKE.expires(), "")));
-        return odd;
-    }
-
-    private Conversation(Member ann) {
+    private Conversation(Member ann, Referee referee) {
         this.ann = ann;
+        this.referee = referee;
     }
 
     /** Plays the steps, and looks at what those rules demand. */
     public static void demand(List<Step> steps, RumourSettings settings, String... rules) {
-        Conversation conversation = new Conversation(Member.watched(settings, rules));
-        steps.forEach(conversation::play);
+        play(steps, settings, Referee.ofRules(rules), rules);
+    }
+
+    /** The steps, to be judged by all rules. Steps that choose a setting win over those that are given. */
+    public static Trial trial(List<Step> steps, RumourSettings settings) {
+        boolean large = steps.stream().anyMatch(step -> step.kind() == Step.Kind.SETTING);
+        return new Trial(
+                List.of(steps, settings),
+                steps.size() + (large ? Trial.LARGE : 0),
+                referee -> play(steps, settings, referee, ALL_RULES),
+                () -> Demands.demandDelivered("H1", Member.start().publish(Values.CAKE), Values.CAKE));
+    }
+
+    private static void play(List<Step> steps, RumourSettings settings, Referee referee, String... rules) {
+        int[] values = {settings.fanout(), settings.coolAfter(), settings.pullEvery(), settings.maxRumours()};
+        steps.stream()
+                .filter(step -> step.kind() == Step.Kind.SETTING)
+                .forEach(step -> values[step.peer()] = step.first());
+        referee.begins(SPREAD);
+        Member ann = Member.watched(new RumourSettings(values[0], values[1], values[2], values[3]), rules);
+        referee.play(steps, new Conversation(ann, referee)::play);
     }
 
     private void play(Step step) {
+        ann.looksAtViews(referee.looks());
         switch (step.kind()) {
-            case PUSH -> {
+            case PUSH, PUSH_SOME -> {
                 told.addAll(List.of(step.rumours()));
                 ann.hears(step.from(), step.rumours());
             }
             case PUBLISH -> publish(step.rumours()[0]);
-            case TICK -> ann.tick(step.reachable());
+            case TICK, TICK_SOME -> ann.tick(step.reachable());
             case LONELY_TICK -> ann.tick(List.of());
-            case KNOWN -> ann.learnsKnown(step.from(), step.rumours());
-            case PULL -> ann.isAsked(step.from(), step.rumours());
+            case KNOWN, KNOWN_SOME -> ann.learnsKnown(step.from(), step.rumours());
+            case PULL, PULL_SOME -> ann.isAsked(step.from(), step.rumours());
             case WAIT -> ann.waitForTick();
-            default -> throw new IllegalArgumentException("no such kind: " + step.kind());
+            case TICKS -> repeat(step.last(), () -> ann.tick(step.reachable()));
+            case KNOWNS -> repeat(step.last(), () -> ann.learnsKnown(step.from(), Samples.RUMOURS.get(step.first())));
+            default -> {
+                // A setting holds from the start.
+            }
+        }
+    }
+
+    private void repeat(int times, Runnable call) {
+        for (int done = 1; done <= times; done++) {
+            ann.looksAtViews(done == times);
+            call.run();
         }
     }
 

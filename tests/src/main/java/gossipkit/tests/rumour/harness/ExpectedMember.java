@@ -8,9 +8,9 @@ import gossipkit.rumour.RumourMessage.Known;
 import gossipkit.rumour.RumourMessage.Pull;
 import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.rumour.RumourSettings;
+import gossipkit.tests.Contrast;
 import java.time.Instant;
-import java.util.Collection;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +32,8 @@ final class ExpectedMember {
     private final Map<String, Rumour> held = new TreeMap<>();
     /** Of each hot rumour, how often others knew it. */
     private final Map<String, Integer> timesKnown = new TreeMap<>();
-    /** What was cold before the last call. */
-    private Set<String> cold = Set.of();
+    /** What the last call has cooled. */
+    private final Set<String> justCooled = new HashSet<>();
 
     ExpectedMember(RumourSettings settings, AskedRules rules) {
         this.settings = settings;
@@ -42,24 +42,26 @@ final class ExpectedMember {
     }
 
     void publishes(Rumour rumour, Instant now, Actions actions) {
-        rules.demand(actions.sends().isEmpty(), "nothing to be sent before the next tick", actions, "H3");
+        rules.demand(actions.sends().isEmpty(), () -> "nothing to be sent before the next tick", actions, "H3");
         hears(List.of(rumour), now, actions);
     }
 
     void gets(Address from, Push push, Instant now, Actions actions) {
         rules.demand(
                 actions.sends().size() == actions.sends(Known.class).size(),
-                "no news to be passed on before the next tick",
+                () -> "no news to be passed on before the next tick",
                 actions,
                 "H3");
         Set<String> known = new TreeSet<>(held.keySet());
         known.retainAll(ids(push, rumour -> !isOver(rumour, now)));
+        hears(push.rumours(), now, actions);
         rules.demand(
                 isAnswered(from, known, ids(push, rumour -> isOver(rumour, now)), actions),
-                known.isEmpty() ? "no answer, since all of it is news" : "Known" + known + " to " + nameOf(from),
+                () -> known.isEmpty()
+                        ? "no answer, since all of it is news"
+                        : "Known" + Contrast.text(known, actions.ids()) + " to " + nameOf(from),
                 actions,
                 "K1");
-        hears(push.rumours(), now, actions);
     }
 
     /** @param free what an answer may or may not name */
@@ -82,27 +84,33 @@ final class ExpectedMember {
     }
 
     private void hears(List<Rumour> rumours, Instant now, Actions actions) {
-        List<Rumour> delivered = actions.delivered();
+        Map<Rumour, Integer> delivered = new HashMap<>();
+        actions.delivered().forEach(rumour -> delivered.merge(rumour, 1, Integer::sum));
         for (Rumour rumour : rumours) {
-            int times = Collections.frequency(delivered, rumour);
+            int times = delivered.getOrDefault(rumour, 0);
             if (isOver(rumour, now)) {
-                rules.demand(times == 0, "no delivery of " + rumour + ", which is over", actions, "E1");
+                rules.demand(times == 0, () -> "no delivery of " + rumour + ", which is over", actions, "E1");
             } else if (held.containsKey(rumour.id())) {
-                rules.demand(times == 0, "no second delivery of " + rumour, actions, "H2");
+                rules.demand(times == 0, () -> "no second delivery of " + rumour, actions, "H2");
             } else {
-                rules.demand(times == 1, "one delivery of " + rumour + ", as it came", actions, "H1");
+                rules.demand(times == 1, () -> "one delivery of " + rumour + ", as it came", actions, "H1");
                 held.put(rumour.id(), rumour);
                 timesKnown.put(rumour.id(), 0);
             }
         }
-        rules.demand(rumours.containsAll(delivered), "deliveries of nothing but " + rumours, actions, "H1");
+        rules.demand(
+                new HashSet<>(rumours).containsAll(delivered.keySet()),
+                () -> "deliveries of nothing but " + rumours,
+                actions,
+                "H1");
     }
 
     void gets(Known known, Actions actions) {
-        rules.demand(actions.all().isEmpty(), "nothing to come of a Known", actions, "H3");
+        rules.demand(actions.all().isEmpty(), () -> "nothing to come of a Known", actions, "H3");
         for (String id : known.ids()) {
             if (timesKnown.containsKey(id) && timesKnown.merge(id, 1, Integer::sum) >= settings.coolAfter()) {
                 timesKnown.remove(id);
+                justCooled.add(id);
             }
         }
     }
@@ -118,9 +126,9 @@ final class ExpectedMember {
                 && isPart(actions.messages(Push.class).get(0), missing, living);
         rules.demand(
                 answered || living.isEmpty() && actions.all().isEmpty(),
-                living.isEmpty()
+                () -> living.isEmpty()
                         ? "no answer, since nothing is missing"
-                        : "Push" + some(living) + " to " + nameOf(from),
+                        : "Push" + some(living, actions) + " to " + nameOf(from),
                 actions,
                 "Q2");
     }
@@ -129,36 +137,43 @@ final class ExpectedMember {
         for (Push push : actions.messages(Push.class)) {
             for (Rumour told : push.rumours()) {
                 Rumour came = held.getOrDefault(told.id(), told);
-                rules.demand(told.equals(came), told + " to be told on as it came", "another text or end", "H1");
+                rules.demand(told.equals(came), () -> told + " to be told on as it came", "another text or end", "H1");
             }
         }
     }
 
     /** Whether a Push has what it should, or as much of it as fits. */
     private boolean isPart(Push push, Set<String> may, Set<String> must) {
-        List<String> ids = push.rumours().stream().map(Rumour::id).toList();
+        Set<String> ids = ids(push, rumour -> true);
         return !ids.isEmpty()
-                && ids.size() == new HashSet<>(ids).size()
+                && ids.size() == push.rumours().size()
                 && may.containsAll(ids)
                 && ids.size() <= settings.maxRumours()
                 && (ids.size() == settings.maxRumours() || ids.containsAll(must));
     }
 
-    private String some(Collection<String> ids) {
-        return ids.size() <= settings.maxRumours() ? ids.toString() : " with " + settings.maxRumours() + " of " + ids;
+    private String some(Set<String> ids, Actions found) {
+        return ids.size() <= settings.maxRumours()
+                ? Contrast.text(ids, found.ids())
+                : " with " + settings.maxRumours() + " of " + Contrast.text(ids, ids.size());
     }
 
     void ticks(List<Address> peers, Instant now, Actions actions) {
         held.values().removeIf(rumour -> isOver(rumour, now));
         timesKnown.keySet().retainAll(held.keySet());
-        rules.demand(actions.delivered().isEmpty(), "no delivery in a tick", actions, "H2");
+        rules.demand(actions.delivered().isEmpty(), () -> "no delivery in a tick", actions, "H2");
         if (peers.isEmpty()) {
             rhythm.lose();
-            rules.demand(actions.sends().isEmpty(), "nothing to be sent, since nobody is there", actions, "P1", "Q1");
+            rules.demand(
+                    actions.sends().isEmpty(), () -> "nothing to be sent, since nobody is there", actions, "P1", "Q1");
             return;
         }
         boolean asks = !actions.sends(Pull.class).isEmpty();
-        rules.demand(rhythm.allows(asks), "one Pull in any " + settings.pullEvery() + " ticks in a row", actions, "Q1");
+        rules.demand(
+                rhythm.allows(asks),
+                () -> "one Pull in any " + settings.pullEvery() + " ticks in a row",
+                actions,
+                "Q1");
         if (asks) {
             asks(peers, actions);
         } else {
@@ -169,56 +184,54 @@ final class ExpectedMember {
     private void asks(List<Address> peers, Actions actions) {
         rules.demand(
                 actions.sends().size() == 1 && peers.containsAll(actions.receivers(Pull.class)),
-                "one Pull to one peer, and nothing else",
+                () -> "one Pull to one peer, and nothing else",
                 actions,
                 "Q1");
         Set<String> named = actions.messages(Pull.class).get(0).held();
         rules.demand(
                 named.equals(held.keySet()),
-                "Pull" + held.keySet(),
+                () -> "Pull" + Contrast.text(held.keySet(), named),
                 actions,
                 held.keySet().containsAll(named) ? "Q1" : "E2",
                 "Q1");
     }
 
     private void tells(List<Address> peers, Actions actions) {
+        Set<String> named = actions.ids();
+        rules.demand(held.keySet().containsAll(named), () -> "no Push of what is over", actions, "E2");
         List<Address> told = actions.receivers(Push.class);
         int expected = timesKnown.isEmpty() ? 0 : Math.min(settings.fanout(), peers.size());
         rules.demand(
-                actions.sends().size() == expected && new HashSet<>(told).size() == expected && peers.containsAll(told),
-                expected == 0 ? "nothing to be sent, since nothing is hot" : "Pushes to different peers: " + expected,
+                actions.sends().size() == expected && areDifferentPeers(told, peers, expected),
+                () -> expected == 0
+                        ? "nothing to be sent, since nothing is hot"
+                        : "Pushes to different peers: " + expected,
                 actions,
                 "P1");
         tellsTheTruth(actions);
         for (Push push : actions.messages(Push.class)) {
-            boolean over = push.rumours().stream().anyMatch(rumour -> !held.containsKey(rumour.id()));
             rules.demand(
                     isPart(push, timesKnown.keySet(), timesKnown.keySet()),
-                    "Push" + some(timesKnown.keySet()) + ", which is hot",
+                    () -> "Push" + some(timesKnown.keySet(), actions) + ", which is hot",
                     actions,
-                    over ? "E2" : "P2",
                     "P2");
         }
     }
 
-    /** Compares what the member says of itself after a call. */
-    void shows(Set<String> heldNow, Set<String> hotNow, Instant now) {
-        for (Rumour rumour : held.values()) {
-            String id = rumour.id();
-            boolean hot = timesKnown.containsKey(id);
-            if (!isOver(rumour, now)) {
-                rules.demand(heldNow.contains(id), id + " to be held", heldNow, hot ? "V1" : "C2", "V1", "E2");
-                rules.demand(!hot || hotNow.contains(id), id + " to be hot", hotNow, "C1", "V1");
-            }
-            rules.demand(hot || !hotNow.contains(id), id + " to be cold", "hot", cold.contains(id) ? "C2" : "C1", "V1");
-        }
-        rules.demand(held.keySet().containsAll(heldNow), "held rumours: " + held.keySet(), heldNow, "E2", "V1");
-        rules.demand(held.keySet().containsAll(hotNow), "hot rumours: " + timesKnown.keySet(), hotNow, "E2", "V1");
-        cold = new HashSet<>(held.keySet());
-        cold.removeAll(timesKnown.keySet());
+    private static boolean areDifferentPeers(List<Address> told, List<Address> peers, int count) {
+        Set<Address> different = new HashSet<>(told);
+        return different.size() == count && new HashSet<>(peers).containsAll(different);
     }
 
-    private static boolean isOver(Rumour rumour, Instant now) {
+    /** Compares what the member says of itself after a call. */
+    void shows(Set<String> heldNow, Set<String> hotNow, Instant now) {
+        if (!held.keySet().equals(heldNow) || !timesKnown.keySet().equals(hotNow)) {
+            new ExpectedViews(rules, held, timesKnown, justCooled).compare(heldNow, hotNow, now);
+        }
+        justCooled.clear();
+    }
+
+    static boolean isOver(Rumour rumour, Instant now) {
         return !now.isBefore(rumour.expires());
     }
 }

@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -37,6 +38,7 @@ public final class Member {
     private Duration lastTick = Duration.ZERO;
     private Duration now = Duration.ZERO;
     private long messages;
+    private boolean looks = true;
 
     private Member(RumourSettings settings, long stream, String... rules) {
         this.judged = rules.length > 0;
@@ -68,6 +70,11 @@ public final class Member {
     /** One with a model beside it: a call that breaks one of those rules throws {@link gossipkit.tests.RuleBroken}. */
     public static Member watched(RumourSettings settings, String... rules) {
         return new Member(settings, 0, rules);
+    }
+
+    /** Whether the model looks at its views after the next calls. */
+    void looksAtViews(boolean wanted) {
+        looks = wanted;
     }
 
     /** Its application has news. */
@@ -129,6 +136,11 @@ public final class Member {
         return Guard.ids(NAME, "hot()", protocol::hot);
     }
 
+    /** How many objects it holds; empty where they cannot be counted. */
+    public OptionalLong heldObjects() {
+        return protocol.heldObjects();
+    }
+
     /** What a call returns, as it is: for checks that look at it again later. */
     public <T> T ask(String text, Function<Rumours, T> call) {
         return Guard.call(NAME, text, () -> call.apply(protocol));
@@ -149,8 +161,10 @@ public final class Member {
             }
         }
         trace.lasts(now.toMillis());
-        if (judged) {
+        if (judged && looks) {
             protocol.judge(NAME, actions);
+        } else if (judged) {
+            protocol.judgeActions(actions);
         }
         return actions;
     }

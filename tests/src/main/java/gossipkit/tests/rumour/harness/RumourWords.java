@@ -32,7 +32,7 @@ public final class RumourWords implements TracedRun.Words {
         return new Message(label, label, List.of(), ids, false, false);
     }
 
-    private static Collection<String> idsIn(Object message) {
+    static Collection<String> idsIn(Object message) {
         if (message instanceof Push push) {
             return push.rumours().stream().map(Rumour::id).toList();
         }

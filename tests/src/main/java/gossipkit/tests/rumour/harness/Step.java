@@ -5,7 +5,11 @@ import gossipkit.rumour.Rumour;
 import gossipkit.tests.Awkward;
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -24,6 +28,9 @@ public record Step(Kind kind, int peer, int first, int last) {
     /** Every rule can be broken in a few steps, and a short run is easier to read. */
     private static final int LENGTH_MAX = 12;
 
+    /** So many rumours, and so many peers, occur in an awkward conversation. */
+    private static final int FEW = 6;
+
     /** What can happen. */
     public enum Kind {
         /** A peer tells rumours. */
@@ -39,45 +46,114 @@ public record Step(Kind kind, int peer, int first, int last) {
         /** A peer that holds rumours asks for others. */
         PULL,
         /** Almost a second passes. */
-        WAIT
+        WAIT,
+        /** As PUSH, for any few rumours: each bit of {@code last} selects one from {@code first} on. */
+        PUSH_SOME,
+        /** The same for KNOWN. */
+        KNOWN_SOME,
+        /** The same for PULL. */
+        PULL_SOME,
+        /** A tick with any few peers, selected in the same way. */
+        TICK_SOME,
+        /** As many ticks as {@code last} says. */
+        TICKS,
+        /** As many Knowns of the first rumour as {@code last} says. */
+        KNOWNS,
+        /** From the start, the setting at the place {@code peer} has the value {@code first}. */
+        SETTING
     }
 
     /** Up to twelve steps in which those kinds of things happen, about rumours that last. */
     public static Arbitrary<List<Step>> conversations(Kind... kinds) {
-        return conversations(Conversation.LASTING, kinds);
+        return conversations(Samples.LASTING, kinds);
     }
 
     /** The same, and some of the rumours end on the way. */
     public static Arbitrary<List<Step>> withEnds(Kind... kinds) {
-        return conversations(Conversation.TAME, kinds);
+        return conversations(Samples.TAME, kinds);
     }
 
     /** Conversations in which everything happens, as {@link Scripts#growing}. */
     public static Arbitrary<List<Step>> growing() {
-        int odd = Conversation.RUMOURS.size() - Awkward.MANY;
-        return Scripts.growing(
-                "rumour",
-                withEnds(Kind.values()),
-                draw -> {
-                    int first = draw.oneIn(2) ? Conversation.LASTING : draw.below(odd);
-                    return any(draw, 2 * LENGTH_MAX, Values.PEERS.size() + 2, first, first + 5);
-                },
-                draw -> switch (draw.number()) {
-                    case 0 -> any(draw, Awkward.MANY, Values.PEERS.size(), 0, odd);
-                    case 1 -> any(draw, 4 * LENGTH_MAX, Conversation.PEERS.size(), 0, odd);
-                    default -> {
-                        List<Step> steps = any(draw, 4 * LENGTH_MAX, Values.PEERS.size(), 0, odd + Awkward.MANY - 1);
-                        steps.add(0, new Step(Kind.PUSH, 0, 0, odd + Awkward.MANY - 1));
-                        yield steps;
-                    }
-                });
+        Arbitrary<List<Step>> tame =
+                withEnds(Kind.PUSH, Kind.PUBLISH, Kind.TICK, Kind.LONELY_TICK, Kind.KNOWN, Kind.PULL, Kind.WAIT);
+        return Scripts.growing("rumour", tame, Step::awkward, Step::large);
     }
 
-    private static List<Step> any(Draw draw, int length, int peers, int first, int last) {
-        List<Kind> mix = draw.mix(List.of(Kind.values()));
-        return draw.steps(
-                length,
-                () -> new Step(draw.of(mix), draw.below(peers), draw.between(first, last), draw.between(first, last)));
+    /** Only the awkward ones of those. */
+    public static Arbitrary<List<Step>> mixed() {
+        return Scripts.of("rumour mixed", Step::awkward, UnaryOperator.identity());
+    }
+
+    private static List<Step> awkward(Draw draw) {
+        return any(draw, draw.between(30, 50), draw.number() % (Samples.AWKWARD - FEW + 1));
+    }
+
+    private static List<Step> any(Draw draw, int length, int first) {
+        List<Kind> mix = draw.mix(List.of(
+                Kind.PUSH_SOME,
+                Kind.PUBLISH,
+                Kind.TICK_SOME,
+                Kind.TICK_SOME,
+                Kind.KNOWN_SOME,
+                Kind.PULL_SOME,
+                Kind.WAIT));
+        int lonely = draw.of(4, 20, 1_000);
+        int firstPeer = draw.of(0, 3, 5);
+        return draw.steps(length, () -> {
+            Kind kind = draw.of(mix);
+            int peer = firstPeer + draw.below(FEW);
+            int bits = draw.below(1 << FEW) & (draw.oneIn(2) ? draw.below(1 << FEW) : -1);
+            return switch (kind) {
+                case PUBLISH -> new Step(kind, 0, first + draw.below(FEW), 0);
+                case TICK_SOME -> new Step(kind, peer, firstPeer, draw.oneIn(lonely) ? 0 : bits | 1 << draw.below(FEW));
+                default -> new Step(kind, peer, first, bits);
+            };
+        });
+    }
+
+    /** A long life, many peers, many rumours, or large counts. */
+    private static List<Step> large(Draw draw) {
+        int lastPeer = Samples.PEERS.size() - 1;
+        int last = Samples.RUMOURS.size() - 1;
+        List<Step> steps = new ArrayList<>();
+        switch (draw.number()) {
+            case 0 -> {
+                steps.addAll(settings(2, 1, 3, 2));
+                steps.add(new Step(Kind.PUSH, 0, 0, Samples.TAME));
+                steps.add(new Step(Kind.KNOWN, 0, 1, 1));
+                steps.add(new Step(Kind.TICKS, 4, 0, Samples.MANY));
+            }
+            case 1 -> {
+                steps.addAll(settings(Samples.MANY, 3, 2, 2));
+                steps.add(new Step(Kind.PUSH, lastPeer, 0, 1));
+                steps.add(new Step(Kind.TICKS, lastPeer, 0, 2));
+                steps.add(new Step(Kind.TICKS, Awkward.MANY, 0, 2));
+            }
+            case 2 -> {
+                steps.addAll(settings(1, 1, 2, Samples.MANY));
+                Step all = new Step(Kind.PUSH, 0, 0, last);
+                Step ask = new Step(Kind.PULL, 1, 0, 0);
+                steps.addAll(
+                        List.of(all, new Step(Kind.TICKS, 1, 0, 2), all, ask, new Step(Kind.PULL, 1, 1, last - 1)));
+                steps.addAll(List.of(new Step(Kind.KNOWN, 0, 1, last), ask, new Step(Kind.TICKS, 1, 0, 8), ask));
+            }
+            default -> {
+                steps.addAll(settings(1, Awkward.MANY, Awkward.MANY, 2));
+                steps.add(new Step(Kind.PUSH, 0, 0, 1));
+                steps.add(new Step(Kind.KNOWNS, 0, 0, Awkward.MANY - 1));
+                steps.add(new Step(Kind.TICKS, 1, 0, 2 * Awkward.MANY + 1));
+                steps.add(new Step(Kind.KNOWNS, 0, 0, 1));
+            }
+        }
+        steps.addAll(any(draw, 2 * LENGTH_MAX, 0));
+        return steps;
+    }
+
+    private static List<Step> settings(int... values) {
+        return IntStream.range(0, values.length)
+                .mapToObj(place -> new Step(Kind.SETTING, place, values[place], 0))
+                .toList();
     }
 
     private static Arbitrary<List<Step>> conversations(int rumourCount, Kind... kinds) {
@@ -95,14 +171,28 @@ public record Step(Kind kind, int peer, int first, int last) {
     }
 
     Address from() {
-        return Conversation.PEERS.get(peer);
+        return Samples.PEERS.get(peer);
     }
 
     List<Address> reachable() {
-        return Conversation.PEERS.subList(0, peer + 1);
+        return kind == Kind.TICK_SOME ? selected(Samples.PEERS) : Samples.PEERS.subList(0, peer + 1);
     }
 
     Rumour[] rumours() {
-        return Conversation.RUMOURS.subList(first, Math.max(first, last) + 1).toArray(Rumour[]::new);
+        boolean some = kind == Kind.PUSH_SOME || kind == Kind.KNOWN_SOME || kind == Kind.PULL_SOME;
+        return (some ? selected(Samples.RUMOURS) : Samples.RUMOURS.subList(first, Math.max(first, last) + 1))
+                .toArray(Rumour[]::new);
+    }
+
+    /** In an order that depends on the peer. */
+    private <T> List<T> selected(List<T> all) {
+        List<T> some = new ArrayList<>();
+        for (int bit = 0; bit < FEW; bit++) {
+            if ((last >> bit & 1) == 1) {
+                some.add(all.get(first + bit));
+            }
+        }
+        Collections.rotate(some, peer);
+        return List.copyOf(some);
     }
 }

@@ -43,8 +43,7 @@ public final class Values {
 
     /** Who has that address. */
     static String nameOf(Address address) {
-        return address.host().replaceFirst("^10\\.0\\.0\\.", "node")
-                + (address.port() == PORT ? "" : ":" + address.port());
+        return address.host().replace("10.0.0.", "node") + (address.port() == PORT ? "" : ":" + address.port());
     }
 
     /** A rumour that is over so long after the start of the run. */

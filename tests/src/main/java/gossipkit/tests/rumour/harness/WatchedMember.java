@@ -9,8 +9,10 @@ import gossipkit.rumour.RumourMessage.Pull;
 import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.rumour.Rumours;
+import gossipkit.tests.HeldObjects;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -38,8 +40,17 @@ final class WatchedMember implements Rumours {
      * @throws gossipkit.tests.RuleBroken if it broke one of the rules
      */
     void judge(String name, Actions actions) {
-        lastCall.accept(actions);
+        judgeActions(actions);
         expected.shows(Guard.ids(name, "held()", member::held), Guard.ids(name, "hot()", member::hot), clock.instant());
+    }
+
+    OptionalLong heldObjects() {
+        return HeldObjects.of(member);
+    }
+
+    /** The same without a look at its views. */
+    void judgeActions(Actions actions) {
+        lastCall.accept(actions);
     }
 
     @Override

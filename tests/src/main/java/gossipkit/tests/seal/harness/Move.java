@@ -32,6 +32,16 @@ public record Move(Kind kind, int who, int choice) {
         /** A message of that origin comes; the choice selects how far its number is from the highest accepted one. */
         MESSAGE,
         /** The message so many before the last comes again, as its origin has sealed it. */
-        AGAIN
+        AGAIN,
+        /** The last message comes again just as it came, also if it was forged. */
+        COPY,
+        /** From now on, messages have the payload that the choice selects. */
+        PAYLOAD,
+        /** So many messages of that origin come at once, each with the next number. */
+        BURST,
+        /** So many messages come at once, each from another neighbour, and from {@code who} origins in turn. */
+        CROWD,
+        /** Alice seals so many messages. */
+        SEAL
     }
 }

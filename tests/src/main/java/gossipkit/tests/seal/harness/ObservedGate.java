@@ -29,10 +29,15 @@ public final class ObservedGate {
      * @param rule the rule that is broken if nothing comes back
      */
     public Sealed seal(String rule, String text) {
-        String call = "seal(\"" + text + "\") -> ";
+        return seal(rule, Bytes.utf8(text));
+    }
+
+    /** The same with any payload. */
+    Sealed seal(String rule, Bytes payload) {
+        String call = "seal(" + Tale.text(payload) + ") -> ";
         Sealed sealed;
         try {
-            sealed = gate.seal(Bytes.utf8(text));
+            sealed = gate.seal(payload);
         } catch (Throwable thrown) {
             scene.tale().called(keys.self(), call + "threw an exception");
             throw thrown;
@@ -57,12 +62,14 @@ public final class ObservedGate {
     /** What the gate says of a message that somebody brings. */
     public Verdict admit(String from, Sealed message) {
         String answer = "threw an exception";
+        // It calls the class under test the first time, which must not happen when the story is read.
+        scene.signing();
         try {
             Verdict verdict = gate.admit(Scene.address(from), message);
             answer = String.valueOf(verdict);
             return verdict;
         } finally {
-            scene.tale().brought(from, keys.self(), message, scene.isGenuine(message), answer);
+            scene.tale().brought(from, keys.self(), message, () -> scene.isGenuine(message), answer);
         }
     }
 

@@ -6,15 +6,16 @@ import gossipkit.seal.SealConfig;
 import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
 import gossipkit.tests.Awkward;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import gossipkit.tests.seal.harness.Move.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Brings the messages of a history to alice's gate, with the rules beside it, until a verdict is wrong. */
@@ -30,9 +31,19 @@ final class Player {
     static final List<Long> WAITS =
             List.of(1L, 7L, 100L, 333L, 999L, 1_000L, 2_500L, 31_000L, 3_700_000L, 1L << 32, 1_700_000_000_000L);
 
+    /** After bob and carol: on bob's host, with equal hash codes, equal but for case, and equal if host and port run together. */
+    static final List<String> NEIGHBOURS =
+            List.of(Scene.BOB, Scene.CAROL, "bob:2", "Aa:1", "BB:1", "bb:1", "h:11", "h1:1");
+
     static final int STEPS = 23;
     static final int AGES = 9;
-    static final int FORGERIES = 7;
+
+    /** The last two are no text, and longer than a short can count. */
+    static final List<Bytes> PAYLOADS =
+            List.of(Bytes.utf8("node3 is up"), Bytes.of(), Bytes.parse("ff8000"), Bytes.of(new byte[66_000]));
+
+    /** Later than this, the nanoseconds since 1970 would soon be too many for a long. */
+    private static final long LATE_MILLIS = 1_000_000_000_000L;
 
     /** A verdict that the rules do not allow. */
     record Mistake(List<Verdict> right, Verdict said, String from, Sealed message) {}
@@ -44,12 +55,14 @@ final class Player {
     private final Scene scene;
     private final ObservedGate gate;
     private final ExpectedGate expected;
+    private final OwnMessages own;
     private final Map<String, Long> highest = new HashMap<>();
     private final List<Sealed> sealed = new ArrayList<>();
     private final List<Arrival> arrivals = new ArrayList<>();
     private String neighbour = Scene.BOB;
     private int age;
     private int forgery;
+    private int payload;
 
     Player(List<Move> history) {
         this.history = history;
@@ -63,11 +76,16 @@ final class Player {
         scene = Scene.begin(
                 config,
                 history.stream()
-                        .filter(move -> move.kind() == Kind.MESSAGE)
-                        .map(move -> origin(move.who()))
+                        .flatMap(move -> switch (move.kind()) {
+                            case MESSAGE, BURST -> Stream.of(move.who());
+                            case CROWD -> IntStream.range(0, move.who()).boxed();
+                            default -> Stream.<Integer>of();
+                        })
+                        .map(Player::origin)
                         .filter(origin -> !origin.equals(Scene.MALLORY) && !origin.equals("BOB"))
                         .toList());
         gate = scene.gate(Scene.ALICE);
+        own = new OwnMessages(gate, scene);
         expected = new ExpectedGate(Scene.ALICE, scene);
     }
 
@@ -94,15 +112,25 @@ final class Player {
 
     private Optional<Mistake> play(Move move) {
         switch (move.kind()) {
-            case WAIT -> scene.pass(WAITS.get(move.choice()));
-            case NEIGHBOUR -> neighbour = move.who() < 2 ? ORIGINS.get(move.who()) : Scene.BOB + ":" + move.who();
+            case WAIT ->
+                scene.pass(Math.min(WAITS.get(move.choice()), nowMillis() > LATE_MILLIS ? 1L << 32 : Long.MAX_VALUE));
+            case NEIGHBOUR -> neighbour = neighbour(move.who());
             case AGE -> age = move.choice();
             case FORGE -> forgery = move.choice();
+            case COPY -> {
+                return arrivals.isEmpty()
+                        ? Optional.empty()
+                        : bring(arrivals.get(arrivals.size() - 1).message());
+            }
+            case PAYLOAD -> payload = move.choice();
+            case SEAL ->
+                IntStream.range(0, move.choice())
+                        .forEach(count -> own.seal(PAYLOADS.get(payload)).ifPresent(sealed::add));
             case MESSAGE -> {
-                String origin = origin(move.who());
-                sealed.add(scene.message(
-                        origin, number(origin, move.choice()), move.choice() % 2 == 0 ? "node3 is up" : "", age()));
-                return bring(sealed.get(sealed.size() - 1));
+                return send(origin(move.who()), move.choice());
+            }
+            case BURST, CROWD -> {
+                return sendMany(move);
             }
             case AGAIN -> {
                 return sealed.isEmpty()
@@ -114,6 +142,30 @@ final class Player {
             }
         }
         return Optional.empty();
+    }
+
+    private static String neighbour(int number) {
+        return number < NEIGHBOURS.size() ? NEIGHBOURS.get(number) : Scene.BOB + ":" + number;
+    }
+
+    private Optional<Mistake> send(String origin, int step) {
+        sealed.add(scene.message(origin, number(origin, step), PAYLOADS.get(payload), age()));
+        return bring(sealed.get(sealed.size() - 1));
+    }
+
+    private Optional<Mistake> sendMany(Move move) {
+        boolean crowd = move.kind() == Kind.CROWD;
+        Optional<Mistake> mistake = Optional.empty();
+        for (int count = 0; count < move.choice() && mistake.isEmpty(); count++) {
+            neighbour = crowd ? neighbour(count) : neighbour;
+            mistake = send(origin(crowd ? count % move.who() : move.who()), 0);
+        }
+        return mistake;
+    }
+
+    /** What was wrong with a message that the gate has sealed, if anything. */
+    Optional<RuleBroken> wrongSeal() {
+        return own.mistake();
     }
 
     /** Near the highest, at both edges of the window, around the widths of int and long, and at the ends of the range. */
@@ -158,30 +210,9 @@ final class Player {
         return millis;
     }
 
-    private Sealed forged(Sealed message) {
-        byte[] signature = message.signature().toArray();
-        Sealed forged = switch (forgery) {
-            case 0 -> message;
-            case 1 -> Scene.forged(message, "node3 leaves");
-            case 2 -> Scene.withSignature(message, Bytes.of());
-            case 3 -> Scene.withSignature(message, Bytes.of(Arrays.copyOf(signature, signature.length - 1)));
-            case 4 -> Scene.withSignature(message, Bytes.of(Arrays.copyOf(signature, signature.length + 1)));
-            case 5 ->
-                new Sealed(
-                        message.origin(),
-                        message.number() ^ 1L << 40,
-                        message.timeMillis(),
-                        message.payload(),
-                        message.signature());
-            default ->
-                new Sealed(Scene.DAVE, message.number(), message.timeMillis(), message.payload(), message.signature());
-        };
-        forgery = 0;
-        return forged;
-    }
-
     private Optional<Mistake> bring(Sealed genuine) {
-        Sealed message = forged(genuine);
+        Sealed message = Forgeries.of(genuine, forgery);
+        forgery = 0;
         List<Verdict> right = expected.verdicts(neighbour, message);
         Verdict said = gate.admit(neighbour, message);
         arrivals.add(new Arrival(scene.nowMillis(), neighbour, message, said));

@@ -3,6 +3,8 @@ package gossipkit.tests.seal.harness;
 import gossipkit.net.Bytes;
 import gossipkit.seal.Keyring;
 import gossipkit.seal.Sealed;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -33,18 +35,27 @@ public record Signing(List<Field> fields, boolean counted) {
         TIME,
         PAYLOAD;
 
-        private String hex(String cluster, Sealed message, boolean counted) {
+        private byte[] bytes(String cluster, Sealed message, boolean counted) {
             return switch (this) {
-                case CLUSTER -> hex(Bytes.utf8(cluster), counted);
-                case ORIGIN -> hex(Bytes.utf8(message.origin()), counted);
-                case NUMBER -> HEX.toHexDigits(message.number());
-                case TIME -> HEX.toHexDigits(message.timeMillis());
-                case PAYLOAD -> hex(message.payload(), counted);
+                case CLUSTER -> bytes(Bytes.utf8(cluster), counted);
+                case ORIGIN -> bytes(Bytes.utf8(message.origin()), counted);
+                case NUMBER ->
+                    ByteBuffer.allocate(Long.BYTES).putLong(message.number()).array();
+                case TIME ->
+                    ByteBuffer.allocate(Long.BYTES)
+                            .putLong(message.timeMillis())
+                            .array();
+                case PAYLOAD -> bytes(message.payload(), counted);
             };
         }
 
-        private static String hex(Bytes bytes, boolean counted) {
-            return (counted ? HEX.toHexDigits(bytes.size()) : "") + bytes.hex();
+        private static byte[] bytes(Bytes bytes, boolean counted) {
+            return counted
+                    ? ByteBuffer.allocate(Integer.BYTES + bytes.size())
+                            .putInt(bytes.size())
+                            .put(bytes.toArray())
+                            .array()
+                    : bytes.toArray();
         }
     }
 
@@ -72,13 +83,15 @@ public record Signing(List<Field> fields, boolean counted) {
 
     /** The bytes that are signed. */
     Bytes bytes(String cluster, Sealed message) {
-        return Bytes.parse(text(cluster, message).replace(" ", ""));
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        fields.forEach(field -> all.writeBytes(field.bytes(cluster, message, counted)));
+        return Bytes.of(all.toByteArray());
     }
 
     /** The same in hexadecimal, with a space after each field. */
     String text(String cluster, Sealed message) {
         return fields.stream()
-                .map(field -> field.hex(cluster, message, counted))
+                .map(field -> HEX.formatHex(field.bytes(cluster, message, counted)))
                 .collect(Collectors.joining(" "));
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.tests.seal.harness;
 
+import gossipkit.net.Bytes;
 import gossipkit.seal.Sealed;
 import gossipkit.tests.Run;
 import gossipkit.tests.story.Event;
@@ -10,13 +11,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** What happens in a scene, told as it happens: who seals what, who brings it to whom, and what the gate says. */
 final class Tale implements Run {
 
+    private static final int TEXT_BYTES_MAX = 300;
+
     private final String header;
     private final Time time;
-    private final List<Event> events = new ArrayList<>();
+
+    /** Put into words only if somebody reads the story. */
+    private final List<Supplier<Event>> events = new ArrayList<>();
 
     Tale(String header, Time time) {
         this.header = header;
@@ -25,29 +32,49 @@ final class Tale implements Run {
 
     @Override
     public Story story() {
-        return new Story(header, "ms", events, 0, time.sinceBeginMillis(), Story.Prelude.NONE);
+        return new Story(
+                header,
+                "ms",
+                events.stream().map(Supplier::get).toList(),
+                0,
+                time.sinceBeginMillis(),
+                Story.Prelude.NONE);
     }
 
     /** @param answer what the gate said, or that it threw */
-    void brought(String from, String to, Sealed message, boolean genuine, String answer) {
-        String label = (genuine ? "" : "forged ") + message.number();
-        Claim claim = new Claim(message.origin(), "says " + text(message) + " -> " + answer, false);
-        Message told = new Message("Sealed", label, List.of(claim), List.of(), true, false);
+    void brought(String from, String to, Sealed message, BooleanSupplier genuine, String answer) {
+        long at = time.sinceBeginMillis();
         long number = events.size();
-        events.add(new Event.Sent(time.sinceBeginMillis(), number, from, Optional.of(to), told));
-        events.add(new Event.Arrived(time.sinceBeginMillis(), number));
+        events.add(() -> {
+            String label = (genuine.getAsBoolean() ? "" : "forged ") + message.number();
+            Claim claim = new Claim(message.origin(), "says " + text(message) + " -> " + answer, false);
+            Message told = new Message("Sealed", label, List.of(claim), List.of(), true, false);
+            return new Event.Sent(at, number, from, Optional.of(to), told);
+        });
+        add(new Event.Arrived(at, number));
     }
 
     void called(String member, String call) {
-        events.add(new Event.Called(time.sinceBeginMillis(), member, call, false));
+        add(new Event.Called(time.sinceBeginMillis(), member, call, false));
     }
 
     void restarted(String member) {
-        events.add(new Event.Noted(time.sinceBeginMillis(), Optional.of(member), "restarts", true));
+        add(new Event.Noted(time.sinceBeginMillis(), Optional.of(member), "restarts", true));
     }
 
-    /** {@code "node3 leaves"}. */
+    private void add(Event event) {
+        events.add(() -> event);
+    }
+
+    /** {@code "node3 leaves"}; a payload that is long or no text is told by its size. */
     static String text(Sealed message) {
-        return '"' + new String(message.payload().toArray(), StandardCharsets.UTF_8) + '"';
+        return text(message.payload());
+    }
+
+    static String text(Bytes payload) {
+        String text = new String(payload.toArray(), StandardCharsets.UTF_8);
+        return payload.size() <= TEXT_BYTES_MAX && Bytes.utf8(text).equals(payload)
+                ? '"' + text + '"'
+                : payload.size() + " bytes";
     }
 }

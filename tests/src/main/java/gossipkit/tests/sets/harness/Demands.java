@@ -1,8 +1,7 @@
 package gossipkit.tests.sets.harness;
 
-import static gossipkit.tests.Demands.demandEqual;
-
 import gossipkit.sets.SetReplica;
+import gossipkit.tests.Contrast;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -19,6 +18,9 @@ public final class Demands {
      */
     public static void demandElements(String rule, SetReplica replica, String... elements) {
         Set<String> found = new TreeSet<>(replica.elements());
-        demandEqual(rule, "elements of " + replica, new TreeSet<>(Set.of(elements)), found);
+        Set<String> expected = Set.of(elements);
+        if (!expected.equals(found)) {
+            throw Contrast.broken(rule, "elements of " + replica, expected, found);
+        }
     }
 }

@@ -3,141 +3,243 @@ package gossipkit.tests.sets.harness;
 import gossipkit.sets.Dot;
 import gossipkit.sets.SetReplica;
 import gossipkit.sets.SetState;
+import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
+import gossipkit.tests.Trial;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/**
- * A run of replicas. What a replica should know after a step follows from what it knew before, by its own account, and
- * from what it was given. So one mistake does not make the next step wrong too.
- */
+/** A run of replicas with the model beside it: after each step, what the replica knows and what it returns are compared. */
 public final class History {
 
+    private static final int COUNTER = 1;
+    private static final int MERGE = 3;
+    private static final int ADD_WINS = 4;
+    private static final int ANY_ORDER = 6;
     private static final String RESULT = "what the last call returned";
 
+    private final Referee referee;
     private final Judge judge;
+    private final boolean withCounter;
+    private final boolean withElements;
     private final Map<String, SetReplica> replicas = new HashMap<>();
-    private final Map<String, Meaning> known = new HashMap<>();
-    private final Map<Integer, SetState> boxes = new HashMap<>();
+    private final Map<String, List<Meaning>> past = new HashMap<>();
+    private final Map<Integer, Parcel> boxes = new HashMap<>();
 
-    private History(Judge judge) {
-        this.judge = judge;
+    /** The replicas that were called since the model looked at them. */
+    private final Set<String> unseen = new LinkedHashSet<>();
+
+    /** @param state as a replica has written it down; null if the model has not asked, and writes it down itself */
+    private record Parcel(Meaning meaning, SetState state, boolean whole) {
+
+        Parcel(Meaning meaning) {
+            this(meaning, null, true);
+        }
+    }
+
+    private History(Referee referee, List<Step> steps) {
+        this.referee = referee;
+        this.judge = new Judge(referee);
+        this.withCounter = steps.stream().anyMatch(step -> step.action().counts());
+        this.withElements = steps.stream().anyMatch(step -> step.action().edits());
     }
 
     /** Plays the steps, and looks at what those rules demand of each. */
     public static void demand(List<Step> steps, String... rules) {
-        History history = new History(new Judge(Set.of(rules)));
-        steps.forEach(history::play);
+        trial(COUNTER, steps).run().accept(Referee.ofRules(rules));
+    }
+
+    /** Plays the steps, and fails if the model blames that task. */
+    public static void demand(int task, List<Step> steps) {
+        trial(task, steps).demandTask(task);
+    }
+
+    /** The steps for a check of that task. */
+    public static Trial trial(int task, List<Step> steps) {
+        boolean large = steps.stream().anyMatch(step -> step.action().isLarge());
+        return new Trial(
+                steps,
+                steps.size() + (large ? Trial.LARGE : 0),
+                referee -> referee.play(steps, new History(referee, steps)::play),
+                () -> demandBasics(task));
+    }
+
+    private static void demandBasics(int task) {
+        if (task != COUNTER) {
+            SetReplica replica = Subject.make(SetReplica.class, "a");
+            replica.add("milk");
+            Demands.demandElements("E1", replica, "milk");
+        }
     }
 
     private void play(Step step) {
-        if (step.action() == Step.Action.RESTART) {
-            SetState saved = replica(step.replica()).state();
-            replicas.remove(step.replica());
-            known.remove(step.replica());
-            Optional.ofNullable(boxes.get(step.box())).ifPresent(first -> merge(step, first));
-            merge(step, saved);
-        } else if (step.action() != Step.Action.MERGE) {
-            call(step);
-        } else if (boxes.containsKey(step.box())) {
-            merge(step, boxes.get(step.box()));
+        String name = step.replica();
+        referee.begins(step.action().counts() ? COUNTER : MERGE);
+        switch (step.action()) {
+            case MERGE -> Optional.ofNullable(boxes.get(step.box())).ifPresent(parcel -> merge(step, parcel));
+            case TELL -> boxes.put(step.box(), new Parcel(known(name)));
+            case RESTART -> restart(step, oldNews(step), known(name));
+            case RESTART_LATER -> restart(step, List.of(), known(name).later(name, step.box(), step.whole()));
+            case RESTART_BARELY -> restart(step, List.of(), known(name).leastToGoOn(name));
+            case MANY_REPLICAS, ODD_DOTS, EVEN_DOTS -> merge(step, new Parcel(Strangers.stateOf(step)));
+            default -> call(step);
         }
+        if (referee.looks()) {
+            for (String other : List.copyOf(unseen)) {
+                Meaning expected = known(other);
+                Meaning found = look(other, expected).meaning();
+                judge.compareDots(MERGE, "M1", other, expected, found);
+                judge.compareCounts(COUNTER, "C3", other, expected, found);
+            }
+        }
+    }
+
+    /** What the replica knew when it was half as old, and what is in the box. */
+    private List<Parcel> oldNews(Step step) {
+        List<Meaning> life = past.getOrDefault(step.replica(), List.of(Meaning.NOTHING));
+        return Stream.concat(Stream.of(new Parcel(life.get(life.size() / 2))), Stream.ofNullable(boxes.get(step.box())))
+                .toList();
+    }
+
+    private void restart(Step step, List<Parcel> first, Meaning saved) {
+        replicas.remove(step.replica());
+        past.remove(step.replica());
+        first.forEach(parcel -> merge(step, parcel));
+        merge(step, new Parcel(saved));
     }
 
     private void call(Step step) {
         String name = step.replica();
         Meaning before = known(name);
-        SetState delta = call(replica(name), step);
-        SetState state = replica(name).state();
-        Meaning after = Meaning.of(state);
-        judgeCall(step, before, after);
-        judgeDelta(after.since(before), delta);
-        settle(name, state, after);
-        boxes.put(step.box(), step.whole() ? state : delta);
-    }
-
-    private static SetState call(SetReplica replica, Step step) {
-        return switch (step.action()) {
+        SetReplica replica = replica(name);
+        SetState delta = switch (step.action()) {
             case ADD -> replica.add(step.element());
             case REMOVE -> replica.remove(step.element());
             case INCREMENT -> replica.increment();
-            case DECREMENT -> replica.decrement();
-            case MERGE, RESTART -> throw new IllegalArgumentException("a merge needs a state");
+            default -> replica.decrement();
         };
+        Meaning expected = before.after(step);
+        Parcel after = look(name, expected);
+        if (!expected.equals(after.meaning())) {
+            blameCall(step, before, expected, after.meaning());
+        }
+        compareViews(name, after, step.action() == Step.Action.ADD ? "E2" : "E4", ADD_WINS);
+        Parcel changes = compareDelta(after.meaning().since(before), delta);
+        boxes.put(step.box(), step.whole() ? after : changes);
     }
 
-    private void judgeCall(Step step, Meaning before, Meaning after) {
+    private void blameCall(Step step, Meaning before, Meaning expected, Meaning found) {
         String name = step.replica();
-        switch (step.action()) {
-            case ADD -> {
-                Dot added = before.nextDot(name);
-                judge.stage("E3", added, name, before.with(added, step.element()), after);
-                if (before.hasTwinDots(step.element())) {
-                    judge.stages("M2", name, before.without(step.element()).with(added, step.element()), after);
-                }
-                if (judge.looksAt("D1") && after.dots().isEmpty()) {
-                    throw new RuleBroken("D1", "the new dot in " + name, "nothing, so nothing can be told of it");
-                }
-            }
-            case REMOVE ->
-                judge.stages(
-                        before.hasTwinDots(step.element()) ? "M2" : "E4", name, before.without(step.element()), after);
-            case INCREMENT -> judge.counts("C1", name, before.withIncrement(name), after);
-            default -> judge.counts("C1", name, before.withDecrement(name), after);
+        judge.compareCounts(COUNTER, "C1", name, expected, found);
+        if (step.action().counts()) {
+            judge.compareDots(COUNTER, "C1", name, expected, found);
+            return;
+        }
+        boolean adds = step.action() == Step.Action.ADD;
+        Dot added = before.nextDot(name);
+        boolean wasThere = before.dotsOf(step.element()).findAny().isPresent();
+        if (adds
+                && !(wasThere && found.equals(before))
+                && !expected.stage(added).equals(found.stage(added))) {
+            referee.stop(before.hasGaps() ? ANY_ORDER : MERGE, Judge.wrongStage("E3", added, name, expected, found));
+        }
+        if (before.hasTwinDots(step.element())) {
+            judge.compareDots(ANY_ORDER, "M2", name, expected, found);
+        } else {
+            boolean several = before.dotsOf(step.element()).count() > 1;
+            judge.compareDots(adds || several ? ADD_WINS : MERGE, adds ? "E2" : "E4", name, expected, found);
         }
     }
 
-    private void judgeDelta(Meaning changes, SetState delta) {
-        if (judge.looksAt("N1")) {
-            judge.equal("D1", RESULT, changes.normalForm(), delta);
-        } else if (judge.looksAt("D1")) {
-            judge.stages("D1", RESULT, changes, Meaning.of(delta));
-            judge.counts("D1", RESULT, changes, Meaning.of(delta));
+    /** Returns what others are told: the delta, or a right one in its place. */
+    private Parcel compareDelta(Meaning changes, SetState delta) {
+        SetState right = changes.normalForm();
+        if (right.equals(delta)) {
+            return new Parcel(changes, right, false);
         }
+        if (delta == null) {
+            referee.note(Judge.DELTAS, new RuleBroken("D1", right.toString(), "null"));
+        } else if (Meaning.of(delta).equals(changes)) {
+            judge.compareForm(RESULT, right, delta);
+            return new Parcel(changes, delta, false);
+        } else {
+            judge.compareDots(Judge.DELTAS, "D1", RESULT, changes, Meaning.of(delta));
+            judge.compareCounts(Judge.DELTAS, "D1", RESULT, changes, Meaning.of(delta));
+        }
+        return new Parcel(changes, right, false);
     }
 
-    private void merge(Step step, SetState given) {
+    private void merge(Step step, Parcel given) {
         String name = step.replica();
         Meaning before = known(name);
-        Meaning news = Meaning.of(given);
-        boolean answer = replica(name).merge(given);
-        SetState state = replica(name).state();
-        Meaning after = Meaning.of(state);
-        Meaning expected = before.and(news);
-        news.dots().keySet().forEach(dot -> judge.stage("M1", dot, name, expected, after));
-        judge.stages(judge.looksAt("M2") ? "M2" : "M1", name, expected, after);
-        judge.counts("C3", name, expected, after);
-        if (judge.looksAt("M1")) {
-            judge.equal(
-                    "M1",
-                    "elements of " + name + " after the merge",
-                    after.elements(),
-                    replica(name).elements());
-        }
-        boolean changed = !after.equals(before);
+        boolean inOrder = given.whole() && !before.hasGaps() && !given.meaning().hasGaps();
+        int task = inOrder ? MERGE : ANY_ORDER;
+        referee.begins(withElements ? task : COUNTER);
+        boolean answer =
+                replica(name).merge(given.state() == null ? given.meaning().normalForm() : given.state());
+        Meaning expected = before.and(given.meaning());
+        Parcel after = look(name, expected);
+        after.meaning().firstDifference(expected).ifPresent(dot -> {
+            String rule = inOrder || given.meaning().dots().containsKey(dot) ? "M1" : "M2";
+            referee.stop(task, Judge.wrongStage(rule, dot, name, expected, after.meaning()));
+        });
+        judge.compareCounts(COUNTER, "C3", name, expected, after.meaning());
+        compareViews(name, after, "M1", task);
+        boolean changed = !after.meaning().equals(before);
         String what = "answer to the last merge, which told " + name + (changed ? " news" : " nothing new");
-        judge.equal("M3", what, changed, answer);
-        settle(name, state, after);
-        if (step.whole()) {
-            boxes.put(step.box(), state);
+        referee.noteUnlessEqual(task, "M3", what, changed, answer);
+        if (step.whole() && step.action() == Step.Action.MERGE) {
+            boxes.put(step.box(), after);
         }
     }
 
-    private void settle(String name, SetState state, Meaning after) {
-        if (judge.looksAt("C2")) {
-            judge.equal(
-                    "C2", "counter of " + name, after.counter(), replica(name).counter());
+    /** What the replica knows now: by its own account if the model looks, else what it should. */
+    private Parcel look(String name, Meaning expected) {
+        Parcel now = new Parcel(expected);
+        unseen.add(name);
+        if (referee.looks()) {
+            unseen.remove(name);
+            SetState state = replica(name).state();
+            SetState right = expected.normalForm();
+            now = new Parcel(right.equals(state) ? expected : Meaning.of(state), state, true);
+            if (!right.equals(state) && now.meaning().equals(expected)) {
+                judge.compareForm("the state of " + name, right, state);
+            }
         }
-        judge.equal("N1", "state of " + name, after.normalForm(), state);
-        known.put(name, after);
+        past.computeIfAbsent(name, first -> new ArrayList<>()).add(now.meaning());
+        return now;
+    }
+
+    /** @param rule the rule of the last call, which wrong elements break */
+    private void compareViews(String name, Parcel after, String rule, int task) {
+        if (referee.looks() && withCounter) {
+            referee.noteUnlessEqual(
+                    COUNTER,
+                    "C2",
+                    "counter of " + name,
+                    after.meaning().counter(),
+                    replica(name).counter());
+        }
+        if (referee.looks() && withElements) {
+            referee.noteUnlessEqual(
+                    task,
+                    rule,
+                    "elements of " + name,
+                    after.meaning().elements(),
+                    replica(name).elements());
+        }
     }
 
     private Meaning known(String name) {
-        return known.getOrDefault(name, Meaning.NOTHING);
+        List<Meaning> life = past.getOrDefault(name, List.of(Meaning.NOTHING));
+        return life.get(life.size() - 1);
     }
 
     private SetReplica replica(String name) {

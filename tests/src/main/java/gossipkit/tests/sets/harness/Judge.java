@@ -1,45 +1,44 @@
 package gossipkit.tests.sets.harness;
 
-import static gossipkit.tests.Demands.demandEqual;
-
 import gossipkit.sets.Dot;
+import gossipkit.sets.SetState;
+import gossipkit.tests.Contrast;
+import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 
-/**
- * Compares what a run should lead to with what it does, as far as certain rules demand it.
- *
- * @param rules the only rules that count
- */
-record Judge(Set<String> rules) {
+/** Compares what a state or a delta should say with what it says, and tells the referee of the first difference. */
+record Judge(Referee referee) {
 
-    boolean looksAt(String rule) {
-        return rules.contains(rule);
+    static final int DELTAS = 5;
+    private static final int NORMAL_FORM = 7;
+
+    void compareForm(String where, SetState right, SetState found) {
+        referee.noteUnlessEqual(NORMAL_FORM, "N1", "clock in " + where, right.clock(), found.clock());
+        referee.noteUnlessEqual(NORMAL_FORM, "N1", "cloud in " + where, right.cloud(), found.cloud());
     }
 
-    void equal(String rule, String what, Object expected, Object found) {
-        if (looksAt(rule)) {
-            demandEqual(rule, what, expected, found);
+    void compareDots(int task, String rule, String where, Meaning expected, Meaning found) {
+        found.firstDifference(expected).ifPresent(dot -> report(task, wrongStage(rule, dot, where, expected, found)));
+    }
+
+    static RuleBroken wrongStage(String rule, Dot dot, String where, Meaning expected, Meaning found) {
+        return new RuleBroken(rule, expected.stage(dot) + " in " + where, found.stage(dot));
+    }
+
+    void compareCounts(int task, String rule, String where, Meaning expected, Meaning found) {
+        if (!expected.increments().equals(found.increments())) {
+            report(task, Contrast.broken(rule, "increments in " + where, expected.increments(), found.increments()));
+        } else if (!expected.decrements().equals(found.decrements())) {
+            report(task, Contrast.broken(rule, "decrements in " + where, expected.decrements(), found.decrements()));
         }
     }
 
-    /** @param where in whose eyes the dot has that stage: a replica, or something that was returned */
-    void stage(String rule, Dot dot, String where, Meaning expected, Meaning found) {
-        if (looksAt(rule)
-                && !Objects.equals(expected.dots().get(dot), found.dots().get(dot))) {
-            throw new RuleBroken(rule, expected.stage(dot) + " in " + where, found.stage(dot));
+    /** A wrong delta is replaced by a right one. A wrong state ends the run. */
+    private void report(int task, RuleBroken broken) {
+        if (task == DELTAS) {
+            referee.note(task, broken);
+        } else {
+            referee.stop(task, broken);
         }
-    }
-
-    void stages(String rule, String where, Meaning expected, Meaning found) {
-        Set<Dot> all = new TreeSet<>(expected.dots().keySet());
-        all.addAll(found.dots().keySet());
-        all.forEach(dot -> stage(rule, dot, where, expected, found));
-    }
-
-    void counts(String rule, String where, Meaning expected, Meaning found) {
-        equal(rule, "counts in " + where, expected.counts(), found.counts());
     }
 }

@@ -2,12 +2,18 @@ package gossipkit.tests.sets.harness;
 
 import gossipkit.sets.Dot;
 import gossipkit.sets.SetState;
+import gossipkit.tests.Contrast;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a state says, however it is written down.
@@ -42,11 +48,45 @@ public record Meaning(Map<Dot, Optional<String>> dots, Map<String, Long> increme
         return of(state).equals(right) ? state : right.normalForm();
     }
 
-    /** The same with one more dot alive. */
-    Meaning with(Dot dot, String element) {
+    /** What a replica knows after that call: rules C1 and E2 to E4. */
+    Meaning after(Step call) {
+        String replica = call.replica();
+        if (call.action() == Step.Action.INCREMENT) {
+            return new Meaning(dots, oneMore(increments, replica), decrements);
+        } else if (call.action() == Step.Action.DECREMENT) {
+            return new Meaning(dots, increments, oneMore(decrements, replica));
+        }
         Map<Dot, Optional<String>> after = new TreeMap<>(dots);
-        after.put(dot, Optional.of(element));
+        dotsOf(call.element()).forEach(dot -> after.put(dot, DEAD));
+        if (call.action() == Step.Action.ADD) {
+            after.put(nextDot(replica), Optional.of(call.element()));
+        }
         return new Meaning(after, increments, decrements);
+    }
+
+    /** The same after that replica has gone on until its counts have that height, and perhaps its dots too. */
+    Meaning later(String replica, long height, boolean withDots) {
+        Map<Dot, Optional<String>> after = new TreeMap<>(dots);
+        for (long number = nextDot(replica).number(); withDots && number <= height; number++) {
+            after.put(new Dot(replica, number), DEAD);
+        }
+        return new Meaning(
+                after, larger(increments, Map.of(replica, height)), larger(decrements, Map.of(replica, height + 1)));
+    }
+
+    /** The least that a new replica with that id must be shown: its highest dot, and its own counts. */
+    Meaning leastToGoOn(String replica) {
+        long next = nextDot(replica).number();
+        return new Meaning(
+                only(dots, dot -> dot.replica().equals(replica) && dot.number() == next - 1),
+                only(increments, replica::equals),
+                only(decrements, replica::equals));
+    }
+
+    private static <K, V> Map<K, V> only(Map<K, V> all, Predicate<K> wanted) {
+        Map<K, V> some = new TreeMap<>(all);
+        some.keySet().removeIf(wanted.negate());
+        return some;
     }
 
     /** The name of the next add of that replica: rule E3. */
@@ -57,23 +97,6 @@ public record Meaning(Map<Dot, Optional<String>> dots, Map<String, Long> increme
                 .max()
                 .orElse(0);
         return new Dot(replica, highest + 1);
-    }
-
-    /** The same after a call of {@code remove}: rule E4. */
-    Meaning without(String element) {
-        Map<Dot, Optional<String>> after = new TreeMap<>(dots);
-        after.replaceAll((dot, its) -> its.equals(Optional.of(element)) ? DEAD : its);
-        return new Meaning(after, increments, decrements);
-    }
-
-    /** Rule C1. */
-    Meaning withIncrement(String replica) {
-        return new Meaning(dots, oneMore(increments, replica), decrements);
-    }
-
-    /** Rule C1. */
-    Meaning withDecrement(String replica) {
-        return new Meaning(dots, increments, oneMore(decrements, replica));
     }
 
     private static Map<String, Long> oneMore(Map<String, Long> counts, String replica) {
@@ -102,9 +125,7 @@ public record Meaning(Map<Dot, Optional<String>> dots, Map<String, Long> increme
     }
 
     private static <K, V> Map<K, V> news(Map<K, V> after, Map<K, V> before) {
-        Map<K, V> news = new TreeMap<>(after);
-        news.entrySet().removeAll(before.entrySet());
-        return news;
+        return after == before ? Map.of() : only(after, key -> !after.get(key).equals(before.get(key)));
     }
 
     /** {@code a:1 alive with milk}, {@code a:1 dead}, {@code a:1 unseen}. */
@@ -112,21 +133,38 @@ public record Meaning(Map<Dot, Optional<String>> dots, Map<String, Long> increme
         Optional<String> its = dots.get(dot);
         String stage = its == null
                 ? "unseen"
-                : its.map(element -> "alive with " + element).orElse("dead");
+                : its.map(element -> "alive with " + Contrast.element(element)).orElse("dead");
         return dot + " " + stage;
     }
 
-    /** {@code increments {a=2} decrements {}}. */
-    String counts() {
-        return "increments " + increments + " decrements " + decrements;
+    /** The first dot that has another stage in the other one. */
+    Optional<Dot> firstDifference(Meaning other) {
+        return dots == other.dots
+                ? Optional.empty()
+                : Stream.concat(dots.keySet().stream(), other.dots.keySet().stream())
+                        .filter(dot -> !Objects.equals(dots.get(dot), other.dots.get(dot)))
+                        .min(Comparator.naturalOrder());
+    }
+
+    /** Whether it has seen a dot and not the one before it. */
+    boolean hasGaps() {
+        Map<String, Long> counts = new HashMap<>();
+        return new TreeMap<>(dots)
+                .keySet().stream().anyMatch(dot -> counts.merge(dot.replica(), 1L, Long::sum) != dot.number());
+    }
+
+    /** Those that are alive with that element. */
+    Stream<Dot> dotsOf(String element) {
+        Optional<String> alive = Optional.of(element);
+        return dots.entrySet().stream()
+                .filter(dot -> dot.getValue().equals(alive))
+                .map(Map.Entry::getKey);
     }
 
     /** Whether two dots of one replica are alive with that element: only a lost delta leads to that (M2). */
     boolean hasTwinDots(String element) {
         Set<String> replicas = new TreeSet<>();
-        return dots.entrySet().stream()
-                .anyMatch(dot -> dot.getValue().equals(Optional.of(element))
-                        && !replicas.add(dot.getKey().replica()));
+        return dotsOf(element).anyMatch(dot -> !replicas.add(dot.replica()));
     }
 
     /** Those that have a dot alive: rule E1. */

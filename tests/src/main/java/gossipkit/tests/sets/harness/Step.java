@@ -3,10 +3,10 @@ package gossipkit.tests.sets.harness;
 import gossipkit.tests.Awkward;
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
-import java.util.ArrayList;
-import java.util.Collections;
+import gossipkit.tests.Trial;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -25,8 +25,8 @@ import net.jqwik.api.Tuple;
  */
 public record Step(Action action, String replica, String element, int box, boolean whole) {
 
-    private static final int LENGTH_MAX = 50;
-    private static final int BOXES = 5;
+    private static final int LENGTH_MAX = 24;
+    static final int BOXES = 5;
     private static final int CALLS = 4;
     private static final int MERGES = 6;
 
@@ -42,80 +42,71 @@ public record Step(Action action, String replica, String element, int box, boole
         DECREMENT,
         /** Something arrives that a replica has handed out. */
         MERGE,
-        /** The process ends, and a new one with the same id merges what is in the box, and then its last state. */
-        RESTART
-    }
+        /** The process ends, and a new one with the same id merges an earlier state of its own, the box, and its last state. */
+        RESTART,
+        /** The new one merges a state from later in the old one's life: its counts, or all its numbers, were at {@code box}. */
+        RESTART_LATER,
+        /** The new one is told only of its highest dot and of its own counts. */
+        RESTART_BARELY,
+        /** The replica puts its whole state into the box. */
+        TELL,
+        /** A state arrives in which {@code box} replicas have added the element, and have counted. */
+        MANY_REPLICAS,
+        /** A state arrives with every second dot of one replica, up to {@code box}. */
+        ODD_DOTS,
+        /** The same with the other dots. */
+        EVEN_DOTS;
 
-    /** Runs of three replicas that tell each other their whole states. */
-    public static Arbitrary<List<Step>> withStates(Action... calls) {
-        return growing(histories(Arbitraries.just(true), calls), true, calls);
-    }
-
-    /** Runs of three replicas that tell each other what changed, and now and then their whole states. */
-    public static Arbitrary<List<Step>> withDeltas(Action... calls) {
-        return growing(histories(Arbitraries.frequency(Tuple.of(3, false), Tuple.of(1, true)), calls), false, calls);
-    }
-
-    /** @param states whether only whole states are told */
-    private static Arbitrary<List<Step>> growing(Arbitrary<List<Step>> tame, boolean states, Action... calls) {
-        List<Action> actions = new ArrayList<>(List.of(calls));
-        actions.addAll(List.of(calls));
-        actions.addAll(Collections.nCopies(2 * calls.length, Action.MERGE));
-        actions.add(Action.RESTART);
-        return Scripts.growing(
-                "sets " + states + actions,
-                tame,
-                draw -> any(draw, draw.names(3), elements(draw), actions, states),
-                draw -> large(draw, actions, states));
-    }
-
-    private static List<String> elements(Draw draw) {
-        return Stream.concat(draw.names(draw.of(1, 2, 3, 3)).stream(), Stream.of(""))
-                .toList();
-    }
-
-    private static List<Step> any(
-            Draw draw, List<String> replicas, List<String> elements, List<Action> actions, boolean states) {
-        List<Action> mix = draw.mix(actions);
-        return draw.steps(
-                LENGTH_MAX / 2,
-                () -> new Step(
-                        draw.of(mix),
-                        draw.of(replicas),
-                        draw.of(elements),
-                        draw.below(BOXES),
-                        states || draw.oneIn(4)));
-    }
-
-    /** Many elements, many replicas with one element, or one element many times. It all reaches b in random order. */
-    private static List<Step> large(Draw draw, List<Action> actions, boolean states) {
-        int size = Awkward.SIZES.get(draw.number() == 0 ? 2 : 1);
-        List<Step> steps = new ArrayList<>();
-        for (int box = 0; box < size; box++) {
-            String replica = draw.number() == 1 ? "r" + box : "a";
-            steps.add(new Step(actions.get(0), replica, draw.number() == 0 ? "e" + box : "e0", box, states));
+        boolean counts() {
+            return this == INCREMENT || this == DECREMENT;
         }
-        draw.shuffled(size).forEach(box -> steps.add(new Step(Action.MERGE, "b", "e0", box, false)));
-        steps.add(new Step(actions.get(1), "b", "e0", 0, states));
-        steps.addAll(any(draw, List.of("a", "b", "c"), List.of("e0", "e" + (size - 1)), actions, states));
-        return steps;
+
+        boolean edits() {
+            return this == ADD || this == REMOVE;
+        }
+
+        boolean isLarge() {
+            return this == MANY_REPLICAS || this == ODD_DOTS || this == EVEN_DOTS;
+        }
+    }
+
+    /** As {@link Scripts#growing}. In the tame runs, three replicas make those calls and tell each other their whole states. */
+    public static Arbitrary<List<Step>> withStates(Action... calls) {
+        return growing(histories(Arbitraries.just(true), calls));
+    }
+
+    /** The same, but they tell each other what changed, and only now and then their whole states. */
+    public static Arbitrary<List<Step>> withDeltas(Action... calls) {
+        return growing(histories(Arbitraries.frequency(Tuple.of(3, false), Tuple.of(1, true)), calls));
+    }
+
+    /** All but the tame runs are the same for all checks. */
+    private static Arbitrary<List<Step>> growing(Arbitrary<List<Step>> tame) {
+        return Scripts.growing("sets", tame, AwkwardRuns::awkward, AwkwardRuns::large);
+    }
+
+    /** Only awkward runs. */
+    public static Arbitrary<List<Step>> mixed() {
+        return Scripts.of("sets mixed", AwkwardRuns::awkward, UnaryOperator.identity());
     }
 
     /** Adds and removes at one replica, as {@link Scripts#growing}. */
     public static Arbitrary<List<Step>> growingEdits() {
-        List<Action> edits = List.of(Action.ADD, Action.REMOVE);
         return Scripts.growing(
                 "sets edits",
                 edits("a"),
-                draw -> any(draw, List.of("a"), elements(draw), edits, false),
-                draw -> draw.steps(
-                        Awkward.SIZES.get(draw.number() + 1) * 2,
-                        () -> new Step(
-                                draw.oneIn(5) ? Action.REMOVE : Action.ADD,
-                                "a",
-                                "e" + draw.below(4 * Awkward.MANY),
-                                0,
-                                false)));
+                draw -> edits(draw, AwkwardRuns.elements(draw), LENGTH_MAX / 2),
+                draw -> edits(
+                        draw,
+                        IntStream.range(0, 1 << 3 * draw.number() + 1)
+                                .mapToObj(number -> "e" + number)
+                                .toList(),
+                        draw.number() == Scripts.LARGE - 1 ? 2 * Awkward.MANY : Trial.LARGE));
+    }
+
+    private static List<Step> edits(Draw draw, List<String> elements, int length) {
+        return draw.steps(
+                length, () -> new Step(draw.oneIn(3) ? Action.REMOVE : Action.ADD, "a", draw.of(elements), 0, false));
     }
 
     private static Arbitrary<List<Step>> histories(Arbitrary<Boolean> whole, Action... calls) {

@@ -49,7 +49,7 @@ final class ExpectedRegister {
         return new RegisterState(known, past.living(known));
     }
 
-    private static Context union(Context one, Context other) {
+    static Context union(Context one, Context other) {
         Map<String, Long> vector = new TreeMap<>(one.vector());
         other.vector().forEach((replica, number) -> vector.merge(replica, number, Math::max));
         return new Context(vector);

@@ -3,33 +3,62 @@ package gossipkit.tests.versions.harness;
 import static gossipkit.tests.Demands.demandEqual;
 
 import gossipkit.net.Bytes;
-import gossipkit.tests.Awkward;
+import gossipkit.tests.Contrast;
+import gossipkit.tests.Referee;
 import gossipkit.tests.Subject;
+import gossipkit.tests.Trial;
 import gossipkit.versions.Context;
-import gossipkit.versions.Read;
+import gossipkit.versions.Order;
 import gossipkit.versions.Register;
 import gossipkit.versions.RegisterState;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** A run of clients and replicas, with a model beside it. After each step, the register of that step is compared. */
+/** A run of clients and replicas, with a model beside it. */
 public final class History {
 
-    private static final Bytes SAME = Bytes.of((byte) 1);
+    private static final int COMPARE = 1;
+    static final int CONFLICT = 3;
+    static final int MERGE = 4;
+    private static final int ANSWER = 5;
+    private static final int DELETE = 6;
+    static final int RESTART = 7;
 
-    private final Set<String> rules;
+    /** Empty, equal hash codes, no characters in UTF-8, and long. */
+    private static final List<Bytes> ODD_VALUES = List.of(
+            Bytes.of(),
+            Bytes.utf8("Aa"),
+            Bytes.utf8("BB"),
+            Bytes.parse("80"),
+            Bytes.parse("ff"),
+            Bytes.of(new byte[1_100]));
+
+    private final Referee referee;
+    private final boolean withStates;
     private final Past past = new Past();
     private final Map<String, Register> registers = new HashMap<>();
     private final Map<String, ExpectedRegister> expected = new HashMap<>();
-    private final Map<String, RegisterState> lastTold = new HashMap<>();
+    private final Map<String, List<RegisterState>> told = new HashMap<>();
     private final Map<Integer, Context> seen = new HashMap<>();
+
+    /** The replicas that have events from an earlier life. */
+    private final Set<String> reborn = new HashSet<>();
+
+    /** The task of the last call of each replica that was called since the model looked at it. */
+    private final Map<String, Integer> unseen = new LinkedHashMap<>();
+
     private int writes;
 
-    private History(Set<String> rules) {
-        this.rules = rules;
+    private History(Referee referee, boolean withStates) {
+        this.referee = referee;
+        this.withStates = withStates;
     }
 
     /**
@@ -37,89 +66,140 @@ public final class History {
      * states are compared only if V2 is.
      */
     public static void demand(List<Step> steps, String... rules) {
-        History history = new History(Set.of(rules));
-        steps.forEach(history::play);
+        Referee referee = Referee.ofRules(rules);
+        List<Step> played = referee.isFor("A1") ? Step.goingOn(steps) : steps;
+        referee.play(played, new History(referee, referee.isFor("V2"))::play);
+    }
+
+    /** Plays the steps, and fails if the model blames that task. */
+    public static void demand(int task, List<Step> steps) {
+        trial(task, steps).demandTask(task);
+    }
+
+    /** The steps for a check of that task: tame ones need no method that a later task writes. */
+    public static Trial trial(int task, List<Step> steps) {
+        List<Step> played = task >= ANSWER ? Step.goingOn(steps) : steps;
+        boolean withStates =
+                task >= MERGE || steps.stream().anyMatch(step -> step.action().task() == MERGE);
+        boolean large = steps.stream().anyMatch(step -> step.action().isLarge());
+        return new Trial(
+                List.of(played, withStates),
+                steps.size() + (large ? Trial.LARGE : 0),
+                referee -> referee.play(played, new History(referee, withStates)::play),
+                () -> demandBasics(task));
+    }
+
+    private static void demandBasics(int task) {
+        Register register = Subject.make(Register.class, "a");
+        if (task == COMPARE) {
+            demandEqual(
+                    "C1",
+                    "compare({a=1}, {a=2})",
+                    Order.BEFORE,
+                    register.compare(Values.upTo("a", 1), Values.upTo("a", 2)));
+        } else {
+            register.write(Values.NOTHING, Values.ONE);
+            Demands.demandValue("V1", register, Values.ONE);
+        }
     }
 
     private void play(Step step) {
         String replica = step.replica();
+        Context before = seen.getOrDefault(step.client(), Context.empty());
+        referee.begins(step.action().task());
         switch (step.action()) {
-            case READ -> seen.put(step.client(), register(replica).read().context());
-            case WRITE -> write(step, Bytes.of((byte) (writes + 1)));
-            case WRITE_SAME -> write(step, SAME);
-            case WRITE_EMPTY -> write(step, Bytes.of());
+            case READ -> seen.put(step.client(), look(replica));
+            case READ_MORE -> seen.put(step.client(), ExpectedRegister.union(before, look(replica)));
+            case FORGET -> seen.remove(step.client());
+            case COMPARE -> compare(replica, before, expected(step.from()).known());
+            case WRITE -> write(step, before, Bytes.of((byte) (writes + 1)));
+            case WRITE_SAME -> write(step, before, Values.ONE);
+            case WRITE_ODD -> write(step, before, ODD_VALUES.get(writes % ODD_VALUES.size()));
             case WRITE_AFTER_MANY -> writeAfterMany(step);
-            case DELETE -> happen(step, Optional.empty());
+            case DELETE -> happen(step, before, Optional.empty());
             case MERGE -> merge(replica, tell(step.from()));
-            case MERGE_OLD -> merge(replica, lastTold.getOrDefault(step.from(), RegisterState.empty()));
-            case RESTART -> restart(replica, register(replica).state());
-            case RESTART_IN_STEPS -> {
-                RegisterState saved = register(replica).state();
-                restart(replica, tell(step.from()));
-                merge(replica, saved);
-            }
+            case MERGE_OLD -> merge(replica, told(step.from(), 0));
+            case MERGE_OLDER -> merge(replica, told(step.from(), step.client()));
+            case MERGE_MANY_VALUES -> merge(replica, past.ofStrangers(1, step.client()));
+            case MERGE_MANY_REPLICAS -> merge(replica, past.ofStrangers(step.client(), 1));
+            case RESTART -> restart(replica, tell(replica));
+            case RESTART_IN_STEPS -> restart(replica, told(replica, 1), tell(step.from()), tell(replica));
+            case RESTART_EMPTY -> restartEmpty(step);
             case LOSE_DISK -> loseDisk(replica, tell(step.from()));
             default -> throw new IllegalArgumentException("no such action: " + step.action());
         }
-        compare(replica);
+        if (referee.looks()) {
+            List.copyOf(unseen.keySet()).forEach(this::look);
+        }
     }
 
-    private void write(Step step, Bytes value) {
+    private void compare(String replica, Context left, Context right) {
+        Order found = register(replica).compare(left, right);
+        Order order = Values.order(left, right);
+        if (found != order) {
+            String call = "compare(" + left + ", " + right + ") of " + replica;
+            referee.note(COMPARE, Contrast.broken("C1", call, order, found));
+        }
+    }
+
+    private void write(Step step, Context before, Bytes value) {
         writes++;
-        happen(step, Optional.of(value));
+        happen(step, before, Optional.of(value));
     }
 
-    /** The client's number says how many. If the replica is that far already, it is a plain write. */
+    /** If the replica is that far already, the client has seen just what is there. */
     private void writeAfterMany(Step step) {
-        Context known = expected(step.replica()).known();
-        long many = Awkward.NUMBERS.get(step.client()) - 1;
-        if (many > known.upTo(step.replica())) {
-            Map<String, Long> vector = new HashMap<>(known.vector());
-            vector.put(step.replica(), many);
-            seen.put(step.client(), new Context(vector));
-        }
-        write(step, SAME);
-        // Only the replica itself is told of these events: nobody else may know them before it has the write.
-        seen.remove(step.client());
+        Context earlierLife = Values.upTo(step.replica(), step.manyEvents());
+        reborn.add(step.replica());
+        write(step, ExpectedRegister.union(expected(step.replica()).known(), earlierLife), Values.ONE);
     }
 
-    private void happen(Step step, Optional<Bytes> value) {
-        Register register = register(step.replica());
-        Context before = seen.getOrDefault(step.client(), Context.empty());
-        Context told = value.isPresent() ? register.write(before, value.get()) : register.delete(before);
-        Context expectedAnswer = expected(step.replica()).happens(before, value);
-        if (rules.contains("A1")) {
-            demandEqual("A1", "answer", expectedAnswer, told);
-            seen.put(step.client(), told);
+    private void happen(Step step, Context before, Optional<Bytes> value) {
+        String replica = step.replica();
+        Register register = register(replica);
+        Context answer = value.isPresent() ? register.write(before, value.get()) : register.delete(before);
+        Context rightAnswer = expected(replica).happens(before, value);
+        unseen.put(replica, value.isPresent() ? CONFLICT : DELETE);
+        if (referee.looks()) {
+            look(replica);
         }
-        if (rules.contains("E1")) {
-            long number = expected(step.replica()).known().upTo(step.replica());
-            long found = register.read().context().upTo(step.replica());
-            demandEqual("E1", "number of the new event of " + step.replica(), number, found);
-        }
-        if (rules.contains("E2")) {
-            compareContext("E2", step.replica());
+        int task = reborn.contains(replica) ? RESTART : value.isPresent() ? ANSWER : DELETE;
+        referee.noteUnlessEqual(task, "A1", "answer", rightAnswer.vector(), answer == null ? null : answer.vector());
+        if (step.goesOn()) {
+            seen.put(step.client(), rightAnswer);
         }
     }
 
     private RegisterState tell(String replica) {
-        RegisterState state = register(replica).state();
-        lastTold.put(replica, state);
+        RegisterState state = inspection(replica).state();
+        told.computeIfAbsent(replica, first -> new ArrayList<>()).add(state);
         return state;
+    }
+
+    /** The state that a replica told so many before its last one, or its first. */
+    private RegisterState told(String replica, int back) {
+        List<RegisterState> states = told.getOrDefault(replica, List.of(RegisterState.empty()));
+        return states.get(Math.max(0, states.size() - 1 - back));
     }
 
     private void merge(String replica, RegisterState state) {
         register(replica).merge(state);
         expected(replica).learn(state.context());
-        if (rules.contains("M1")) {
-            compareContext("M1", replica);
-        }
+        unseen.put(replica, MERGE);
     }
 
-    private void restart(String replica, RegisterState saved) {
+    private void restart(String replica, RegisterState... states) {
         registers.remove(replica);
         expected.remove(replica);
-        merge(replica, saved);
+        reborn.add(replica);
+        Stream.of(states).forEach(state -> merge(replica, state));
+    }
+
+    /** Only the client of its first new event tells it of its earlier ones. */
+    private void restartEmpty(Step step) {
+        Context all = tell(step.replica()).context();
+        restart(step.replica());
+        happen(step, all, Optional.of(Values.TWO).filter(value -> step.goesOn()));
     }
 
     /** The host lets a replica keep its id only if it learns of all its events. */
@@ -129,24 +209,19 @@ public final class History {
         }
     }
 
-    private void compare(String replica) {
-        RegisterState state = expected(replica).state();
-        if (rules.contains("V1")) {
-            Read read = new Read(List.copyOf(state.values().values()), state.context());
-            demandEqual(
-                    "V1",
-                    "values in " + replica,
-                    read.values(),
-                    register(replica).read().values());
+    /** Compares what a replica shows, and returns what it knows. */
+    private Context look(String replica) {
+        Inspection inspection = inspection(replica);
+        inspection.read(unseen.remove(replica), reborn.contains(replica));
+        if (withStates) {
+            inspection.state();
         }
-        if (rules.contains("V2")) {
-            demandEqual("V2", "state of " + replica, state, register(replica).state());
-        }
+        return expected(replica).known();
     }
 
-    private void compareContext(String rule, String replica) {
-        Context found = register(replica).read().context();
-        demandEqual(rule, "events that " + replica + " knows", expected(replica).known(), found);
+    private Inspection inspection(String replica) {
+        return new Inspection(
+                referee, replica, register(replica), expected(replica).state());
     }
 
     private Register register(String replica) {

@@ -3,6 +3,7 @@ package gossipkit.tests.versions.harness;
 import gossipkit.net.Bytes;
 import gossipkit.versions.Context;
 import gossipkit.versions.Dot;
+import gossipkit.versions.RegisterState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,20 @@ final class Past {
     void add(Dot event, Context seen, Optional<Bytes> value) {
         seenBy.put(event, seen);
         value.ifPresent(bytes -> written.put(event, bytes));
+    }
+
+    /** The state of a replica that knows so many writes of so many others. None of these writes has seen anything. */
+    RegisterState ofStrangers(int replicas, int writes) {
+        Map<String, Long> vector = new HashMap<>();
+        Map<Dot, Bytes> values = new HashMap<>();
+        for (int replica = 1; replica <= replicas; replica++) {
+            vector.put("r" + replica, (long) writes);
+            for (int number = 1; number <= writes; number++) {
+                values.put(new Dot("r" + replica, number), Bytes.of((byte) (replica + number)));
+            }
+        }
+        values.forEach((write, value) -> add(write, Context.empty(), Optional.of(value)));
+        return new RegisterState(new Context(vector), values);
     }
 
     /** V1, word for word: the writes that are known, if no known event has seen them. */

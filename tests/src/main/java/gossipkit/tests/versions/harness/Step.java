@@ -4,7 +4,10 @@ import gossipkit.tests.Awkward;
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -21,79 +24,164 @@ import net.jqwik.api.RandomDistribution;
 public record Step(Action action, String replica, int client, String from) {
 
     private static final int CLIENTS = 2;
-    private static final int LENGTH_MAX = 40;
+    private static final int LENGTH_MAX = 20;
+
+    /** Clients from this number on go on from the answers that they get. The others have seen only what they read. */
+    private static final int GOING_ON = 100;
+
+    /** The clients of histories that all checks share. */
+    private static final List<Integer> SHARED_CLIENTS = List.of(3, 4, GOING_ON + 3, GOING_ON + 4);
+
+    private static final int FIRST_OF_MANY = 10;
+    private static final List<Long> MANY_EVENTS = Stream.concat(Awkward.NUMBERS.stream(), Stream.of((1L << 62) - 1_000))
+            .toList();
 
     /** What can happen. */
     public enum Action {
         /** A client reads, and from now on has seen what it was told. */
-        READ,
+        READ(3),
         /** A client writes a new value. */
-        WRITE,
+        WRITE(3),
         /** A client writes the value {@code 01}, which others may have written too. */
-        WRITE_SAME,
+        WRITE_SAME(3),
         /** A client deletes what it has seen. */
-        DELETE,
+        DELETE(6),
         /** A state arrives. */
-        MERGE,
+        MERGE(4),
         /** The state that the other one told last, to whomever it was, arrives late or once more. */
-        MERGE_OLD,
+        MERGE_OLD(4),
         /** The process ends, and a new one merges what was saved. */
-        RESTART,
+        RESTART(7),
         /** The same, but the disk is lost: the new one merges the state of another replica. */
-        LOSE_DISK,
-        /** A client writes no bytes at all. */
-        WRITE_EMPTY,
+        LOSE_DISK(7),
+        /** A client writes an awkward value. */
+        WRITE_ODD(3),
         /** A client writes that has seen all that is here, and a great many events of an earlier life of this replica. */
-        WRITE_AFTER_MANY,
-        /** As a restart, but the state of another replica arrives before what was saved. */
-        RESTART_IN_STEPS
+        WRITE_AFTER_MANY(7),
+        /** As a restart, but an old state and that of another replica arrive before what was saved. */
+        RESTART_IN_STEPS(7),
+        /** As a restart, but nothing arrives. A client that has seen all writes or deletes. */
+        RESTART_EMPTY(7),
+        /** A client reads, and has seen that together with what it had seen before. */
+        READ_MORE(3),
+        /** A client starts again, and has seen nothing. */
+        FORGET(3),
+        /** What a client has seen is compared with what the other replica knows. */
+        COMPARE(1),
+        /** As MERGE_OLD, for the state that the other one told {@code client} states earlier. */
+        MERGE_OLDER(4),
+        /** A state arrives with {@code client} values of one replica. */
+        MERGE_MANY_VALUES(4),
+        /** A state arrives with a value of each of {@code client} replicas. */
+        MERGE_MANY_REPLICAS(4);
+
+        private final int task;
+
+        Action(int task) {
+            this.task = task;
+        }
+
+        /** The task in which a register learns it. */
+        int task() {
+            return task;
+        }
+
+        boolean isLarge() {
+            return this == MERGE_MANY_VALUES || this == MERGE_MANY_REPLICAS;
+        }
+    }
+
+    boolean goesOn() {
+        return client >= GOING_ON;
+    }
+
+    /** How many events of an earlier life the client of WRITE_AFTER_MANY has seen. */
+    long manyEvents() {
+        return MANY_EVENTS.get(client - FIRST_OF_MANY) - 1;
+    }
+
+    /** The same steps, with tame clients that go on from answers. */
+    static List<Step> goingOn(List<Step> steps) {
+        return steps.stream()
+                .map(step -> step.client() > CLIENTS
+                        ? step
+                        : new Step(step.action(), step.replica(), GOING_ON + step.client(), step.from()))
+                .toList();
     }
 
     /**
-     * Histories with those actions, as {@link Scripts#growing}.
+     * As {@link Scripts#growing}. All but the tame histories are the same for all checks.
      *
-     * @param replicas where they happen
-     * @param actions what can happen
+     * @param replicas where the tame ones happen
+     * @param actions what can happen in them
      */
     public static Arbitrary<List<Step>> histories(List<String> replicas, Action... actions) {
-        List<Action> all = new ArrayList<>(List.of(actions));
-        all.addAll(List.of(Action.WRITE_EMPTY, Action.WRITE_AFTER_MANY));
-        if (all.contains(Action.RESTART)) {
-            all.add(Action.RESTART_IN_STEPS);
-        }
-        return Scripts.growing(
-                "versions " + all,
-                tame(replicas, actions),
-                draw -> any(draw, draw.names(replicas.size()), all, LENGTH_MAX / 2),
-                draw -> large(draw, replicas, all));
+        return Scripts.growing("versions", tame(replicas, actions), Step::awkward, Step::large);
     }
 
-    private static List<Step> any(Draw draw, List<String> replicas, List<Action> actions, int length) {
-        List<Action> mix = draw.mix(actions);
-        return draw.steps(length, () -> {
+    /** Only awkward histories. */
+    public static Arbitrary<List<Step>> mixed() {
+        return Scripts.of("versions mixed", Step::awkward, UnaryOperator.identity());
+    }
+
+    private static List<Step> awkward(Draw draw) {
+        return any(draw, draw.names(draw.of(2, 3, 3, 4)), draw.between(35, 65));
+    }
+
+    /** It ends with a merge, so that states are compared in it. */
+    private static List<Step> any(Draw draw, List<String> replicas, int length) {
+        List<Action> mix = new ArrayList<>(draw.mix(List.of(
+                Action.WRITE,
+                Action.WRITE_SAME,
+                Action.WRITE_ODD,
+                Action.DELETE,
+                Action.READ,
+                Action.READ,
+                Action.READ_MORE,
+                Action.MERGE,
+                Action.MERGE,
+                Action.MERGE_OLD,
+                Action.MERGE_OLDER)));
+        mix.addAll(List.of(Action.FORGET, Action.COMPARE, Action.COMPARE));
+        Stream.of(
+                        Action.RESTART,
+                        Action.RESTART_IN_STEPS,
+                        Action.RESTART_EMPTY,
+                        Action.LOSE_DISK,
+                        Action.WRITE_AFTER_MANY)
+                .filter(action -> draw.oneIn(2))
+                .forEach(mix::add);
+        List<String> places = draw.mix(replicas);
+        List<Integer> clients = draw.mix(SHARED_CLIENTS);
+        List<Step> steps = draw.steps(length, () -> {
             Action action = draw.of(mix);
-            int client =
-                    action == Action.WRITE_AFTER_MANY ? draw.below(Awkward.NUMBERS.size()) : draw.between(1, CLIENTS);
-            return new Step(action, draw.of(replicas), client, draw.of(replicas));
+            int client = action == Action.WRITE_AFTER_MANY
+                    ? FIRST_OF_MANY + draw.below(MANY_EVENTS.size())
+                    : draw.of(clients);
+            return new Step(action, draw.of(places), client, draw.of(replicas));
         });
+        steps.add(new Step(Action.MERGE, replicas.get(0), SHARED_CLIENTS.get(0), replicas.get(1)));
+        return steps;
     }
 
-    /** A long life; or many clients that know nothing of each other, at one replica or each at its own. */
-    private static List<Step> large(Draw draw, List<String> replicas, List<Action> actions) {
+    /** A long life, or a great many values: written here, or at one other replica, or each at its own. */
+    private static List<Step> large(Draw draw) {
         if (draw.number() == 0) {
-            return any(draw, replicas, actions, Awkward.MANY / 2);
+            return any(draw, List.of("a", "b", "c"), 2 * Awkward.MANY);
         }
-        String home = replicas.get(0);
-        boolean manyReplicas = draw.number() == 1 && actions.contains(Action.MERGE);
-        List<Step> steps = new ArrayList<>();
-        for (int client = 1; client <= Awkward.MANY; client++) {
-            String replica = manyReplicas ? "r" + client : home;
-            steps.add(new Step(Action.WRITE, replica, client, home));
-            if (manyReplicas) {
-                steps.add(new Step(Action.MERGE, home, client, replica));
-            }
-        }
-        steps.addAll(any(draw, replicas, actions, LENGTH_MAX / 2));
+        int client = SHARED_CLIENTS.get(0);
+        Action many = draw.number() == 1 ? Action.MERGE_MANY_VALUES : Action.MERGE_MANY_REPLICAS;
+        List<Step> steps = new ArrayList<>(
+                draw.number() == 3
+                        ? Collections.nCopies(Awkward.MANY, new Step(Action.WRITE, "a", client, "a"))
+                        : List.of(new Step(many, "a", Collections.max(Awkward.SIZES), "a")));
+        steps.add(new Step(Action.WRITE, "a", client, "a"));
+        steps.add(new Step(Action.MERGE, "b", client, "a"));
+        steps.add(new Step(Action.READ, "b", client, "b"));
+        steps.add(new Step(Action.WRITE, "c", client, "c"));
+        steps.add(new Step(Action.DELETE, "b", client, "b"));
+        steps.add(new Step(Action.MERGE, "a", client, "c"));
+        steps.addAll(any(draw, List.of("a", "b"), 4));
         return steps;
     }
 

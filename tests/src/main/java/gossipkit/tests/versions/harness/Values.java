@@ -2,6 +2,7 @@ package gossipkit.tests.versions.harness;
 
 import gossipkit.net.Bytes;
 import gossipkit.versions.Context;
+import gossipkit.versions.Order;
 import java.util.Map;
 
 /** What clients write in the checks, and what they have seen. */
@@ -19,5 +20,17 @@ public final class Values {
     /** All events of that replica up to that number. */
     public static Context upTo(String replica, long number) {
         return new Context(Map.of(replica, number));
+    }
+
+    /** Rule C1. */
+    public static Order order(Context left, Context right) {
+        if (hasMore(left, right)) {
+            return hasMore(right, left) ? Order.CONCURRENT : Order.AFTER;
+        }
+        return hasMore(right, left) ? Order.BEFORE : Order.EQUAL;
+    }
+
+    private static boolean hasMore(Context one, Context other) {
+        return one.vector().entrySet().stream().anyMatch(entry -> entry.getValue() > other.upTo(entry.getKey()));
     }
 }

@@ -1,0 +1,53 @@
+package gossipkit.grading.endtoend.labs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Memory that no call shows is counted, with the same result at home and in a batch. */
+class HeldObjectsTest {
+
+    private static final String IS_OVER = "private boolean isOver(Rumour rumour) {";
+    private static final BothIsolations BOTH = new BothIsolations();
+
+    @AfterAll
+    static void close() {
+        BOTH.close();
+    }
+
+    /** The failed checks of the reference, if it also has that field and runs that statement for each rumour. */
+    private static List<String> failedChecks(String field, String statement) throws Ungradable {
+        SubjectSources sources = BOTH.referenceBut("rumour", IS_OVER, field + IS_OVER + statement);
+        return BOTH.grade(sources, Optional.of("expire")).allItems().stream()
+                .flatMap(item -> item.checks().stream())
+                .filter(check -> !check.passed())
+                .map(CheckReport::id)
+                .toList();
+    }
+
+    @Test
+    void idsThatAreKeptForEverBreakE2() throws Ungradable {
+        assertThat(failedChecks("private final Set<String> ids = new java.util.HashSet<>();", "ids.add(rumour.id());"))
+                .containsExactly("expire.nothing-is-kept-of-what-is-over");
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void aStaticFieldCountsToo() throws Ungradable {
+        assertThat(failedChecks("static final StringBuilder LOG = new StringBuilder();", "LOG.append(rumour.id());"))
+                .containsExactly("expire.nothing-is-kept-of-what-is-over");
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void aFieldThatDoesNotGrowCostsNothing() throws Ungradable {
+        assertThat(failedChecks("private Rumour last;", "last = rumour;")).isEmpty();
+    }
+}

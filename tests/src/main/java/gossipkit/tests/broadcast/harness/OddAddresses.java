@@ -1,0 +1,89 @@
+package gossipkit.tests.broadcast.harness;
+
+import gossipkit.broadcast.BroadcastAction;
+import gossipkit.broadcast.BroadcastAction.Send;
+import gossipkit.broadcast.BroadcastMessage;
+import gossipkit.broadcast.BroadcastProtocol;
+import gossipkit.net.Address;
+import gossipkit.net.Bytes;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Shows a member its peers node2 to node4 under awkward addresses. Those of a simulated cluster are all tame. */
+final class OddAddresses implements BroadcastProtocol {
+
+    /** One host, with ports that begin alike; equal hash codes, and the member's own host; separators in hosts. */
+    static final List<List<Address>> CHOICES = List.of(
+            List.of(new Address("h", 1), new Address("h", 11), new Address("h1", 1)),
+            List.of(
+                    new Address("Aa", 1),
+                    new Address("BB", 1),
+                    new Address(Member.address(Member.SELF).host(), 1)),
+            List.of(new Address("fd00::1", 7946), new Address("a-b_c/d", 7946), new Address("A-b_c/d", 7946)));
+
+    private static final List<Address> TAME = List.of(Member.address(2), Member.address(3), Member.address(4));
+
+    private final BroadcastProtocol member;
+    private final List<Address> odd;
+
+    OddAddresses(BroadcastProtocol member, List<Address> odd) {
+        this.member = member;
+        this.odd = odd;
+    }
+
+    private static Address translate(Address address, List<Address> from, List<Address> to) {
+        return from.contains(address) ? to.get(from.indexOf(address)) : address;
+    }
+
+    private Address odd(Address tame) {
+        return translate(tame, TAME, odd);
+    }
+
+    private List<BroadcastAction> tame(List<BroadcastAction> actions) {
+        return actions.stream()
+                .map(action -> action instanceof Send send
+                        ? new Send(translate(send.to(), odd, TAME), send.message())
+                        : action)
+                .toList();
+    }
+
+    private Set<Address> tame(Set<Address> peers) {
+        return peers.stream().map(peer -> translate(peer, odd, TAME)).collect(Collectors.toSet());
+    }
+
+    @Override
+    public List<BroadcastAction> peerUp(Address peer) {
+        return tame(member.peerUp(odd(peer)));
+    }
+
+    @Override
+    public List<BroadcastAction> peerDown(Address peer) {
+        return tame(member.peerDown(odd(peer)));
+    }
+
+    @Override
+    public List<BroadcastAction> broadcast(Bytes payload) {
+        return tame(member.broadcast(payload));
+    }
+
+    @Override
+    public List<BroadcastAction> handleMessage(Address from, BroadcastMessage message) {
+        return tame(member.handleMessage(odd(from), message));
+    }
+
+    @Override
+    public List<BroadcastAction> handleTimer(String name) {
+        return tame(member.handleTimer(name));
+    }
+
+    @Override
+    public Set<Address> eagerPeers() {
+        return tame(member.eagerPeers());
+    }
+
+    @Override
+    public Set<Address> lazyPeers() {
+        return tame(member.lazyPeers());
+    }
+}

@@ -1,0 +1,119 @@
+package gossipkit.tests.repair.harness;
+
+import gossipkit.net.Bytes;
+import gossipkit.repair.Entry;
+import gossipkit.repair.RepairMessage.Hashes;
+import gossipkit.tests.Referee;
+import gossipkit.tests.RuleBroken;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * What the hashes of a run have stood for. How a bucket is hashed is free. But for each node, equal entries must have
+ * equal hashes and other entries other hashes, in all replicas and at all times (T2 to T4).
+ */
+final class ExpectedHashes {
+
+    private static final int ROOTS = 2;
+    private static final int DESCENT = 3;
+    private static final int FAULTS = 6;
+
+    private final Referee referee;
+    private final Map<String, List<Told>> byNode = new HashMap<>();
+
+    /**
+     * A hash that a replica has told.
+     *
+     * @param below what it held in that node
+     */
+    record Told(String replica, Bytes hash, Map<String, Entry> below) {}
+
+    ExpectedHashes(Referee referee) {
+        this.referee = referee;
+    }
+
+    /** The last hash that anybody has told for that node. */
+    Optional<Told> last(String path) {
+        return byNode.getOrDefault(path, List.of()).stream().reduce((earlier, later) -> later);
+    }
+
+    /** @param repaired whether a message has made its last change */
+    void root(String replica, Bytes hash, Map<String, Entry> held, boolean repaired) {
+        Told told = new Told(replica, hash, new TreeMap<>(held));
+        conflict(Tree.ROOT, told).ifPresent(earlier -> {
+            boolean stale = earlier.replica().equals(replica) && earlier.hash().equals(hash);
+            referee.stop(stale && repaired ? FAULTS : ROOTS, broken(stale ? "T4" : "T2", Tree.ROOT, earlier, told));
+        });
+    }
+
+    /** The hashes in a letter, and those of the nodes whose children it names. */
+    void sent(Letter letter) {
+        if (!(letter.message() instanceof Hashes message) || message.hashes().isEmpty()) {
+            return;
+        }
+        Map<String, Bytes> hashes = message.hashes();
+        int length = hashes.keySet().iterator().next().length();
+        Map<String, Map<String, Entry>> below = byPath(letter.held(), length);
+        hashes.forEach((path, hash) ->
+                see("S2", path, new Told(letter.from(), hash, below.getOrDefault(path, Map.of()))));
+        if (length > 0) {
+            Map<String, Map<String, Entry>> belowParents = byPath(letter.held(), length - 1);
+            hashes.keySet().stream()
+                    .map(path -> path.substring(0, length - 1))
+                    .distinct()
+                    .forEach(parent -> {
+                        Bytes joined = Tree.sha256(Tree.childrenOf(parent).stream()
+                                .map(child -> hashes.getOrDefault(child, Bytes.of()))
+                                .toArray(Bytes[]::new));
+                        see("T3", parent, new Told(letter.from(), joined, belowParents.getOrDefault(parent, Map.of())));
+                    });
+        }
+    }
+
+    private static Map<String, Map<String, Entry>> byPath(Map<String, Entry> held, int length) {
+        Map<String, Map<String, Entry>> below = new HashMap<>();
+        held.forEach((key, entry) -> below.computeIfAbsent(Tree.bucketOf(key, length), first -> new TreeMap<>())
+                .put(key, entry));
+        return below;
+    }
+
+    /** If a node looks the same with and without its keys, or an empty one changes, the keys lie elsewhere (T1). */
+    private void see(String rule, String path, Told told) {
+        conflict(path, told).ifPresent(earlier -> {
+            boolean misplaced = rule.equals("S2")
+                    && (earlier.below().isEmpty() || told.below().isEmpty());
+            referee.stop(DESCENT, broken(misplaced ? "T1" : rule, path, earlier, told));
+        });
+    }
+
+    /** Notes the hash, and returns an earlier one that it contradicts. */
+    private Optional<Told> conflict(String path, Told told) {
+        List<Told> all = byNode.computeIfAbsent(path, first -> new ArrayList<>());
+        Told conflict = null;
+        for (Told earlier : all) {
+            if (earlier.hash().equals(told.hash()) != earlier.below().equals(told.below())) {
+                conflict = earlier;
+            }
+        }
+        all.remove(told);
+        all.add(told);
+        return Optional.ofNullable(conflict);
+    }
+
+    private static RuleBroken broken(String rule, String path, Told earlier, Told told) {
+        boolean same = earlier.below().equals(told.below());
+        String node = (path.isEmpty() ? "the root" : "node " + path) + " of " + told.replica();
+        String expected = same
+                ? "the hash that " + earlier.replica() + " had for the same entries, " + earlier.hash()
+                : "another hash than " + earlier.replica() + " had for " + Words.apart(earlier.below(), told.below());
+        String found = same ? told.hash().toString() : "the same for " + Words.apart(told.below(), earlier.below());
+        return new RuleBroken(
+                rule,
+                "for " + node + " " + expected,
+                (rule.equals("T3") ? "from its children's hashes, " : "") + found);
+    }
+}

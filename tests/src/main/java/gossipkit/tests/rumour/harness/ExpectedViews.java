@@ -1,0 +1,47 @@
+package gossipkit.tests.rumour.harness;
+
+import gossipkit.rumour.Rumour;
+import gossipkit.tests.Contrast;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Says which rule a member breaks whose views differ from what it should hold.
+ *
+ * @param timesKnown has the hot ones as its keys
+ * @param justCooled what the last call has cooled
+ */
+record ExpectedViews(
+        AskedRules rules, Map<String, Rumour> held, Map<String, Integer> timesKnown, Set<String> justCooled) {
+
+    void compare(Set<String> heldNow, Set<String> hotNow, Instant now) {
+        for (Rumour rumour : held.values()) {
+            String id = rumour.id();
+            boolean hot = timesKnown.containsKey(id);
+            if (!ExpectedMember.isOver(rumour, now)) {
+                rules.demand(
+                        heldNow.contains(id),
+                        () -> Contrast.element(id) + " to be held",
+                        heldNow,
+                        hot ? "V1" : "C2",
+                        "V1",
+                        "E2");
+                rules.demand(
+                        !hot || hotNow.contains(id), () -> Contrast.element(id) + " to be hot", hotNow, "C1", "V1");
+            }
+            rules.demand(
+                    hot || !hotNow.contains(id),
+                    () -> Contrast.element(id) + " to be cold",
+                    "hot",
+                    justCooled.contains(id) ? "C1" : "C2",
+                    "V1");
+        }
+        for (Set<String> view : List.of(heldNow, hotNow)) {
+            for (String id : view) {
+                rules.demand(held.containsKey(id), () -> "no " + Contrast.element(id) + " in a view", view, "E2", "V1");
+            }
+        }
+    }
+}

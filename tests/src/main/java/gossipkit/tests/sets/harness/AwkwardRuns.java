@@ -1,0 +1,112 @@
+package gossipkit.tests.sets.harness;
+
+import gossipkit.tests.Awkward;
+import gossipkit.tests.Draw;
+import gossipkit.tests.sets.harness.Step.Action;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Writes the runs that all checks share: with every kind of step, awkward names, and large states. */
+final class AwkwardRuns {
+
+    private AwkwardRuns() {}
+
+    static List<Step> awkward(Draw draw) {
+        return any(draw, draw.names(draw.of(2, 2, 3, 4)), elements(draw), draw.between(35, 65));
+    }
+
+    static List<String> elements(Draw draw) {
+        if (draw.oneIn(8)) {
+            // A comparison for people takes some of them for equal.
+            return List.of("\u00e9", "e\u0301", "\u00e9\u0001", "\u00c9");
+        }
+        List<String> elements = new ArrayList<>(draw.names(draw.of(1, 1, 2, 3)));
+        if (draw.oneIn(2)) {
+            elements.add(draw.of(List.of("", "", " ", "null", "e".repeat(Awkward.MANY))));
+        }
+        return elements;
+    }
+
+    private static List<Step> any(Draw draw, List<String> replicas, List<String> elements, int length) {
+        List<Action> mix = new ArrayList<>(draw.mix(List.of(
+                Action.ADD, Action.ADD, Action.ADD, Action.REMOVE, Action.REMOVE, Action.INCREMENT, Action.DECREMENT)));
+        mix.addAll(Collections.nCopies(mix.size() / 2, Action.MERGE));
+        Stream.of(Action.RESTART, Action.RESTART, Action.RESTART_LATER, Action.RESTART_BARELY)
+                .filter(action -> draw.oneIn(2))
+                .forEach(mix::add);
+        int wholeStates = draw.of(1, 4, 20, 1_000);
+        int boxes = draw.of(3, Step.BOXES, 2 * Step.BOXES);
+        boolean manyDots = draw.oneIn(4);
+        List<String> callers = draw.mix(replicas);
+        List<String> favourites = draw.mix(elements);
+        List<Step> steps = new ArrayList<>();
+        while (steps.size() < length) {
+            Action action = draw.of(mix);
+            String replica = draw.of(action == Action.MERGE ? replicas : callers);
+            int box = draw.below(boxes);
+            if (draw.oneIn(25)) {
+                steps.addAll(divergence(draw, replica, draw.of(replicas), elements));
+            } else if (action == Action.RESTART_LATER) {
+                int height = manyDots ? draw.of(8, 126) : draw.of(126, 254, 1_022, 9_900);
+                steps.add(new Step(action, replica, "", height, manyDots));
+            } else {
+                steps.add(new Step(action, replica, draw.of(favourites), box, draw.oneIn(wholeStates)));
+            }
+            // As over a link that loses half of all messages.
+            if (action.edits() && draw.oneIn(2)) {
+                String next = replicas.get((replicas.indexOf(replica) + 1) % replicas.size());
+                steps.add(new Step(Action.MERGE, next, "", box, false));
+            }
+        }
+        return steps;
+    }
+
+    /** Two replicas come to know the same, then each makes one call, and then they meet again. */
+    private static List<Step> divergence(Draw draw, String one, String other, List<String> elements) {
+        int first = draw.below(elements.size());
+        String mine = elements.get(first);
+        String yours = elements.get((first + draw.of(0, 1, 1)) % elements.size());
+        List<Action> calls =
+                List.of(Action.REMOVE, Action.REMOVE, Action.REMOVE, Action.ADD, Action.INCREMENT, Action.DECREMENT);
+        List<Step> swap = List.of(
+                new Step(Action.TELL, one, "", 0, true),
+                new Step(Action.MERGE, other, "", 0, true),
+                new Step(Action.MERGE, one, "", 0, false));
+        List<Step> steps = new ArrayList<>();
+        steps.addAll(List.of(new Step(Action.ADD, one, mine, 0, false), new Step(Action.ADD, other, yours, 0, false)));
+        steps.addAll(swap);
+        steps.add(new Step(draw.of(calls), one, mine, 0, false));
+        steps.add(new Step(draw.of(calls), other, yours, 0, false));
+        steps.addAll(swap);
+        return steps;
+    }
+
+    /** A long life; many replicas with one element; many gaps that close at once; or many that close one by one. */
+    static List<Step> large(Draw draw) {
+        int many = Collections.max(Awkward.SIZES);
+        List<Step> steps = new ArrayList<>();
+        switch (draw.number()) {
+            case 0 -> steps.addAll(any(draw, List.of("a", "b", "c"), List.of("e1", "e2", "e3"), Awkward.MANY));
+            case 1 -> steps.add(new Step(Action.MANY_REPLICAS, "a", "e1", Awkward.MANY, false));
+            case 2 -> {
+                steps.add(new Step(Action.EVEN_DOTS, "a", "", many, false));
+                steps.add(new Step(Action.ODD_DOTS, "a", "", many, false));
+                steps.add(new Step(Action.RESTART_LATER, "c", "", many, true));
+                steps.add(new Step(Action.ADD, "c", "e1", 0, false));
+            }
+            default -> {
+                int size = Awkward.SIZES.get(2);
+                IntStream.range(0, size).forEach(box -> steps.add(new Step(Action.ADD, "a", "e" + box, box, false)));
+                draw.shuffled(size).forEach(box -> steps.add(new Step(Action.MERGE, "b", "", box, false)));
+            }
+        }
+        for (Action call : List.of(Action.INCREMENT, Action.REMOVE, Action.ADD)) {
+            steps.add(new Step(call, "a", "e1", 0, call == Action.INCREMENT));
+            steps.add(new Step(Action.MERGE, "b", "", 0, false));
+        }
+        return steps;
+    }
+}

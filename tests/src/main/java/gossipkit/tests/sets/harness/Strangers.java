@@ -1,0 +1,28 @@
+package gossipkit.tests.sets.harness;
+
+import gossipkit.sets.Dot;
+import gossipkit.tests.Awkward;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The large states of replicas that take no other part in a run. One merge brings what would cost a thousand calls. */
+final class Strangers {
+
+    private Strangers() {}
+
+    /** What the state of that step says. */
+    static Meaning stateOf(Step step) {
+        Map<Dot, Optional<String>> dots = new TreeMap<>();
+        Map<String, Long> counts = new TreeMap<>();
+        for (int number = 1; number <= step.box(); number++) {
+            if (step.action() == Step.Action.MANY_REPLICAS) {
+                dots.put(new Dot("r" + number, 1), Optional.of(step.element()));
+                counts.put("r" + number, (long) number);
+            } else if (number % 2 == (step.action() == Step.Action.ODD_DOTS ? 1 : 0)) {
+                dots.put(new Dot("far", number), number <= Awkward.MANY ? Optional.of("e" + number) : Optional.empty());
+            }
+        }
+        return new Meaning(dots, counts, Map.of());
+    }
+}

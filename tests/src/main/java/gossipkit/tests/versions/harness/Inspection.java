@@ -1,0 +1,70 @@
+package gossipkit.tests.versions.harness;
+
+import static gossipkit.tests.versions.harness.History.CONFLICT;
+import static gossipkit.tests.versions.harness.History.MERGE;
+import static gossipkit.tests.versions.harness.History.RESTART;
+
+import gossipkit.net.Bytes;
+import gossipkit.tests.Referee;
+import gossipkit.versions.Read;
+import gossipkit.versions.Register;
+import gossipkit.versions.RegisterState;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Compares what a register shows with what it should hold.
+ *
+ * @param right what it should hold
+ */
+record Inspection(Referee referee, String replica, Register register, RegisterState right) {
+
+    /**
+     * @param last the task of its last call, which says what rule a difference breaks; null if it was read since
+     * @param reborn whether it has events from an earlier life
+     */
+    void read(Integer last, boolean reborn) {
+        Read read = register.read();
+        Map<String, Long> known = right.context().vector();
+        Map<String, Long> found = read.context().vector();
+        String what = "events that " + replica + " knows";
+        boolean ownAreLost = !Objects.equals(known.get(replica), found.get(replica));
+        int ownTask = ownAreLost && reborn ? RESTART : Objects.requireNonNullElse(last, CONFLICT);
+        if (last == null) {
+            referee.stopUnlessEqual(CONFLICT, "V2", what, known, found);
+        } else if (last == MERGE) {
+            referee.stopUnlessEqual(ownTask, "M1", what, known, found);
+        } else {
+            long number = right.context().upTo(replica);
+            referee.stopUnlessEqual(
+                    ownTask,
+                    "E1",
+                    "number of the new event of " + replica,
+                    number,
+                    read.context().upTo(replica));
+            referee.stopUnlessEqual(MERGE, "E2", what, known, found);
+        }
+        List<Bytes> values = right.values().values().stream().sorted().toList();
+        referee.stopUnlessEqual(
+                last == null ? CONFLICT : last,
+                last == null ? "V2" : "V1",
+                "values in " + replica,
+                values,
+                read.values());
+    }
+
+    /** What it tells other replicas. */
+    RegisterState state() {
+        RegisterState state = register.state();
+        String of = " in the state of " + replica;
+        referee.stopUnlessEqual(
+                MERGE,
+                "V2",
+                "events" + of,
+                right.context().vector(),
+                state.context().vector());
+        referee.stopUnlessEqual(MERGE, "V2", "values" + of, right.values(), state.values());
+        return state;
+    }
+}
