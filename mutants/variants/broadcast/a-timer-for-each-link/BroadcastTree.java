@@ -30,7 +30,8 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps an object for each link, which has a timer of its own. Whoever announced a message last is asked first, and a
- * wait ends as soon as nobody is left to be asked. Numbers count up from a random one.
+ * wait ends as soon as nobody is left to be asked. It announces each message, also to a peer that has shown that it has
+ * it. Deliveries come last in a list, and numbers count up from a random one.
  */
 public final class BroadcastTree implements BroadcastProtocol {
 

@@ -26,10 +26,11 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Each timer is a task under a number. All that it knows of a message is in one object: who has it, who waits for it, and
- * who was asked. It announces nothing to those who have shown that they know. Holders are asked in random order, and if
- * the one that was asked goes down, the next is asked at once. From its first peer on, a timer that does nothing sets
- * itself again for ever.
+ * Each timer is a task under a number. All that it knows of a message is in one object: who has it, who waits for it,
+ * and who was asked. It announces nothing to those who have shown that they know, and nothing that it has forgotten.
+ * Holders are asked in random order, once each however often they announce, and if the one that was asked goes down,
+ * the next is asked at once. From its first peer on, a timer that does nothing sets itself again for ever, once in each
+ * announceDelay.
  */
 public final class BroadcastTree implements BroadcastProtocol {
 
@@ -52,6 +53,7 @@ public final class BroadcastTree implements BroadcastProtocol {
         private String wait;
         private Address asked;
         private final List<Address> holders = new ArrayList<>();
+        private final Set<Address> named = new LinkedHashSet<>();
         private final Set<Address> untold = new LinkedHashSet<>();
         private final Set<Address> knownTo = new LinkedHashSet<>();
     }
@@ -94,7 +96,7 @@ public final class BroadcastTree implements BroadcastProtocol {
 
     private void idle() {
         idles = true;
-        schedule(Duration.ofMillis(50), this::idle);
+        schedule(settings.announceDelay(), this::idle);
     }
 
     @Override
@@ -103,7 +105,8 @@ public final class BroadcastTree implements BroadcastProtocol {
         isEager.remove(peer);
         return acting(() -> stories.forEach((id, story) -> {
             story.untold.remove(peer);
-            story.holders.removeIf(peer::equals);
+            story.holders.remove(peer);
+            story.named.remove(peer);
             if (story.gossip == null && peer.equals(story.asked) && !story.holders.isEmpty()) {
                 tasks.remove(story.wait);
                 ask(id, story);
@@ -194,10 +197,13 @@ public final class BroadcastTree implements BroadcastProtocol {
         if (story.gossip != null) {
             return;
         }
-        story.holders.add(from);
         if (!tasks.containsKey(story.wait)) {
+            story.named.clear();
             story.asked = null;
             story.wait = schedule(settings.graftTimeout(), () -> ask(id, story));
+        }
+        if (story.named.add(from)) {
+            story.holders.add(from);
         }
     }
 

@@ -48,23 +48,30 @@ public final class MerkleReplica implements Replica {
 
     @Override
     public Bytes root() {
-        return hash("");
+        return hash("", byBucket());
     }
 
-    private Bytes hash(String node) {
+    private Map<String, Map<String, Entry>> byBucket() {
+        Map<String, Map<String, Entry>> buckets = new HashMap<>();
+        store.forEach((key, entry) -> {
+            String bucket = sha(key.getBytes(StandardCharsets.UTF_8)).hex().substring(0, config.depth());
+            buckets.computeIfAbsent(bucket, first -> new TreeMap<>()).put(key, entry);
+        });
+        return buckets;
+    }
+
+    private Bytes hash(String node, Map<String, Map<String, Entry>> buckets) {
         StringBuilder text = new StringBuilder();
         if (node.length() == config.depth()) {
-            for (Map.Entry<String, Entry> one : entries().entrySet()) {
-                if (sha(one.getKey().getBytes(StandardCharsets.UTF_8)).hex().startsWith(node)) {
-                    text.append(one.getKey().length()).append(':').append(one.getKey());
-                    text.append(one.getValue().version()).append(':');
-                    text.append(one.getValue().value().map(Bytes::hex).orElse("x")).append(';');
-                }
-            }
+            buckets.getOrDefault(node, Map.of()).forEach((key, entry) -> {
+                text.append(key.length()).append(':').append(key);
+                text.append(entry.version()).append(':');
+                text.append(entry.value().map(Bytes::hex).orElse("x")).append(';');
+            });
             return sha(text.toString().getBytes(StandardCharsets.UTF_8));
         }
         for (char digit : "0123456789abcdef".toCharArray()) {
-            text.append(hash(node + digit));
+            text.append(hash(node + digit, buckets));
         }
         return sha(Bytes.parse(text.toString()).toArray());
     }
@@ -93,15 +100,16 @@ public final class MerkleReplica implements Replica {
         Objects.requireNonNull(from);
         if (Objects.requireNonNull(message) instanceof RepairMessage.Hashes hashes) {
             TreeSet<String> nodes = new TreeSet<>();
+            Map<String, Map<String, Entry>> buckets = byBucket();
             hashes.hashes().forEach((node, hash) -> {
-                if (!hash(node).equals(hash)) {
+                if (!hash(node, buckets).equals(hash)) {
                     nodes.add(node);
                 }
             });
             while (nodes.size() > config.maxBranches()) {
                 nodes.pollFirst();
             }
-            return nodes.isEmpty() ? new ArrayList<>() : say(from, deeper(nodes));
+            return nodes.isEmpty() ? new ArrayList<>() : say(from, deeper(nodes, buckets));
         }
         if (message instanceof RepairMessage.Entries news) {
             news.entries().forEach(this::put);
@@ -114,14 +122,14 @@ public final class MerkleReplica implements Replica {
         return missing.isEmpty() ? new ArrayList<>() : say(from, new RepairMessage.Entries(missing));
     }
 
-    private RepairMessage deeper(TreeSet<String> nodes) {
+    private RepairMessage deeper(TreeSet<String> nodes, Map<String, Map<String, Entry>> buckets) {
         if (nodes.first().length() == config.depth()) {
             return new RepairMessage.Buckets(nodes, in(nodes));
         }
         Map<String, Bytes> hashes = new HashMap<>();
         for (String node : nodes) {
             for (char digit : "0123456789abcdef".toCharArray()) {
-                hashes.put(node + digit, hash(node + digit));
+                hashes.put(node + digit, hash(node + digit, buckets));
             }
         }
         return new RepairMessage.Hashes(hashes);
@@ -129,13 +137,8 @@ public final class MerkleReplica implements Replica {
 
     private Map<String, Entry> in(Iterable<String> buckets) {
         Map<String, Entry> found = new HashMap<>();
-        for (String bucket : buckets) {
-            store.forEach((key, entry) -> {
-                if (sha(key.getBytes(StandardCharsets.UTF_8)).hex().startsWith(bucket)) {
-                    found.put(key, entry);
-                }
-            });
-        }
+        Map<String, Map<String, Entry>> all = byBucket();
+        buckets.forEach(bucket -> found.putAll(all.getOrDefault(bucket, Map.of())));
         return found;
     }
 }

@@ -12,7 +12,8 @@ import java.util.Set;
 
 /**
  * Remembers the stage of every dot for good, and works out everything else when it is asked: a delta is the difference
- * between what was known before a call and after it.
+ * between what was known before a call and after it. Nothing is ever tidied up, and its equals, hashCode and
+ * toString throw.
  */
 public final class ReplicatedSet implements SetReplica {
 
@@ -152,5 +153,20 @@ public final class ReplicatedSet implements SetReplica {
     private static void arrive(Known next, Dot dot, SetState other) {
         Optional<String> there = Optional.ofNullable(other.alive().get(dot));
         next.dots.merge(dot, there, (here, its) -> here.isPresent() ? its : here);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        throw new UnsupportedOperationException("nothing is asked of this method");
+    }
+
+    @Override
+    public int hashCode() {
+        throw new UnsupportedOperationException("nothing is asked of this method");
+    }
+
+    @Override
+    public String toString() {
+        throw new UnsupportedOperationException("nothing is asked of this method");
     }
 }
