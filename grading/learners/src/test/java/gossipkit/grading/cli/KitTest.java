@@ -31,8 +31,8 @@ import picocli.CommandLine;
 
 class KitTest {
 
-    private static final Set<String> REPORTS =
-            Set.of("report.json", "report.txt", "report.html", "report.md", "junit.xml", "gradescope.json");
+    private static final Set<String> REPORTS = Set.of(
+            "report.json", "report.txt", "report.html", "report.md", "junit.xml", "gradescope.json", "classroom.json");
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -161,7 +161,8 @@ class KitTest {
     void replayOfACheckWithoutAClusterWritesAPageOfItsSteps() {
         Path file = folder.resolve("run.html");
 
-        assertThat(kit("replay", token(), "throwing", "--html", file.toString())).isOne();
+        assertThat(kit("replay", token(), "throwing", "--html", file.toString()))
+                .isOne();
 
         assertThat(file).content().containsSubsequence("CRASHED", "tick()", "the check fails here");
     }

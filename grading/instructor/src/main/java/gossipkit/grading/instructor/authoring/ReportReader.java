@@ -8,6 +8,7 @@ import gossipkit.grading.core.base.Verdict;
 import java.io.IOException;
 import java.io.StringReader;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -67,7 +68,7 @@ final class ReportReader {
             case "report.html" -> printed(beforeBonus(content), HTML_SCORE, HTML_ITEM);
             case "junit.xml" -> junit(content);
             case "gradescope.json" -> gradescope(tree(content));
-
+            case "classroom.json" -> classroom(tree(content));
             default -> throw new GraderFault("no reader is known for " + name);
         };
     }
@@ -140,6 +141,21 @@ final class ReportReader {
             maxScore = maxScore.add(test.path("max_score").decimalValue());
         }
         return root.has("score") ? new Told(root.get("score").decimalValue(), maxScore, items) : Told.NO_SCORE;
+    }
+
+    /** As GitHub Classroom reads it: it adds the scores as doubles. */
+    private static Told classroom(JsonNode root) {
+        Map<String, BigDecimal> items = new LinkedHashMap<>();
+        double sum = 0;
+        for (JsonNode test : root.get("tests")) {
+            String name = test.get("name").asText().replaceAll(":.*", "");
+            if (ITEM.matcher(name).matches()) {
+                items.put(name, test.get("score").decimalValue().setScale(1, RoundingMode.HALF_UP));
+            }
+            sum += test.path("score").asDouble();
+        }
+        boolean scored = root.at("/tests/0").has("score");
+        return scored ? new Told(BigDecimal.valueOf(sum), root.get("max_score").decimalValue(), items) : Told.NO_SCORE;
     }
 
     private static JsonNode tree(String content) {

@@ -42,6 +42,7 @@ public final class ReportFiles {
         files.put("junit.xml", JunitReport.of(report, subject, hintSteps));
         files.put("gradescope.json", GradescopeReport.of(report, subject, hintSteps));
 
+        files.put("classroom.json", ClassroomReport.of(report, subject, hintSteps));
         return Collections.unmodifiableMap(files);
     }
 }

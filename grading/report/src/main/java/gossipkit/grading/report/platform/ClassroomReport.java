@@ -1,0 +1,117 @@
+package gossipkit.grading.report.platform;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.base.ShellWord;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.report.text.NotGraded;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * {@code classroom.json}, for the autograding reporter of GitHub Classroom: a test for each item. The reporter adds up
+ * all tests, so the bonus has none. It divides by their number, so a subject without a grade has one, which says why.
+ */
+final class ClassroomReport {
+
+    /** The reporter gets the file in one environment variable, in base64. Linux has room for 96 KiB of it. */
+    static final int BYTES_MAX = 90 * 1024;
+
+    private static final int MESSAGE_CHARS = 6_000;
+    /** So many digits identify a double. {@code Double.toString} writes more or fewer, depending on the JDK. */
+    private static final MathContext DIGITS = new MathContext(17);
+
+    private ClassroomReport() {}
+
+    static String of(GradeReport report, String subject, int hintSteps) {
+        ItemText texts = new ItemText(subject, hintSteps);
+        String command = "grading/kit grade " + ShellWord.of(subject)
+                + (report.seed().isPresent() ? " --seed " + report.seed().getAsLong() : "");
+        String json = write(report, texts, command, MESSAGE_CHARS);
+        // JSON is ASCII here, and needs up to six bytes for a character.
+        for (int chars = MESSAGE_CHARS / 2; json.length() > BYTES_MAX && chars > 1; chars /= 2) {
+            json = write(report, texts, command, chars);
+        }
+        return json;
+    }
+
+    private static String write(GradeReport report, ItemText texts, String command, int messageChars) {
+        boolean graded = report.verdict() == Verdict.GRADED;
+        ObjectNode root = JsonNodeFactory.instance
+                .objectNode()
+                .put("version", 1)
+                .put("status", graded ? status(report.passed()) : "error")
+                .put("max_score", report.maxScore());
+        ArrayNode tests = root.putArray("tests");
+        if (!graded) {
+            String why = Harmless.block(NotGraded.withApology(report), messageChars);
+            ObjectNode test = test(NotGraded.title(report.verdict()), "error", why, command);
+            tests.add(report.verdict().hasScore() ? test.put("score", 0.0) : test);
+            return JsonText.of(root);
+        }
+        List<BigDecimal> scores =
+                addends(report.items().stream().map(ItemReport::points).toList());
+        for (ItemReport item : report.items()) {
+            String id = item.item().id();
+            String name = id + ": " + item.points() + " of " + item.item().points();
+            String message = item.isFull() ? "" : texts.inFull(item, messageChars);
+            tests.add(test(name, status(item.isFull()), message, command + " --item " + id)
+                    .<ObjectNode>set("score", DecimalNode.valueOf(scores.get(tests.size()))));
+        }
+        return JsonText.of(root);
+    }
+
+    private static ObjectNode test(String name, String status, String message, String command) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("name", name)
+                .put("status", status)
+                .put("message", message)
+                .put("test_code", command)
+                .put("filename", "")
+                .put("line_no", 0)
+                .put("duration", 0);
+    }
+
+    private static String status(boolean passed) {
+        return passed ? "pass" : "fail";
+    }
+
+    /**
+     * The reporter adds doubles, and would show 83.19999999999999. So the last score that is not 0 is off by a
+     * trillionth where that makes the sum exact.
+     */
+    static List<BigDecimal> addends(List<Points> points) {
+        List<BigDecimal> addends = new ArrayList<>();
+        points.forEach(one -> addends.add(new BigDecimal(one.toString())));
+        int last = points.size() - 1;
+        while (last > 0 && points.get(last).equals(Points.ZERO)) {
+            last--;
+        }
+        double before = 0;
+        for (Points one : points.subList(0, last)) {
+            before += one.value();
+        }
+        double total = points.stream().reduce(Points.ZERO, Points::plus).value();
+        double fitting = points.get(last).value();
+        while (before + fitting < total) {
+            fitting = Math.nextUp(fitting);
+        }
+        while (before + fitting > total) {
+            fitting = Math.nextDown(fitting);
+        }
+        if (fitting != points.get(last).value()) {
+            addends.set(last, new BigDecimal(fitting).round(DIGITS));
+        }
+        return addends;
+    }
+}

@@ -1,0 +1,48 @@
+package gossipkit.grading.report.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.result.Points;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class ClassroomReportTest {
+
+    @Test
+    void scoresAddUpToTheGradeAsDoubles() {
+        SplittableRandom random = new SplittableRandom(1);
+        for (int round = 0; round < 1_000; round++) {
+            List<Points> points = random.ints(10, 0, 151).mapToObj(Points::new).toList();
+            double sum = 0;
+            for (BigDecimal addend : ClassroomReport.addends(points)) {
+                sum += addend.doubleValue();
+            }
+            assertThat(sum)
+                    .isEqualTo(points.stream().reduce(Points.ZERO, Points::plus).value());
+        }
+    }
+
+    @Test
+    void aFaultOfTheGraderIsAnErrorWithoutAScore() throws IOException {
+        JsonNode json = new JsonMapper()
+                .readTree(ClassroomReport.of(Reports.ungraded(Verdict.GRADER_ERROR, "no disk"), "exercise", 1));
+
+        assertThat(json.get("status").asText()).isEqualTo("error");
+        assertThat(json.at("/tests/0/message").asText()).contains("not your fault", "no disk");
+        assertThat(json.findValues("score")).isEmpty();
+    }
+
+    @Test
+    void aLongReasonStillFitsIntoAnEnvironmentVariable() {
+        String reason = "\u20ac".repeat(200_000);
+
+        assertThat(ClassroomReport.of(Reports.ungraded(Verdict.NOT_COMPILED, reason), "exercise", 1))
+                .hasSizeLessThanOrEqualTo(ClassroomReport.BYTES_MAX);
+    }
+}
