@@ -21,4 +21,10 @@ public @interface Check {
      * what gets lost. What it follows from stands in the documentation of the check. 0 where no luck is involved.
      */
     double falseAlarm() default 0;
+
+    /** Its hints, if the lab's card has none for it. Unlike the card, a hidden check is never handed out. */
+    String[] hints() default {};
+
+    /** Whether it is essential although the lab's card does not say so: if it fails, its item scores 0. */
+    boolean essential() default false;
 }

@@ -22,6 +22,12 @@ public final class ErrorLine {
         return (misuse ? ExitStatus.USAGE : ExitStatus.FAULT).code();
     }
 
+    /** Prints something that the user should know, although the command goes on. */
+    static void notice(String text, PrintWriter err) {
+        err.println("kit: " + text);
+        err.flush();
+    }
+
     private static String text(Throwable failure) {
         if (FileErrors.isDiskFull(failure)) {
             // Only the errors about the user's own files name their place.

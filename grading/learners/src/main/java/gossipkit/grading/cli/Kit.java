@@ -1,6 +1,8 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.compat.OldPlace;
 import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -17,6 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -57,7 +60,23 @@ public final class Kit implements Runnable {
         CommandLine kit = with(commands).setResourceBundle(words(folder));
         hide(kit, "quiz", !Files.exists(folder.quiz()));
         hide(kit, "node", !Labs.has(Labs.FLAGSHIP));
-        return kit;
+        return kit.setExecutionStrategy(parsed -> execute(parsed, folder));
+    }
+
+    private static int execute(ParseResult parsed, KitFolder folder) {
+        Integer help = CommandLine.executeHelpRequest(parsed);
+        if (help != null) {
+            return help;
+        }
+        PrintWriter err = parsed.commandSpec().commandLine().getErr();
+        try {
+            if (parsed.hasSubcommand() && !(parsed.subcommand().commandSpec().userObject() instanceof UpgradeCommand)) {
+                OldPlace.report(folder, notice -> ErrorLine.notice(notice, err));
+            }
+        } catch (UsageError leftBehind) {
+            return ErrorLine.print(leftBehind, err);
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     /** What does not work in this kit is in no list. Whoever tries it is told why. */
@@ -90,6 +109,7 @@ public final class Kit implements Runnable {
                 new ReplayCommand(equipment),
                 new NodeCommand(equipment),
                 new SimulateCommand(equipment),
+                new UpgradeCommand(equipment),
                 new DoctorCommand(equipment),
                 new CompletionCommand(equipment),
                 new ArchiveCommand(equipment));

@@ -12,6 +12,9 @@ import gossipkit.grading.cluster.experiment.ComparedText;
 import gossipkit.grading.cluster.experiment.Comparison;
 import gossipkit.grading.cluster.experiment.NumbersPage;
 import gossipkit.grading.cluster.simulation.EndedEarly;
+import gossipkit.grading.cluster.simulation.Said;
+import gossipkit.grading.compat.Strategy;
+import gossipkit.grading.compat.StrategyComparison;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
@@ -58,6 +61,17 @@ final class ManySimulations {
                 (members, done) -> comparison.rows(members, count, done),
                 comparison.byValue().size() * count,
                 rows -> show(comparison.key(), rows));
+    }
+
+    /** @param said the settings for all strategies */
+    ExitStatus compareStrategies(List<Said> said) throws Ungradable {
+        StrategyComparison comparison = new StrategyComparison(said, seeds.orElse(COMPARED_SEEDS));
+        return measured(
+                subject.starter(Strategy.SWIM.lab()),
+                Optional.of(Strategy.PUSH.lab()),
+                (members, done) -> comparison.run(members, json, done),
+                comparison.runs(),
+                this::print);
     }
 
     private void show(String key, List<ComparedRow> rows) {

@@ -8,6 +8,7 @@ import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.grading.cluster.simulation.ClusterRunner;
 import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.cluster.simulation.Scenario;
+import gossipkit.grading.compat.Strategy;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -49,7 +50,7 @@ final class OneSimulation {
         PrintWriter screen = spec.commandLine().getOut();
         screen.print(
                 json
-                        ? SimulationJson.of(run)
+                        ? SimulationJson.of(run, Strategy.jsonSettings(scenario))
                         : csv ? SimulationCsv.of(run) : SimulationText.of(run, Terminal.paint(spec)));
         html.ifPresent(file -> (json || csv ? spec.commandLine().getErr() : screen).println("\nwritten: " + file));
         screen.flush();

@@ -105,8 +105,9 @@ final class ReplayCommand implements Callable<Integer> {
                 seed.isGiven());
         subject = target.subject();
         Optional<DebugSession> debugger = debugPort.map(port -> debugSession(port, chosen));
-        IsolationOption.Use<List<Told>> replay =
-                target.check().map(check -> play(check, chosen)).orElseGet(() -> repeat(target.tokens(), false));
+        IsolationOption.Use<List<Told>> replay = target.check()
+                .map(check -> play(check, target.seed().map(Seed::of).orElse(chosen)))
+                .orElseGet(() -> repeat(target.tokens(), false));
         try {
             List<Told> runs = isolation.with(equipment, subject, replay);
             Told told = runs.stream()

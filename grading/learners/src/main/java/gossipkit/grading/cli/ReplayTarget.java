@@ -1,5 +1,6 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.compat.EarlierRun;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
@@ -14,10 +15,16 @@ import java.util.Optional;
  * @param tokens the runs to repeat; empty if only a check is known
  * @param check the check to run anew, if there are no tokens
  * @param remembered whether the tokens come from the last grade, so that the name of a check repeats its run
+ * @param seed for the check, if it stands in for a token of an earlier release
  */
-record ReplayTarget(Subject subject, List<Token> tokens, Optional<CheckInfo> check, boolean remembered) {
+record ReplayTarget(
+        Subject subject, List<Token> tokens, Optional<CheckInfo> check, boolean remembered, Optional<Long> seed) {
 
     private static final String LAST = "last";
+
+    private ReplayTarget(Subject subject, List<Token> tokens, Optional<CheckInfo> check, boolean remembered) {
+        this(subject, tokens, check, remembered, Optional.empty());
+    }
 
     /**
      * @param run {@code last}, the name of a check, or a token
@@ -30,14 +37,23 @@ record ReplayTarget(Subject subject, List<Token> tokens, Optional<CheckInfo> che
         if (run.equals(LAST)) {
             return last(equipment, named);
         }
-        if (run.indexOf(Token.SEPARATOR) >= 0) {
-            Token token = Token.parse(run);
-            Subject subject = named.orElseGet(() -> labs.forToken(token));
-            requireItem(subject.lab(), token.checkId(), run);
-            return new ReplayTarget(subject, List.of(token), Optional.empty(), false);
+        Optional<Token> given = run.indexOf(Token.SEPARATOR) < 0 ? Optional.empty() : Optional.of(Token.parse(run));
+        Subject subject = named.orElseGet(() -> given.map(labs::forToken).orElseGet(() -> labs.forCheck(run)));
+        requireItem(subject.lab(), given.map(Token::checkId).orElse(run), run);
+        Optional<EarlierRun> earlier = EarlierRun.of(run, equipment.checks().apply(subject.lab()));
+        if (earlier.isPresent()) {
+            ErrorLine.notice(earlier.get().notice(), labs.err());
+            ReplayTarget now = of(labs, earlier.get().run(), Optional.of(subject), ownSeed || given.isPresent());
+            return new ReplayTarget(
+                    subject,
+                    now.tokens(),
+                    now.check(),
+                    now.remembered(),
+                    earlier.get().seed());
         }
-        Subject subject = named.orElseGet(() -> labs.forCheck(run));
-        requireItem(subject.lab(), run, run);
+        if (given.isPresent()) {
+            return new ReplayTarget(subject, List.of(given.get()), Optional.empty(), false);
+        }
         CheckInfo check = equipment
                 .checks()
                 .apply(subject.lab())

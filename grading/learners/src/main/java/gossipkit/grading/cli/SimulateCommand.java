@@ -8,6 +8,9 @@ import gossipkit.grading.cluster.simulation.Scenario;
 import gossipkit.grading.cluster.simulation.ScenarioFile;
 import gossipkit.grading.cluster.simulation.ScenarioKey;
 import gossipkit.grading.cluster.simulation.SimulatedLabs;
+import gossipkit.grading.compat.OldPlace;
+import gossipkit.grading.compat.Strategy;
+import gossipkit.grading.compat.StrategyComparison;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -101,6 +104,9 @@ final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--write", description = "With --claims: write the results to exercise/swim/NUMBERS.md.")
     private boolean write;
 
+    @Option(names = "--strategy", hidden = true)
+    private Optional<String> strategy = Optional.empty();
+
     @Mixin
     private IsolationOption isolation;
 
@@ -146,26 +152,43 @@ final class SimulateCommand implements Callable<Integer> {
         subject = argument.map(equipment.subjects()::parse);
         Lab lab = subject.map(Subject::lab).orElseGet(Labs::flagship);
         try {
-            return (claims ? many().claims(lab, write) : simulate(lab)).code();
+            return (claims ? many().claims(lab, write) : simulate(lab, said())).code();
         } catch (Ungradable why) {
             return NotLoaded.tell(spec, why).code();
         }
     }
 
-    private ExitStatus simulate(Lab lab) throws Ungradable {
+    private ExitStatus simulate(Lab lab, List<Said> said) throws Ungradable {
+        Optional<Strategy> named = Strategy.in(said);
+        if ("".equals(compared) && lab.id().equals(Labs.FLAGSHIP) && stack == null) {
+            notice(StrategyComparison.NOTICE);
+            return many().compareStrategies(said);
+        }
+        if (named.isEmpty()) {
+            return run(lab, said);
+        }
+        Lab spreading = named.get().lab();
+        Subject members = subject.filter(chosen -> chosen.lab().equals(spreading))
+                .orElseGet(() ->
+                        named.get() == Strategy.SWIM ? choice().starter(spreading) : choice().reference(spreading));
+        subject = Optional.of(members);
+        notice(named.get().notice(members.argument(), said));
+        return run(spreading, named.get().applyTo(said));
+    }
+
+    private ExitStatus run(Lab lab, List<Said> said) throws Ungradable {
         List<Lab> layers = stack == null ? List.of() : layers(lab);
         SimulatedLab<?> simulated =
                 layers.isEmpty() ? SimulatedLabs.of(lab) : SimulatedLabs.of(layers.get(0), layers.get(1));
         Optional<Lab> other =
                 layers.stream().filter(layer -> !layer.equals(lab)).findFirst();
         return compared != null
-                ? many().compare(Comparison.of(simulated, said(), compared), other)
-                : new OneSimulation(spec, choice(), other, scenario(simulated), Optional.ofNullable(html))
+                ? many().compare(Comparison.of(simulated, said, compared), other)
+                : new OneSimulation(spec, choice(), other, scenario(simulated, said), Optional.ofNullable(html))
                         .show(json, csv);
     }
 
-    private Scenario scenario(SimulatedLab<?> simulated) {
-        List<Said> said = said();
+    private Scenario scenario(SimulatedLab<?> simulated, List<Said> said) {
         Scenario scenario = Scenario.of(simulated, said);
         try {
             if (html != null) {
@@ -208,13 +231,21 @@ final class SimulateCommand implements Callable<Integer> {
 
     /** What the file says, then what the command line says, which holds where both say something. */
     private List<Said> said() {
-        List<Said> said = new ArrayList<>(file == null ? List.of() : ScenarioFile.read(file));
+        List<Said> said = new ArrayList<>();
+        if (file != null) {
+            said.addAll(ScenarioFile.read(OldPlace.scenario(file, this::notice), Strategy.KEY));
+        }
+        strategy.ifPresent(name -> said.add(new Said(Strategy.KEY, name, "--strategy")));
         for (Key key : Key.all()) {
             String name = "--" + key.word();
             OptionSpec option = spec.findOption(name);
             option.originalStringValues().forEach(value -> said.add(new Said(key, value, name)));
         }
         return said;
+    }
+
+    private void notice(String text) {
+        ErrorLine.notice(text, spec.commandLine().getErr());
     }
 
     private static void exclude(boolean both, String names) {

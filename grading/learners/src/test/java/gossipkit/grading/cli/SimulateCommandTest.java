@@ -250,7 +250,8 @@ class SimulateCommandTest {
         assertMisuse("kit: --write goes with --claims", "--write");
         assertMisuse("kit: --seeds goes with --compare or --claims", "--seeds", "3");
         assertMisuse("kit: --seeds must be at least 1: 0", "--compare", "loss=1%", "--seeds", "0");
-        assertMisuse("kit: --compare: name an option that can be given once, and its values, such as", "--compare");
+        assertMisuse(
+                "kit: --compare: name an option that can be given once, and its values, such as", "--compare", "loss");
         assertMisuse("kit: --compare: name an option that can be given once", "--compare", "crash=1@2s,2@2s");
         assertMisuse("kit: --compare: loss: '5' is not a percentage", "--compare", "loss=1%,5");
         assertMisuse("kit: --write: the page tells the claims about all labs", "--claims", "--write");

@@ -28,7 +28,8 @@ public record ComparedRow(
 
     private static final int ALL = 100;
 
-    static ComparedRow of(String value, List<ClusterRun> runs) {
+    /** The figures of those runs. */
+    public static ComparedRow of(String value, List<ClusterRun> runs) {
         return new ComparedRow(
                 value,
                 figures(runs, run -> run.roundsTo(50)),

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.sim.SimulationSettings;
+import java.util.Map;
 
 /** A run for programs. Times are virtual milliseconds since its start; what never happened is null. */
 public final class SimulationJson {
@@ -19,8 +20,13 @@ public final class SimulationJson {
 
     /** All that {@link SimulationText} tells, and every crash. */
     public static String of(ClusterRun run) {
+        return of(run, Map.of());
+    }
+
+    /** The same, with more keys in {@code settings}. */
+    public static String of(ClusterRun run, Map<String, Object> moreSettings) {
         ObjectNode document = JSON.createObjectNode().put("schema", SCHEMA).put("subject", run.subject());
-        document.set("settings", settings(run));
+        document.set("settings", settings(run).setAll(JSON.<ObjectNode>valueToTree(moreSettings)));
         document.put("endMillis", run.endMillis());
         document.put("failure", run.failure().map(failure -> failure.found()).orElse(null));
         document.set("rounds", JSON.valueToTree(run.counts().rounds()));

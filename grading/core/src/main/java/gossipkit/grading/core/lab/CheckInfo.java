@@ -33,7 +33,8 @@ public record CheckInfo(
 
     static CheckInfo of(Lab lab, Item item, boolean hidden, Class<?> type, Method method) {
         String id = item.id() + "." + kebab(method.getName());
-        List<Rule> rules = Stream.of(method.getAnnotation(Check.class).rules())
+        Check check = method.getAnnotation(Check.class);
+        List<Rule> rules = Stream.of(check.rules())
                 .map(rule -> lab.rule(rule)
                         .orElseThrow(() -> new GraderFault("the check " + id + " names the rule " + rule
                                 + ", which the card of " + lab + " does not have")))
@@ -43,9 +44,9 @@ public record CheckInfo(
                 id,
                 item,
                 rules,
-                lab.essential().contains(id),
+                lab.essential().contains(id) || check.essential(),
                 hidden,
-                lab.hints().getOrDefault(id, List.of()),
+                lab.hints().getOrDefault(id, List.of(check.hints())),
                 type,
                 method);
     }

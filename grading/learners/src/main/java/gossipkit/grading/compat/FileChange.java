@@ -1,0 +1,98 @@
+package gossipkit.grading.compat;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.OutputFolder;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What an upgrade does to one file.
+ *
+ * @param to the same as {@code from} if the file stays
+ * @param charset turns the file's bytes into text and back without loss
+ */
+record FileChange(Path from, Path to, Charset charset, String before, String after) {
+
+    private static final Pattern QUIZ_ANSWER = Pattern.compile("(?m)^[^#\\n]*[A-Za-z]");
+    private static final int LINE_CHARS_MAX = 200;
+
+    /** @return empty if the file is right as it is */
+    static Optional<FileChange> of(Path file) throws IOException {
+        Path to = OldPlace.newPlaceOf(file).orElse(file);
+        boolean java = file.toString().endsWith(".java");
+        boolean diff = file.toString().endsWith(".diff");
+        if (to.equals(file) && !java && !diff) {
+            return Optional.empty();
+        }
+        byte[] bytes = Files.readAllBytes(file);
+        Charset charset = charsetOf(bytes);
+        String before = new String(bytes, charset);
+        String after = java ? OldSource.upgraded(before) : diff ? OldSource.renamed(before) : before;
+        return Optional.of(new FileChange(file, to, charset, before, after))
+                .filter(change -> change.moves() || !after.equals(before));
+    }
+
+    /** All that changes is ASCII, so Latin-1 keeps the bytes of every encoding but UTF-16. */
+    private static Charset charsetOf(byte[] bytes) {
+        String start = new String(bytes, 0, Math.min(2, bytes.length), StandardCharsets.ISO_8859_1);
+        if (start.equals("\u00ff\u00fe")) {
+            return StandardCharsets.UTF_16LE;
+        }
+        return start.equals("\u00fe\u00ff") ? StandardCharsets.UTF_16BE : StandardCharsets.ISO_8859_1;
+    }
+
+    boolean moves() {
+        return !from.equals(to);
+    }
+
+    /** Whether it would replace a file with other content. An answer sheet without answers may be replaced. */
+    boolean collides() throws IOException {
+        if (!moves() || Files.notExists(to)) {
+            return false;
+        }
+        String there = new String(Files.readAllBytes(to), charset);
+        return !there.equals(after)
+                && !(to.endsWith("quiz.txt") && !QUIZ_ANSWER.matcher(there).find());
+    }
+
+    /** The new file is complete before the old one is deleted. */
+    void apply() throws IOException {
+        new OutputFolder(to.getParent())
+                .write(to.getFileName().toString(), file -> Files.write(file, after.getBytes(charset)));
+        if (moves()) {
+            Files.delete(from);
+            try {
+                Files.delete(from.getParent());
+            } catch (DirectoryNotEmptyException stillInUse) {
+                // The folder goes with its last file.
+            }
+        }
+    }
+
+    /** The lines that go, then those that come, each with its sign. */
+    List<String> lines() {
+        return Stream.concat(onlyIn(before, after, "- "), onlyIn(after, before, "+ "))
+                .toList();
+    }
+
+    private Stream<String> onlyIn(String text, String other, String sign) {
+        List<String> lines = new ArrayList<>(text.lines().toList());
+        other.lines().forEach(lines::remove);
+        return lines.stream().map(line -> sign + Harmless.line(readable(line).strip(), LINE_CHARS_MAX));
+    }
+
+    private String readable(String line) {
+        return charset.equals(StandardCharsets.ISO_8859_1)
+                ? new String(line.getBytes(charset), StandardCharsets.UTF_8)
+                : line;
+    }
+}

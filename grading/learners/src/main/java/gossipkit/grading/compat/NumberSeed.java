@@ -1,0 +1,45 @@
+package gossipkit.grading.compat;
+
+import gossipkit.grading.core.base.Seed;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/** {@code --hidden-seed NUMBER}: the number itself is the seed, so the runs are those of the first release. */
+public final class NumberSeed {
+
+    /** It does not repeat the number, since logs are often public. */
+    public static final String WARNING = "--hidden-seed NUMBER is weak: a number can be guessed, and other users of"
+            + " this machine can read the command line. Use --hidden-seed FILE; grading/kit hidden-seed makes a secret";
+
+    private static final String PREFIX = "the seed is the number ";
+
+    private NumberSeed() {}
+
+    /** The secret that stands for that argument, if it is a number. Platform packages store it like any other. */
+    public static Optional<String> secretOf(String argument) {
+        return number(argument).map(number -> PREFIX + number);
+    }
+
+    /** The seed of any secret, whether it stands for a number or not. */
+    public static Seed seedOf(String secret) {
+        Seed derived = Seed.hidden(secret);
+        return Optional.of(secret)
+                .filter(text -> text.startsWith(PREFIX))
+                .flatMap(text -> number(text.substring(PREFIX.length())))
+                .map(number -> new Seed(number, derived.fingerprint()))
+                .orElse(derived);
+    }
+
+    /** The hidden seed that this number gives. */
+    public static Seed of(long number) {
+        return seedOf(PREFIX + number);
+    }
+
+    private static Optional<Long> number(String text) {
+        return Optional.of(text)
+                .filter(digits -> digits.matches("[-+]?[0-9]+"))
+                .map(BigInteger::new)
+                .filter(number -> number.bitLength() < Long.SIZE)
+                .map(BigInteger::longValue);
+    }
+}

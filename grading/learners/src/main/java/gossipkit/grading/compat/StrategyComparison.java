@@ -1,0 +1,139 @@
+package gossipkit.grading.compat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import gossipkit.grading.cluster.experiment.ComparedRow;
+import gossipkit.grading.cluster.experiment.ComparedText;
+import gossipkit.grading.cluster.experiment.Distribution;
+import gossipkit.grading.cluster.metrics.Traffic;
+import gossipkit.grading.cluster.simulation.ClusterRun;
+import gossipkit.grading.cluster.simulation.ClusterRunner;
+import gossipkit.grading.cluster.simulation.MemberGuard;
+import gossipkit.grading.cluster.simulation.Said;
+import gossipkit.grading.cluster.simulation.Scenario;
+import gossipkit.grading.cluster.simulation.ScenarioKey;
+import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.swim.GossipConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
+
+/** {@code simulate --compare} without a value: every {@link Strategy} on the same seeds, at three loss rates. */
+public final class StrategyComparison {
+
+    /** Names the new way. */
+    public static final String NOTICE = "--compare without a value is deprecated: use --compare KEY=VALUE,..., as in"
+            + " grading/kit simulate rumour --compare pull-every=1,3,1000000";
+
+    private static final List<Integer> LOSS_PERCENT = List.of(0, 5, 20);
+    private static final double PERCENT = 100;
+    private static final JsonMapper JSON =
+            JsonMapper.builder().addModule(new Jdk8Module()).build();
+
+    private final List<Said> said;
+    private final Scenario swim;
+    private final int seeds;
+
+    /** @param said the settings for all runs; faults play no part */
+    public StrategyComparison(List<Said> said, int seeds) {
+        this.said = said.stream().filter(one -> !one.key().isRepeatable()).toList();
+        this.swim = Strategy.SWIM.scenario(this.said);
+        this.seeds = seeds;
+    }
+
+    /** How many runs it takes. */
+    public int runs() {
+        return Strategy.values().length * LOSS_PERCENT.size() * seeds;
+    }
+
+    /**
+     * Runs them all, and returns what to print.
+     *
+     * @param subjects make the members of both labs
+     * @param done hears after each run how many are over
+     */
+    public String run(List<LoadedSubject> subjects, boolean json, IntConsumer done) {
+        MemberGuard guard = ClusterRunner.guard(swim.settings().members());
+        List<Series> all = new ArrayList<>();
+        for (Strategy strategy : Strategy.values()) {
+            for (int loss : LOSS_PERCENT) {
+                Said lost = new Said(ScenarioKey.LOSS, loss + "%", "--compare");
+                Scenario scenario = strategy.scenario(
+                        Stream.concat(said.stream(), Stream.of(lost)).toList());
+                List<ClusterRun> runs = new ArrayList<>();
+                while (runs.size() < seeds) {
+                    runs.add(ClusterRunner.of(subjects, scenario.withSeed(firstSeed() + runs.size()), guard)
+                            .run(now -> {})
+                            .complete(strategy.label()));
+                    done.accept(all.size() * seeds + runs.size());
+                }
+                all.add(new Series(strategy, loss, runs));
+            }
+        }
+        return json
+                ? json(all)
+                : ComparedText.of("strategy", all.stream().map(Series::row).toList());
+    }
+
+    private long firstSeed() {
+        return swim.settings().seed();
+    }
+
+    private String json(List<Series> all) {
+        ObjectNode document = JSON.createObjectNode()
+                .put("schema", 1)
+                .put("members", swim.settings().members())
+                .put("fanout", ((GossipConfig) swim.config()).fanout())
+                .put("periodMillis", swim.round().toMillis())
+                .put("firstSeed", firstSeed())
+                .put("seeds", seeds)
+                .put("rounds", swim.length().dividedBy(swim.round()));
+        ArrayNode rows = document.putArray("rows");
+        for (Series series : all) {
+            ComparedRow row = series.row();
+            if (series.lossPercent() == 0) {
+                rows.add(series.json());
+            }
+            rows.get(rows.size() - 1)
+                    .withArrayProperty("coverage")
+                    .addObject()
+                    .put("lossPercent", series.lossPercent())
+                    .put("completeRuns", row.completeRuns())
+                    .set("percent", JSON.valueToTree(row.percentInformed()));
+        }
+        return JsonText.of(document);
+    }
+
+    /** The runs of one strategy at one loss rate. */
+    private record Series(Strategy strategy, int lossPercent, List<ClusterRun> runs) {
+
+        ComparedRow row() {
+            return ComparedRow.of(strategy.label() + (lossPercent == 0 ? "" : ", " + lossPercent + " % loss"), runs);
+        }
+
+        ObjectNode json() {
+            ObjectNode row = JSON.createObjectNode().put("strategy", strategy.label());
+            row.setAll(JSON.<ObjectNode>valueToTree(row()));
+            row.set("copies", JSON.valueToTree(Distribution.of(runs.stream().mapToDouble(this::copies))));
+            row.set("redundancy", JSON.valueToTree(Distribution.of(runs.stream().mapToDouble(this::redundancy))));
+            return row;
+        }
+
+        /** The messages that carried the rumour. A SWIM cluster spreads no single rumour, so it has no figure. */
+        private double copies(ClusterRun run) {
+            Traffic.Sum pushes = run.counts().traffic().sent().getOrDefault("Push", new Traffic.Sum(0, 0, 0));
+            return strategy == Strategy.SWIM ? Double.POSITIVE_INFINITY : pushes.messages();
+        }
+
+        /** The copies that told nobody anything new, per member. */
+        private double redundancy(ClusterRun run) {
+            int members = run.members().size();
+            double told = Math.max(0, members * run.percentInformed() / PERCENT - 1);
+            return (copies(run) - told) / members;
+        }
+    }
+}
