@@ -158,7 +158,7 @@ class ModuleRulesTest {
     static void onlyTheBatchKnowsOfADatabase(JavaClasses kit) {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("gossipkit.grading.instructor.batch")
+                .resideOutsideOfPackages("gossipkit.grading.instructor.batch", "gossipkit.grading.instructor.compat")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

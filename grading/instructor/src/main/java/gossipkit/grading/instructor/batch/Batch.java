@@ -8,7 +8,6 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.classroom.ClassFiles;
 import gossipkit.grading.instructor.classroom.ClassReport;
 import gossipkit.grading.instructor.classroom.ClassReport.Setting;
 import gossipkit.grading.instructor.classroom.Gathering;
@@ -20,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** One {@code kit batch}, from the folder to {@code grades.csv} and the class report. */
@@ -29,16 +29,24 @@ public final class Batch {
     private final Course course;
     private final Grader grader;
     private final Supplier<KnownMistakes> mistakes;
+    private final Function<ClassReport, Map<String, String>> classFiles;
 
     /**
      * @param grader writes the reports of those that cannot be graded
      * @param mistakes what submissions are compared with, if any fails anything
+     * @param classFiles makes the files of the class report, by their names
      */
-    public Batch(BatchOrder order, Course course, Grader grader, Supplier<KnownMistakes> mistakes) {
+    public Batch(
+            BatchOrder order,
+            Course course,
+            Grader grader,
+            Supplier<KnownMistakes> mistakes,
+            Function<ClassReport, Map<String, String>> classFiles) {
         this.order = order;
         this.course = course;
         this.grader = grader;
         this.mistakes = mistakes;
+        this.classFiles = classFiles;
     }
 
     /**
@@ -72,7 +80,11 @@ public final class Batch {
             }
             out.write("grades.csv", GradesCsv.of(order.lab(), reports.grades()));
             gradebook.write(out);
-            ClassFiles.of(classReport(gathering, gradebook)).forEach(out::write);
+            classFiles.apply(classReport(gathering, gradebook)).forEach(out::write);
+            List<String> written = reports.grades().stream().map(Grade::folder).toList();
+            StaleReports.setAside(order.out(), written, notices);
+            StaleReports.setAside(
+                    order.out().resolve(BatchOrder.PRIVATE), order.seed().hidden() ? written : List.of(), notices);
             return new BatchResult(reports.grades(), jobs.size(), submissions, gradebook);
         }
     }

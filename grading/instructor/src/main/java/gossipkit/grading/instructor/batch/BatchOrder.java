@@ -29,6 +29,7 @@ public record BatchOrder(
         boolean anonymous) {
 
     static final String KEPT = "kept";
+    static final String PRIVATE = "private";
 
     /** The folder for what later calls need not find out again, but for grades with a hidden seed. */
     public Path kept() {
@@ -37,7 +38,7 @@ public record BatchOrder(
 
     /** The folder for what leads to a hidden seed, made so that only its owner can open it. */
     Path privateOut() {
-        return OutputFolder.closed(out.resolve("private"));
+        return OutputFolder.closed(out.resolve(PRIVATE));
     }
 
     /** What the readers of the reports may see. */

@@ -20,7 +20,7 @@ public record GradeKey(String sources, String suite, Seed seed, String isolation
     }
 
     /** The hash of what would be compiled; the kind of line ends makes no difference to anything. */
-    static String hash(SubjectSources sources) {
+    public static String hash(SubjectSources sources) {
         Sha256 hash = new Sha256();
         sources.files().forEach((name, text) -> hash.addPart(name).addPart(text.replace("\r\n", "\n")));
         return hash.hex();

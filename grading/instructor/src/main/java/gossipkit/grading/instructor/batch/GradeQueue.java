@@ -122,11 +122,12 @@ public final class GradeQueue implements AutoCloseable {
      * The kind of task for the scheduler, one for each suite and each hidden seed: workers take only what their own
      * checks are for, and what they know the seed of.
      */
-    static String taskName(String suite, Optional<String> fingerprint) {
+    public static String taskName(String suite, Optional<String> fingerprint) {
         return "grade-" + suite + fingerprint.map("-"::concat).orElse("");
     }
 
-    DataSource database() {
+    /** The connections, which stay this queue's to close. */
+    public DataSource database() {
         return database;
     }
 
@@ -140,7 +141,7 @@ public final class GradeQueue implements AutoCloseable {
     }
 
     /** Repeats statements while the server is away. */
-    Retry retry(Consumer<String> notices) {
+    public Retry retry(Consumer<String> notices) {
         return new Retry(address, Retry.OUTAGE_MAX, notices);
     }
 

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Repeats work on the database while its server is away, as during a restart. */
-final class Retry {
+public final class Retry {
 
     static final Duration OUTAGE_MAX = Duration.ofMinutes(5);
 
@@ -23,7 +23,7 @@ final class Retry {
 
     /** Work that does no harm if it is done twice. */
     @FunctionalInterface
-    interface Work {
+    public interface Work {
         void run() throws SQLException;
     }
 
@@ -40,7 +40,7 @@ final class Retry {
      * @throws GraderFault if the server stays away for too long, or refuses the work
      * @throws Graders.Stopped if this thread is interrupted
      */
-    void run(Work work) {
+    public void run(Work work) {
         if (attempt(work)) {
             return;
         }

@@ -23,6 +23,8 @@ import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueuedGraders;
 import gossipkit.grading.instructor.batch.WorkerPool;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
+import gossipkit.grading.instructor.compat.ClassSchema;
+import gossipkit.grading.instructor.compat.EarlierQueue;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,6 +99,12 @@ final class BatchCommand implements Callable<Integer> {
             description = "Do not compare submissions with the known mutants. The first comparison takes a while.")
     private boolean withoutMutants;
 
+    @Option(
+            names = "--schema",
+            paramLabel = "N",
+            description = "Format of class.json and similar.csv: 1 or 2 (default: the one in the folder, or else 2).")
+    private Optional<Integer> schema = Optional.empty();
+
     BatchCommand(Equipment equipment) {
         this.equipment = equipment;
     }
@@ -145,11 +153,11 @@ final class BatchCommand implements Callable<Integer> {
 
     private int leaveToOthers(QueueAddress address, BatchOrder order, Course known) {
         try (GradeQueue open = GradeQueue.open(address, 1)) {
-            return run(
-                    new QueuedGraders(
-                            open, jobs -> tellOfWaiting(jobs, address, order.seed()), this::tellOfInterruption),
-                    order,
-                    known);
+            EarlierQueue earlier = new EarlierQueue(open, this::notice);
+            earlier.tellOfJobs();
+            Graders queued = new QueuedGraders(
+                    open, jobs -> tellOfWaiting(jobs, address, order.seed()), this::tellOfInterruption);
+            return run(earlier.announcing(queued), order, known);
         }
     }
 
@@ -163,7 +171,9 @@ final class BatchCommand implements Callable<Integer> {
     private int run(Graders graders, BatchOrder order, Course known) {
         try (ProgressLine submissions = new ProgressLine(spec.commandLine().getErr(), "submissions");
                 ProgressLine mutants = new ProgressLine(spec.commandLine().getErr(), "mutants")) {
-            Batch batch = new Batch(order, known, equipment.grader(order.lab()), () -> mistakes(order, mutants));
+            ClassSchema format = ClassSchema.choose(schema, order.out(), this::notice);
+            Batch batch = new Batch(
+                    order, known, equipment.grader(order.lab()), () -> mistakes(order, mutants), format::files);
             BatchResult result = batch.run(
                     graders, progress -> submissions.show(progress.text(submissions.elapsed())), this::notice);
             submissions.close();

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.MoreCommands;
+import gossipkit.grading.instructor.compat.BenchCommand;
 import java.util.List;
 
 /** The commands for instructors and graders. A new one is one more line here. */
@@ -25,6 +26,7 @@ public final class InstructorCommands implements MoreCommands {
                 new HiddenSeedCommand(),
                 new SoakCommand(equipment),
                 new PitCommand(equipment),
+                new BenchCommand(equipment.kit()),
                 new WorkerCommand(),
                 new BatchWorkerCommand(equipment));
     }

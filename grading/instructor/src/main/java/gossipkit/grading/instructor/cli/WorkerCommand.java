@@ -11,6 +11,7 @@ import gossipkit.grading.instructor.batch.GradeQueue;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueueWorker;
 import gossipkit.grading.instructor.batch.WorkerPool;
+import gossipkit.grading.instructor.compat.EarlierQueue;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code kit worker}. */
@@ -48,6 +50,11 @@ final class WorkerCommand implements Callable<Integer> {
     @Mixin
     private IsolationOption.Unsafe unsafe;
 
+    @Option(
+            names = "--adopt",
+            description = "First take over the jobs that wait for another version of the kit or of its checks.")
+    private boolean adopt;
+
     @Override
     public Integer call() throws InterruptedException {
         QueueAddress address = workers.queue().orElseThrow(() -> new UsageError("--queue JDBC-URL is missing"));
@@ -73,6 +80,12 @@ final class WorkerCommand implements Callable<Integer> {
             err.println("kit: it grades batches with public seeds"
                     + hidden.map(seed -> " and with the seed " + seed)
                             .orElse("; batches with a hidden seed need --hidden-seed"));
+            EarlierQueue earlier = new EarlierQueue(open, notice -> err.println("kit: " + notice));
+            if (adopt) {
+                earlier.adoptJobs();
+            } else {
+                earlier.tellOfJobs();
+            }
             err.flush();
             new CountDownLatch(1).await();
             return ExitStatus.OK.code();

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.engine.Grader;
@@ -13,6 +14,7 @@ import gossipkit.grading.core.submission.SubjectFinder;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.grading.instructor.compat.EarlierCard;
 import gossipkit.grading.instructor.mutation.MutantRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,11 +54,15 @@ public final class CardVerification {
      * @throws GraderFault if that could not be examined
      */
     public boolean run(JsonNode card, Consumer<Finding> listener, Progress progress) {
-        JsonNode own = Card.of(kit, mutants).at(VALIDATION);
+        Optional<EarlierCard> earlier = EarlierCard.of(card);
+        List<KnownMutant> named = earlier.map(old -> old.mutants(mutants)).orElse(mutants);
+        ObjectNode ownCard = Card.of(kit, named);
+        earlier.ifPresent(old -> old.narrow(ownCard));
+        JsonNode own = ownCard.at(VALIDATION);
         Finding known = finding(
                 "the card names this kit's items, points and mutants",
-                mutants.size() + " mutants",
-                differences(card.at(VALIDATION), own));
+                named.size() + " mutants",
+                differences(earlier.map(EarlierCard::json).orElse(card).at(VALIDATION), own));
         listener.accept(known);
         if (!known.kept()) {
             return false;
@@ -69,7 +75,7 @@ public final class CardVerification {
         Finding failing = finding(
                 "what the card expects to fail fails, where it says",
                 fail.size() + " subjects",
-                Stream.concat(wrongScores(fail).stream(), wrongMutants(progress))
+                Stream.concat(wrongScores(fail).stream(), wrongMutants(named, progress))
                         .toList());
         listener.accept(failing);
         return passing.kept() && failing.kept();
@@ -126,9 +132,9 @@ public final class CardVerification {
         return wrong;
     }
 
-    private Stream<String> wrongMutants(Progress progress) {
+    private Stream<String> wrongMutants(List<KnownMutant> named, Progress progress) {
         return new MutantRun(subjects, grader, SEED, 1)
-                .results(mutants, progress).stream()
+                .results(named, progress).stream()
                         .filter(result -> !result.isKilledAsDeclared())
                         .map(result -> "mutant:" + result.mutant().id() + " does not fail "
                                 + result.mutant().declared() + ": " + result.status());

@@ -9,6 +9,7 @@ import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.classroom.ClassFiles;
 import gossipkit.grading.instructor.classroom.Comments;
 import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
@@ -81,7 +82,7 @@ public final class FakeBatch {
         Submissions found = Submissions.in(order.folder(), order.out());
         Gradebook gradebook = new Gradebook(Roster.of(found.all()), Optional.empty(), found.all(), 70);
         Course course = new Course(found, gradebook, Comments.NONE, List.of());
-        return new Batch(order, course, grader(), () -> KnownMistakes.absent("none"))
+        return new Batch(order, course, grader(), () -> KnownMistakes.absent("none"), ClassFiles::of)
                 .run(graders, progress -> {}, notices);
     }
 

@@ -1,0 +1,63 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.base.OutputFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Keeps the reports of earlier batches from being taken for results of this one. Nothing is deleted. */
+final class StaleReports {
+
+    private static final String ASIDE = "earlier-reports";
+
+    private StaleReports() {}
+
+    /**
+     * Moves all other folders of reports out of {@code top/reports}.
+     *
+     * @param written the names of the folders that this batch has written there
+     */
+    static void setAside(Path top, List<String> written, Consumer<String> notices) {
+        Path reports = top.resolve("reports");
+        if (!Files.isDirectory(reports)) {
+            return;
+        }
+        try (Stream<Path> folders = Files.list(reports)) {
+            int moved = 0;
+            for (Path folder : folders.sorted().toList()) {
+                if (Files.exists(folder.resolve("report.json")) && !isAmong(folder, written)) {
+                    Files.move(folder, freePlace(Files.createDirectories(top.resolve(ASIDE)), folder));
+                    moved++;
+                }
+            }
+            if (moved > 0) {
+                notices.accept(
+                        "reports that are not from this batch were moved to " + top.resolve(ASIDE) + ": " + moved);
+            }
+        } catch (IOException e) {
+            throw OutputFolder.unwritable(reports, e);
+        }
+    }
+
+    /** Some file systems take names that differ in case for the same. */
+    private static boolean isAmong(Path folder, List<String> names) throws IOException {
+        for (String name : names) {
+            if (name.equalsIgnoreCase(folder.getFileName().toString())
+                    && Files.isSameFile(folder, folder.resolveSibling(name))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Path freePlace(Path aside, Path folder) {
+        Path place = aside.resolve(folder.getFileName());
+        for (int number = 2; Files.exists(place); number++) {
+            place = aside.resolve(folder.getFileName() + "-" + number);
+        }
+        return place;
+    }
+}

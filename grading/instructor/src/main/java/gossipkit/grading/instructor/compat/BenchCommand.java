@@ -1,0 +1,106 @@
+package gossipkit.grading.instructor.compat;
+
+import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.ShutdownHook;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.submission.KitFolder;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code kit bench}: runs one of the benchmarks of the Maven profile {@code bench}. */
+@Command(
+        name = "bench",
+        hidden = true,
+        description = "Measure what a grade costs. Needs the kit's sources and Maven, and takes some minutes.",
+        exitCodeListHeading = "Exit status:%n",
+        exitCodeList = {"0:measured", "2:wrong usage", "4:it could not be measured"})
+public final class BenchCommand implements Callable<Integer> {
+
+    private final KitFolder kit;
+    private final String maven;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--batch", description = "Instead, measure how many submissions a minute kit batch grades.")
+    private boolean batch;
+
+    @Option(names = "--watch", description = "Instead, measure how long kit watch takes from a save to the verdict.")
+    private boolean watch;
+
+    @Option(names = "--simulate", description = "Instead, measure how fast the simulator is.")
+    private boolean simulate;
+
+    /** With the Maven on the PATH. */
+    public BenchCommand(KitFolder kit) {
+        this(kit, File.separatorChar == '\\' ? "mvn.cmd" : "mvn");
+    }
+
+    BenchCommand(KitFolder kit, String maven) {
+        this.kit = kit;
+        this.maven = maven;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        List<String> arguments = List.of("-q", "test", "-Pbench", "-Dtest=" + benchmark());
+        String newWay = "mvn " + String.join(" ", arguments);
+        if (!Files.isDirectory(kit.root().resolve("grading/src/test"))) {
+            throw new UsageError("bench needs the kit's sources: in a clone of its repository, run " + newWay);
+        }
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("kit: bench is deprecated: use " + newWay);
+        err.flush();
+        int status = run(arguments);
+        if (status != 0) {
+            throw new GraderFault(newWay + " ended with status " + status);
+        }
+        return ExitStatus.OK.code();
+    }
+
+    private String benchmark() {
+        if (Stream.of(batch, watch, simulate).filter(chosen -> chosen).count() > 1) {
+            throw new UsageError("choose only one of --batch, --watch and --simulate");
+        }
+        if (simulate) {
+            return "EngineBenchmark";
+        }
+        if (watch) {
+            return "WatchBenchmark";
+        }
+        return batch ? "BatchBenchmark" : "GradeBenchmark";
+    }
+
+    private int run(List<String> arguments) throws InterruptedException {
+        List<String> command = new ArrayList<>(List.of(maven, "-B"));
+        command.addAll(arguments);
+        PrintWriter out = spec.commandLine().getOut();
+        try {
+            Process process = new ProcessBuilder(command)
+                    .directory(kit.root().toFile())
+                    .redirectErrorStream(true)
+                    .start();
+            ShutdownHook stop = new ShutdownHook(process::destroy);
+            try (stop;
+                    BufferedReader lines = process.inputReader()) {
+                lines.lines().forEach(out::println);
+                out.flush();
+                return process.waitFor();
+            }
+        } catch (IOException e) {
+            throw new UsageError("bench cannot run " + maven + ": install Maven 3.8 or newer", e);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package gossipkit.grading.instructor.compat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KnownMutant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A card from another version of the kit. It is true if all that it says holds, though this kit may have more. */
+public final class EarlierCard {
+
+    private static final String PASS = "/deploy/validation/expected_pass";
+    private static final String FAIL = "/deploy/validation/expected_fail";
+    private static final String SUBJECT = "subject";
+
+    private final JsonNode card;
+
+    private EarlierCard(JsonNode card) {
+        this.card = card.deepCopy();
+        for (JsonNode expected : this.card.at(PASS)) {
+            if (expected instanceof ObjectNode one && one.path(SUBJECT).isTextual()) {
+                String subject = one.get(SUBJECT).asText();
+                one.put(SUBJECT, subject.replaceFirst("^(mutants/variants/)([^/]+)$", "$1" + Labs.FLAGSHIP + "/$2"));
+            }
+        }
+    }
+
+    /** @return empty if this version of the kit wrote it */
+    public static Optional<EarlierCard> of(JsonNode card) {
+        String version = card.at("/deploy/kit_version").asText(KitVersion.text());
+        return version.equals(KitVersion.text()) ? Optional.empty() : Optional.of(new EarlierCard(card));
+    }
+
+    /** The card, with the paths that its subjects have in this kit. */
+    public JsonNode json() {
+        return card;
+    }
+
+    /** The mutants that it names, each declared for the item that the card expects it to fail. */
+    public List<KnownMutant> mutants(List<KnownMutant> all) {
+        List<KnownMutant> named = new ArrayList<>();
+        for (KnownMutant mutant : all) {
+            find(FAIL, mutant.argument())
+                    .map(expected -> expected.path("item").asText())
+                    .filter(item -> mutant.lab().item(item).isPresent())
+                    .ifPresent(item -> named.add(declared(mutant, item)));
+        }
+        return named;
+    }
+
+    private static KnownMutant declared(KnownMutant old, String item) {
+        return new KnownMutant(
+                old.lab(), old.id(), old.title(), old.rule(), old.origin(), item, old.belief(), old.wrong());
+    }
+
+    /** Removes from this kit's own card the correct implementations that the earlier one does not name. */
+    public void narrow(ObjectNode own) {
+        own.withArray(PASS)
+                .removeIf(
+                        expected -> find(PASS, expected.path(SUBJECT).asText()).isEmpty());
+    }
+
+    private Optional<JsonNode> find(String list, String subject) {
+        return card.at(list)
+                .valueStream()
+                .filter(expected -> expected.path(SUBJECT).asText().equals(subject))
+                .findFirst();
+    }
+}

@@ -1,0 +1,177 @@
+package gossipkit.grading.instructor.compat;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import gossipkit.grading.compat.NumberSeed;
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.WireText;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.instructor.batch.GradeKey;
+import gossipkit.grading.instructor.batch.GradeQueue;
+import gossipkit.grading.instructor.batch.GradeRequest;
+import gossipkit.grading.instructor.batch.Graders;
+import gossipkit.grading.instructor.batch.Job;
+import gossipkit.grading.instructor.batch.SuiteHash;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The grades and jobs that other versions of the kit, or other checks, have left in a queue. */
+public final class EarlierQueue {
+
+    private static final String FIRST_TABLE = "gossipkit_grades";
+    private static final String IS_READABLE = "select 1 where has_table_privilege(to_regclass(?), 'select')";
+
+    /** Another version may hash a submission differently, so any grade counts until this version has its first. */
+    private static final String OUTDATED = """
+            select 1 from %s earlier where suite_hash <> ? and report is not null and not exists (
+              select from gossipkit_reports where suite_hash = ? and submission_hash = earlier.submission_hash)
+            and (submission_hash = any (?) or not exists (select from gossipkit_reports where suite_hash = ?)) limit 1
+            """;
+
+    /** A job whose worker has been silent for a minute waits too. */
+    private static final String WAITING = """
+            select task_name, task_instance from gossipkit_jobs where task_name not like ?
+            and (not picked or last_heartbeat < now() - interval '1 minute') order by execution_time
+            """;
+
+    private static final String DATA =
+            "select convert_from(task_data, 'UTF8') from gossipkit_jobs where task_name = ? and task_instance = ?";
+    private static final String REPLACE = """
+            with old as (delete from gossipkit_jobs where task_name = ? and task_instance = ? returning execution_time)
+            insert into gossipkit_jobs (task_name, task_instance, task_data, execution_time, picked, version)
+            select ?, ?, ?, execution_time, false, 1 from old on conflict do nothing
+            """;
+
+    private final GradeQueue queue;
+    private final Consumer<String> notices;
+    private final String suite = SuiteHash.ofKit();
+
+    /** @param queue stays the caller's to close */
+    public EarlierQueue(GradeQueue queue, Consumer<String> notices) {
+        this.queue = queue;
+        this.notices = notices;
+    }
+
+    /** Those graders, which first say so if the queue has outdated grades of the submissions. */
+    public Graders announcing(Graders graders) {
+        return (jobs, answers) -> {
+            queue.retry(notices).run(() -> tellOfGrades(jobs));
+            graders.grade(jobs, answers);
+        };
+    }
+
+    private void tellOfGrades(List<Job> jobs) throws SQLException {
+        String[] hashes = jobs.stream().map(job -> job.key().sources()).toArray(String[]::new);
+        for (String table : List.of(FIRST_TABLE, "gossipkit_reports")) {
+            if (!execute(IS_READABLE, table).isEmpty()
+                    && !execute(OUTDATED.formatted(table), suite, suite, hashes, suite)
+                            .isEmpty()) {
+                notices.accept("the table " + table + " has grades from another version of the kit or of its checks:"
+                        + " grading the submissions again");
+            }
+        }
+    }
+
+    /** Says so if jobs wait that no worker of this version takes. */
+    public void tellOfJobs() {
+        queue.retry(notices).run(() -> {
+            int waiting = waiting().size();
+            if (waiting > 0) {
+                notices.accept("jobs that wait for another version of the kit or of its checks: " + waiting
+                        + ". If no such worker is left, grading/kit worker --adopt grades them with this version");
+            }
+        });
+    }
+
+    /** Turns the jobs that wait for other versions into jobs for this one. */
+    public void adoptJobs() {
+        queue.retry(notices).run(() -> {
+            int adopted = 0;
+            for (List<String> job : waiting()) {
+                adopted += adopt(job.get(0), job.get(1)) ? 1 : 0;
+            }
+            notices.accept("jobs adopted from other versions of the kit: " + adopted + ". They are graded with this"
+                    + " version's checks; run grading/kit batch --queue with this version to collect the grades");
+        });
+    }
+
+    private List<List<String>> waiting() throws SQLException {
+        return execute(WAITING, GradeQueue.taskName(suite, Optional.empty()) + "%");
+    }
+
+    private boolean adopt(String task, String instance) throws SQLException {
+        Optional<GradeRequest> request = execute(DATA, task, instance).stream()
+                .findFirst()
+                .map(row -> row.get(0))
+                .flatMap(this::request);
+        if (request.isEmpty()) {
+            notices.accept("the job " + instance + " stays as it is: it is damaged, or of a lab that this kit lacks");
+            return false;
+        }
+        GradeKey key = request.get().key();
+        byte[] data = WireText.of(request.get()).getBytes(StandardCharsets.UTF_8);
+        execute(REPLACE, task, instance, GradeQueue.taskName(suite, key.seed().fingerprint()), key.fileName(), data);
+        return true;
+    }
+
+    /** Jobs of the first release name no lab, and hold a hidden seed as its number. */
+    private Optional<GradeRequest> request(String data) {
+        JsonNode job;
+        try {
+            job = new JsonMapper().readTree(data);
+        } catch (JsonProcessingException damaged) {
+            return Optional.empty();
+        }
+        String lab = job.path("lab").asText(Labs.FLAGSHIP);
+        SortedMap<String, String> files = new TreeMap<>();
+        job.path("files")
+                .properties()
+                .forEach(file -> files.put(file.getKey(), file.getValue().asText()));
+        if (files.isEmpty() || !Labs.has(lab)) {
+            return Optional.empty();
+        }
+        JsonNode old = job.at("/key/seed");
+        long number = old.path("value").asLong();
+        Seed seed = old.path("hidden").asBoolean()
+                ? NumberSeed.of(number)
+                : new Seed(number, Optional.ofNullable(old.path("fingerprint").textValue()));
+        String sources = GradeKey.hash(new SubjectSources(lab, Labs.of(lab), files));
+        GradeKey key =
+                new GradeKey(sources, suite, seed, job.at("/key/isolation").asText());
+        return Optional.of(new GradeRequest(key, lab, files));
+    }
+
+    /** The rows of the result, if the statement has one. */
+    private List<List<String>> execute(String sql, Object... values) throws SQLException {
+        try (Connection connection = queue.database().getConnection();
+                PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int index = 0; index < values.length; index++) {
+                statement.setObject(index + 1, values[index]);
+            }
+            return statement.execute() ? rows(statement.getResultSet()) : List.of();
+        }
+    }
+
+    private static List<List<String>> rows(ResultSet result) throws SQLException {
+        List<List<String>> rows = new ArrayList<>();
+        while (result.next()) {
+            List<String> row = new ArrayList<>();
+            for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
+                row.add(result.getString(column));
+            }
+            rows.add(row);
+        }
+        return rows;
+    }
+}
