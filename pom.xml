@@ -76,6 +76,7 @@
     <mutation-testing-elements.version>3.7.0</mutation-testing-elements.version>
     <jline.version>3.30.6</jline.version>
     <jte.version>3.2.3</jte.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <archunit.version>1.5.0</archunit.version>
     <selenium.version>4.52.0</selenium.version>
     <axe-core.version>4.11.1</axe-core.version>
@@ -335,6 +336,23 @@
         <groupId>org.pitest</groupId>
         <artifactId>pitest-junit5-plugin</artifactId>
         <version>${pitest-junit5.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp</artifactId>
+        <version>${japicmp.version}</version>
+        <exclusions>
+          <!-- For reports in XML, which nobody writes. -->
+          <exclusion>
+            <groupId>org.glassfish.jaxb</groupId>
+            <artifactId>jaxb-runtime</artifactId>
+          </exclusion>
+          <!-- Selenium brings a newer one, and needs it. -->
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>guava</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

@@ -1,0 +1,104 @@
+package gossipkit.grading.endtoend.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** This kit grades again into a folder that a release wrote, and what read that folder still does. */
+@Tag("slow")
+class BatchFolderTest {
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @MethodSource(Release.EACH)
+    void aRegradedFolderHasEveryFieldAndNothingStale(Release release) throws IOException {
+        Path out = folder.resolve("out");
+        Path old = folder.resolve("old");
+        CodeSources.read(
+                release.file("batch.zip"),
+                zip -> CodeSources.filesIn(zip).forEach((name, file) -> {
+                    OutputFolder.writeFile(old.resolve(name), TextFile.read(file));
+                    OutputFolder.writeFile(out.resolve(name), TextFile.read(file));
+                }));
+        OutputFolder.writeFile(out.resolve("reports/ada.java/classroom.json"), "{\"status\": \"pass\"}");
+
+        KitRun run = batch();
+
+        assertThat(run.ending(0)).contains("come from another version of the kit or of its checks: grading");
+        for (Map.Entry<String, Path> file : CodeSources.filesIn(old).entrySet()) {
+            Path now = out.resolve(file.getKey().replace("reports/dee", "earlier-reports/dee"));
+            assertThat(now).exists();
+            if (file.getKey().matches(".*\\.(csv|json)")) {
+                assertThat(Fields.of(now)).as(file.getKey()).containsAll(Fields.of(file.getValue()));
+            }
+        }
+        assertThat(json("reports/ada.java/classroom.json").get("status").asText())
+                .isEqualTo("fail");
+        assertThat(out.resolve("reports").toFile().list()).containsExactlyInAnyOrder("ada.java", "ben.java", "cy.java");
+        assertThat(run.err()).contains("earlier-reports: 1");
+    }
+
+    @Test
+    void aNewFolderHasTheFirstKeysAndColumnsTooAndPairsOnRequest() throws IOException {
+        batch().ending(0);
+
+        assertThat(json("class.json").get("similar").isArray()).isTrue();
+        assertThat(json("class.json").at("/submissions/0").fieldNames())
+                .toIterable()
+                .contains("exactlyLike", "nearlyLike", "sameChecksAs", "nearlySameChecksAs");
+        assertThat(lines("similar.csv"))
+                .containsExactly(
+                        "kind,percent,submissions,known,one,other",
+                        "similar,100,\"ada.java; ben.java; cy.java\",,ada.java,\"ben.java; cy.java\"");
+        assertThat(lines("submissions.csv").get(0)).endsWith("failed checks,exactly like,nearly like");
+
+        batch("--schema", "1").ending(0);
+
+        assertThat(json("class.json").get("schema").asInt()).isOne();
+        assertThat(json("class.json").get("similar"))
+                .hasToString(
+                        "{\"identical\":[[\"ada.java\",\"ben.java\"]],"
+                                + "\"pairs\":[{\"one\":\"ada.java\",\"other\":\"cy.java\",\"percent\":100}],\"pairsLeftOut\":0}");
+        assertThat(lines("similar.csv"))
+                .containsExactly(
+                        "kind,one,other,percent", "identical,ada.java,ben.java,100", "similar,ada.java,cy.java,100");
+        assertThat(batch().ending(0)).contains("has schema 1 and keeps it");
+        assertThat(batch("--schema", "3").ending(2)).isEqualToIgnoringNewLines("kit: --schema is 1 or 2");
+    }
+
+    private KitRun batch(String... more) {
+        String source = TextFile.read(Release.FIRST.file("../submission.txt"));
+        Path submissions = folder.resolve("submissions");
+        Map.of("ada", source, "ben", source, "cy", source.replace("seen", "known"))
+                .forEach((name, text) -> OutputFolder.writeFile(submissions.resolve(name + ".java"), text));
+        Stream<Object> usual =
+                Stream.of("batch", submissions, "--out", folder.resolve("out"), "--no-mutants", "--isolation", "none");
+        return KitRun.of(Stream.concat(usual, Stream.of(more)).toArray());
+    }
+
+    private JsonNode json(String file) throws IOException {
+        return new JsonMapper().readTree(folder.resolve("out").resolve(file).toFile());
+    }
+
+    private List<String> lines(String file) throws IOException {
+        return Files.readAllLines(folder.resolve("out").resolve(file));
+    }
+}

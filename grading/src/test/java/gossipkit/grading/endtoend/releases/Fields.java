@@ -1,0 +1,43 @@
+package gossipkit.grading.endtoend.releases;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import gossipkit.grading.core.base.TextFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What a program that reads a file relies on: its columns, or its keys with the types of their values. */
+final class Fields {
+
+    /** Keys that a file has only where there is something to say, and keys that are data. */
+    private static final String OPTIONAL = "(/items\\[]/checks\\[]/hint|/statistics\\[]/theory|/deploy/files/).*";
+
+    private Fields() {}
+
+    static Set<String> of(Path file) throws JsonProcessingException {
+        String text = TextFile.read(file);
+        return file.toString().endsWith(".csv")
+                ? new TreeSet<>(List.of(text.lines().findFirst().orElseThrow().split(",")))
+                : ofJson(text);
+    }
+
+    static Set<String> ofJson(String text) throws JsonProcessingException {
+        Set<String> fields = new TreeSet<>();
+        add("", new JsonMapper().readTree(text), fields);
+        fields.removeIf(field -> field.matches(OPTIONAL));
+        return fields;
+    }
+
+    private static void add(String path, JsonNode node, Set<String> fields) {
+        if (!node.isNull()) {
+            fields.add(path + ": " + node.getNodeType());
+        }
+        node.properties().forEach(field -> add(path + "/" + field.getKey(), field.getValue(), fields));
+        if (node.isArray()) {
+            node.forEach(element -> add(path + "[]", element, fields));
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package gossipkit.grading.endtoend.releases;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.sim.Simulation;
+import gossipkit.tests.Check;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.Remapper;
+import org.objectweb.asm.tree.ClassNode;
+
+/** Public types without their code, for japicmp to compare. */
+record Signature(SortedMap<String, byte[]> classes) {
+
+    /** The module exercise without the starters, and what every lab is built from. */
+    private static final String ALWAYS_OFFERED =
+            "gossipkit/(?!exercise/|tests/).*|gossipkit/tests/((simulation|story|viva)/)?\\w+";
+
+    /** Of a harness, the models are internal. */
+    private static final String OFFERED_IF_USED = "gossipkit/tests/(\\w+/)?harness/(?!Expected)\\w+";
+
+    private static final int VISIBLE = Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED;
+
+    /** All classes of the modules exercise and tests. */
+    static Signature ofKit() throws IOException {
+        return read(List.of(CodeSources.of(Simulation.class), CodeSources.of(Check.class)));
+    }
+
+    /** All classes in those jars or folders. */
+    static Signature read(List<Path> places) throws IOException {
+        SortedMap<String, byte[]> classes = new TreeMap<>();
+        for (Path place : places) {
+            CodeSources.read(place, root -> {
+                try (Stream<Path> files = Files.walk(root)) {
+                    for (Path file : files.filter(one -> one.toString().endsWith(".class"))
+                            .toList()) {
+                        byte[] bytes = Files.readAllBytes(file);
+                        classes.put(new ClassReader(bytes).getClassName(), bytes);
+                    }
+                }
+            });
+        }
+        return new Signature(classes);
+    }
+
+    /** Only what a release promises to keep: of a lab's harness, the types that its checks use. */
+    Signature offered() {
+        String usedByChecks = classes.entrySet().stream()
+                .filter(type -> type.getKey().matches("gossipkit/tests/\\w+/\\w+Checks"))
+                .map(type -> new String(type.getValue(), StandardCharsets.ISO_8859_1))
+                .collect(Collectors.joining());
+        SortedMap<String, byte[]> offered = new TreeMap<>(classes);
+        offered.keySet().removeIf(name -> {
+            String outer = name.split("\\$")[0];
+            return !outer.matches(ALWAYS_OFFERED) && !(outer.matches(OFFERED_IF_USED) && usedByChecks.contains(outer));
+        });
+        return new Signature(offered);
+    }
+
+    /**
+     * Writes the public ones into a jar.
+     *
+     * @param renaming changes the names of types, which have dots
+     */
+    Path write(Path jar, UnaryOperator<String> renaming) throws IOException {
+        Remapper remapper = new Remapper(Opcodes.ASM9) {
+            @Override
+            public String map(String name) {
+                return renaming.apply(name.replace('/', '.')).replace('.', '/');
+            }
+        };
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+            for (Map.Entry<String, byte[]> entry : classes.entrySet()) {
+                ClassNode type = new ClassNode();
+                new ClassReader(entry.getValue())
+                        .accept(new ClassRemapper(type, remapper), ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+                if (isPublic(entry.getKey()) && isPublic(entry.getKey().split("\\$")[0])) {
+                    add(type, zip);
+                }
+            }
+        }
+        return jar;
+    }
+
+    private boolean isPublic(String name) {
+        return (new ClassReader(classes.get(name)).getAccess() & Opcodes.ACC_PUBLIC) != 0;
+    }
+
+    private static void add(ClassNode type, ZipOutputStream zip) throws IOException {
+        type.methods.removeIf(method -> (method.access & VISIBLE) == 0);
+        type.fields.removeIf(field -> (field.access & VISIBLE) == 0);
+        ClassWriter bytes = new ClassWriter(0);
+        type.accept(bytes);
+        ZipEntry entry = new ZipEntry(type.name + ".class");
+        entry.setTimeLocal(LocalDateTime.of(2026, 1, 1, 0, 0));
+        zip.putNextEntry(entry);
+        zip.write(bytes.toByteArray());
+    }
+}

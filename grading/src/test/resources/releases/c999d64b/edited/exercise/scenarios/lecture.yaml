@@ -1,0 +1,3 @@
+strategy: push-pull
+nodes: 25
+for: 12s
