@@ -113,6 +113,17 @@ class HandoutUpdateTest {
     }
 
     @Test
+    @Tag("exhaustive")
+    void aRunConfigurationThatWasHandedOutStaysAsItIs() throws Exception {
+        OutputFolder.writeFile(course.resolve(".vscode/launch.json"), "as handed out");
+        git(course, "add", "--force", ".vscode");
+        git(course, "commit", "--amend", "--no-edit");
+
+        assertThat(update().kept()).contains(".vscode/launch.json");
+        assertThat(course.resolve(".vscode/launch.json")).hasContent("as handed out");
+    }
+
+    @Test
     void aFirstCommitBySomebodyElseIsAHandoutToo() throws Exception {
         git(course, "commit", "--amend", "--reset-author", "--message=Initial commit");
 
