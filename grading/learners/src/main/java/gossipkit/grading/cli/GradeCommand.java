@@ -119,7 +119,7 @@ final class GradeCommand implements Callable<Integer> {
         folder.ifPresent(files -> files(report, local, subject, hintSteps).forEach(files::write));
         show(json ? report : local, subject, hintSteps);
         if (argument.isEmpty() && item.isEmpty() && !json) {
-            spec.commandLine().getOut().print(labs.begunInstead(lab));
+            spec.commandLine().getOut().print(LauncherScript.withOwnName(labs.begunInstead(lab)));
             spec.commandLine().getOut().flush();
         }
         return ExitStatus.of(report).code();
@@ -176,7 +176,7 @@ final class GradeCommand implements Callable<Integer> {
         if (json) {
             screen.print(JsonReport.of(report));
         } else if (report.verdict() == Verdict.GRADED) {
-            screen.print(TextReport.of(report, paint, subject.argument(), hintSteps));
+            screen.print(LauncherScript.withOwnName(TextReport.of(report, paint, subject.argument(), hintSteps)));
         }
         screen.flush();
         if (report.verdict() != Verdict.GRADED) {
