@@ -27,8 +27,8 @@ public final class HandoutRepository {
 
     private static final Pattern STARTER = Pattern.compile("exercise/src/main/java/gossipkit/exercise/([a-z]+)/.*");
     /** Learners edit these too, once they have them. */
-    private static final Pattern EDITED =
-            Pattern.compile("\\.gitignore|\\.(run|vscode)/.*|exercise/(src/test/.*|(.*/)?quiz\\.txt|(.*/)?scenarios/.*)");
+    private static final Pattern EDITED = Pattern.compile(
+            "\\.gitignore|\\.(run|vscode)/.*|exercise/(src/test/.*|(.*/)?quiz\\.txt|(.*/)?scenarios/.*)");
     /** Files elsewhere may be the instructor's, in a history that was squashed. */
     private static final Pattern REMOVABLE = Pattern.compile("(exercise|grading|tests)/.*");
 
