@@ -113,7 +113,7 @@ public class PullChecks {
                 actions);
     }
 
-    @Property(tries = 20)
+    @Property(tries = 40)
     @Check(rules = "Q2")
     void anyAnswerIsAsFullAsItCanBe(
             @ForAll @IntRange(min = 1, max = 4) int maxRumours, @ForAll @Size(min = 1, max = 12) List<Boolean> named) {

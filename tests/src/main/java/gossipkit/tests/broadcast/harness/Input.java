@@ -107,7 +107,9 @@ public record Input(Kind kind, int peer, int message, int millis) {
         boolean aboutPeers = rule.equals("P2") || rule.equals("P3");
         List<Input> control = new ArrayList<>(inputs);
         control.removeIf(input -> aboutPeers && input.kind() == Kind.DOWN);
-        Input first = aboutPeers ? new Input(Kind.UP, History.STRANGER, 0, 0) : setting(Kind.MEMORY, Integer.MAX_VALUE);
+        Input first = aboutPeers
+                ? new Input(Kind.UP, History.STRANGER, 0, 0)
+                : setting(Kind.MEMORY, BroadcastSettings.defaults().maxRemembered());
         if ((aboutPeers || rule.equals("M1"))
                 && !control.subList(0, Math.min(2, control.size())).contains(first)) {
             control.add(0, first);

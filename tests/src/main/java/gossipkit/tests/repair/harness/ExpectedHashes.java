@@ -29,8 +29,9 @@ final class ExpectedHashes {
      * A hash that a replica has told.
      *
      * @param below what it held in that node
+     * @param joined whether it follows from the hashes of the children, by T3
      */
-    record Told(String replica, Bytes hash, Map<String, Entry> below) {}
+    record Told(String replica, Bytes hash, Map<String, Entry> below, boolean joined) {}
 
     ExpectedHashes(Referee referee) {
         this.referee = referee;
@@ -43,8 +44,11 @@ final class ExpectedHashes {
 
     /** @param repaired whether a message has made its last change */
     void root(String replica, Bytes hash, Map<String, Entry> held, boolean repaired) {
-        Told told = new Told(replica, hash, new TreeMap<>(held));
+        Told told = new Told(replica, hash, new TreeMap<>(held), false);
         conflict(Tree.ROOT, told).ifPresent(earlier -> {
+            if (earlier.joined()) {
+                referee.stop(DESCENT, broken("T3", Tree.ROOT, told, earlier));
+            }
             boolean stale = earlier.replica().equals(replica) && earlier.hash().equals(hash);
             referee.stop(stale && repaired ? FAULTS : ROOTS, broken(stale ? "T4" : "T2", Tree.ROOT, earlier, told));
         });
@@ -59,7 +63,7 @@ final class ExpectedHashes {
         int length = hashes.keySet().iterator().next().length();
         Map<String, Map<String, Entry>> below = byPath(letter.held(), length);
         hashes.forEach((path, hash) ->
-                see("S2", path, new Told(letter.from(), hash, below.getOrDefault(path, Map.of()))));
+                see("S2", path, new Told(letter.from(), hash, below.getOrDefault(path, Map.of()), false)));
         if (length > 0) {
             Map<String, Map<String, Entry>> belowParents = byPath(letter.held(), length - 1);
             hashes.keySet().stream()
@@ -69,7 +73,10 @@ final class ExpectedHashes {
                         Bytes joined = Tree.sha256(Tree.childrenOf(parent).stream()
                                 .map(child -> hashes.getOrDefault(child, Bytes.of()))
                                 .toArray(Bytes[]::new));
-                        see("T3", parent, new Told(letter.from(), joined, belowParents.getOrDefault(parent, Map.of())));
+                        see(
+                                "T3",
+                                parent,
+                                new Told(letter.from(), joined, belowParents.getOrDefault(parent, Map.of()), true));
                     });
         }
     }
@@ -112,8 +119,6 @@ final class ExpectedHashes {
                 : "another hash than " + earlier.replica() + " had for " + Words.apart(earlier.below(), told.below());
         String found = same ? told.hash().toString() : "the same for " + Words.apart(told.below(), earlier.below());
         return new RuleBroken(
-                rule,
-                "for " + node + " " + expected,
-                (rule.equals("T3") ? "from its children's hashes, " : "") + found);
+                rule, node + ": " + expected, (rule.equals("T3") ? "from its children's hashes, " : "") + found);
     }
 }

@@ -168,7 +168,8 @@ public final class History {
     /** With the last hash that anybody told for the node, which may be old; or with one that is wrong in its last bit. */
     private void ask(Step step) {
         String path = Tree.bucketOf(step.key(), step.number() % (config.depth() + 1));
-        Optional<ExpectedHashes.Told> last = hashes.last(path);
+        Optional<ExpectedHashes.Told> last =
+                hashes.last(path).filter(told -> !told.joined() || config.depth() == DEEPEST);
         if (last.isPresent() && step.content() != Step.Content.DELETED) {
             tell(step, new Hashes(Map.of(path, last.get().hash())), last.get().below());
         } else {

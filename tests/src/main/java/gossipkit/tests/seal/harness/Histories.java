@@ -142,13 +142,11 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
      * @throws RuleBroken if the first wrong verdict breaks it, or if not even a plain message is accepted
      */
     public static void demand(String rule, List<Move> history) {
-        SharedRuns.judge(rule, history, () -> {
-            Set<String> blamed = playUntilCrash(rule, history);
-            if (!blamed.isEmpty()) {
-                demandBasics(rule);
-            }
-            return blamed;
+        SharedRuns.judge(rule, "basics of " + rule, () -> {
+            demandBasics(rule);
+            return Set.of();
         });
+        SharedRuns.judge(rule, history, () -> playUntilCrash(rule, history));
     }
 
     /** Without this, a gate that does nothing would pass: its runs end at a mistake of another rule. */
@@ -161,8 +159,9 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
                     "payload",
                     Bytes.utf8("hello"),
                     gate.seal(rule, "hello").payload());
-        } else {
-            gate.demand(rule, Verdict.ACCEPTED, Scene.BOB, plain.message(Scene.BOB, "node3 is up"));
+        } else if (gate.admit(Scene.BOB, plain.message(Scene.BOB, "node3 is up"))
+                == gate.admit(Scene.BOB, plain.message(Scene.MALLORY, "node3 leaves"))) {
+            throw new RuleBroken(rule, "different verdicts for a member and for a stranger", "the same verdict");
         }
     }
 
