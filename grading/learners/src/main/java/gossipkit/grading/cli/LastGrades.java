@@ -54,7 +54,7 @@ record LastGrades(Path file) {
     }
 
     static LastGrades of(KitFolder kit) {
-        return new LastGrades(kit.root().resolve("grading/target/last-grades.tsv"));
+        return new LastGrades(kit.cache().resolve("last-grades.tsv"));
     }
 
     /** Newest first. */

@@ -23,6 +23,7 @@ final class TightFailure {
     private final int columns;
     private final List<List<String>> paragraphs = new ArrayList<>();
     private final List<String> diagram;
+    private final int namesLine;
     private final List<String> hint;
 
     /** @param hints how many hints the user has asked for */
@@ -32,6 +33,7 @@ final class TightFailure {
         FailureText text = new FailureText(paint, "", 0, columns);
         text.full(check.withoutSeed().withoutDiagram()).lines().forEach(this::add);
         diagram = text.drawing(check).stream().filter(line -> !line.isBlank()).toList();
+        namesLine = check.diagram().filter(run -> !run.header().isBlank()).isPresent() ? 1 : 0;
         List<String> shown = check.hints(hints);
         hint = shown.isEmpty()
                 ? List.of()
@@ -77,15 +79,15 @@ final class TightFailure {
         return lines;
     }
 
-    /** A diagram starts with a line of settings and a line of names. */
+    /** The line of settings goes first, then the earliest steps. The names of the members stay. */
     private List<String> diagramEnd(int room) {
         if (diagram.size() <= room) {
             return diagram;
         }
-        if (diagram.size() - 1 == room) {
-            return diagram.subList(1, diagram.size());
+        if (diagram.size() - namesLine == room) {
+            return diagram.subList(namesLine, diagram.size());
         }
-        List<String> lines = new ArrayList<>(List.of(diagram.get(1)));
+        List<String> lines = new ArrayList<>(List.of(diagram.get(namesLine)));
         lines.add(paint.weak("       ... replay shows the earlier steps"));
         lines.addAll(diagram.subList(diagram.size() - (room - lines.size()), diagram.size()));
         return lines;

@@ -42,6 +42,8 @@ class HandoutCommandsTest {
             "FILE", "out.html",
             "N", "2");
 
+    private static final List<String> NEED_A_SOLUTION = List.of("simulate", "experiment");
+
     private final List<String> problems = new ArrayList<>();
 
     @TempDir
@@ -58,7 +60,7 @@ class HandoutCommandsTest {
         Process runner = start(handout.root());
         try (PrintWriter input = new PrintWriter(runner.outputWriter(StandardCharsets.UTF_8), true);
                 BufferedReader output = runner.inputReader(StandardCharsets.UTF_8)) {
-            // Grading a starter is quick, and leaves failures to replay. Only a finished class can form a cluster.
+            // Grading a starter is quick, and leaves failures to replay. Experiments need a finished class.
             run(commands, false, input, output);
             solve(handout);
             run(commands, true, input, output);
@@ -71,7 +73,7 @@ class HandoutCommandsTest {
     private void run(Map<List<String>, Path> commands, boolean solved, PrintWriter input, BufferedReader output)
             throws IOException {
         for (Map.Entry<List<String>, Path> command : commands.entrySet()) {
-            if (command.getKey().get(0).equals("simulate") == solved) {
+            if (NEED_A_SOLUTION.contains(command.getKey().get(0)) == solved) {
                 input.println(String.join("\t", command.getKey()));
                 String answer = output.readLine();
                 if (answer == null || !answer.matches(solved ? "0 .*" : "[01] .*")) {

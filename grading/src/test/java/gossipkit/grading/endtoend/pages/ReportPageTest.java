@@ -77,7 +77,7 @@ class ReportPageTest {
         for (WebElement check : checks) {
             assertThat(check.getText())
                     .containsPattern(
-                            "(?s)(FAILED|CRASHED).*rule [A-Z]\\d.*found.*Hint.*Run it again\ngrading/kit replay .*~1~");
+                            "(?s)(FAILED|CRASHED).*rule [A-Z]\\d.*found.*Hint.*Run it again\ngrading/kit replay \\S+ mutant:");
         }
         assertThat(browser.all("svg .step")).isNotEmpty().allMatch(WebElement::isDisplayed);
         assertThat(browser.find("#item-indirect_probe").getText()).contains("essential", "Essential: if this fails");
