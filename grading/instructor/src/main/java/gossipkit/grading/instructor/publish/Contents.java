@@ -1,7 +1,9 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.cli.Starters;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,6 +59,7 @@ final class Contents {
             TaskTests.of(lab).forEach(this::add);
         }
         files.keySet().removeIf(Contents::isHidden);
+        add(Starters.FILE, new Starters(new KitFolder(kit)).checksums(labs));
         Path overlay = kit.resolve(OVERLAY);
         addAll(overlay, overlay);
         // In the kit's own build, its modules have its own version; here, that of the jars.
