@@ -53,6 +53,8 @@
     <!-- jqwik stays at 1.9.3: later releases come with other terms of use. -->
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
+    <pitest.version>1.30.0</pitest.version>
+    <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <!-- not in the handout -->
     <asm.version>9.11.1</asm.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -83,8 +85,6 @@
     <surefire-report-parser.version>3.6.0</surefire-report-parser.version>
     <!-- Later releases need Java 21. -->
     <checkstyle.version>12.3.1</checkstyle.version>
-    <pitest.version>1.30.0</pitest.version>
-    <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
     <!-- /not in the handout -->
   </properties>
@@ -465,6 +465,11 @@
           <artifactId>jte-maven-plugin</artifactId>
           <version>${jte.version}</version>
         </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.3</version>
+        </plugin>
         <!-- not in the handout -->
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -482,11 +487,6 @@
               <version>${checkstyle.version}</version>
             </dependency>
           </dependencies>
-        </plugin>
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.3</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

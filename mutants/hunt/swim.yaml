@@ -52,7 +52,7 @@ bugs:
     right: "MemberState.LEFT, self.incarnation() + 1"
     wrong: "MemberState.LEFT, self.incarnation()"
   newcomers-restart-the-pass:
-    right: "deck.add(random.nextInt(deck.size() + 1), id);"
+    right: "deck.add(id);"
     wrong: "deck.clear();"
   newer-news-keeps-the-old-count:
     right: "sent.put(id, 0);"

@@ -13,6 +13,11 @@
   <artifactId>exercise</artifactId>
   <description>Your classes and your own tests.</description>
 
+  <properties>
+    <!-- Which lab PIT changes: all, or one with -Dlab=NAME. -->
+    <lab>*</lab>
+  </properties>
+
   <!-- The built grader and simulator. -->
   <repositories>
     <repository>
@@ -43,4 +48,97 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Every class with tests runs, whatever it is called, as it does in the grader. -->
+          <includes>
+            <include>**/*.java</include>
+          </includes>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <!-- mvn -Pmutation verify: PIT changes your class in many small ways, and runs your tests on each change. -->
+    <profile>
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pitest.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>${pitest-junit5.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>verify</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <targetClasses>
+                <param>gossipkit.exercise.${lab}.*</param>
+              </targetClasses>
+              <targetTests>
+                <param>gossipkit.exercise.${lab}.*</param>
+              </targetTests>
+              <outputFormats>
+                <param>XML</param>
+                <param>HTML</param>
+              </outputFormats>
+              <!-- A class that is not begun has nothing to change. The kit says so below. -->
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <verbosity>SILENT</verbosity>
+              <threads>2</threads>
+              <jvmArgs>
+                <value>-Djqwik.shrinking.default=OFF</value>
+                <value>-Djqwik.database=</value>
+              </jvmArgs>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <!-- In the same phase as PIT, and after it: grading/kit survivors. -->
+              <execution>
+                <id>survivors</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-jar</argument>
+                    <argument>${project.basedir}/../grading/jars/kit.jar</argument>
+                    <argument>survivors</argument>
+                  </arguments>
+                  <!-- With 2, the kit has said that there are no tests. A failure would bury that under a stack trace. -->
+                  <successCodes>
+                    <successCode>0</successCode>
+                    <successCode>2</successCode>
+                  </successCodes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -32,4 +32,15 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- PIT is about your own tests: the tasks need not pass yet. -->
+    <profile>
+      <id>mutation</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <jar.skipIfEmpty>true</jar.skipIfEmpty>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -85,7 +85,7 @@ public final class Subject {
 
     /**
      * The seed for one purpose. A member can compute the seed of its own random stream from the numbers that it draws,
-     * and print it. So this is a one-way function: no such number leads back to the seed of the grade, or to another
+     * and print it. So this cannot be reversed: no such number leads back to the seed of the grade, or to another
      * purpose's.
      *
      * @param purpose what it is for, different from all others

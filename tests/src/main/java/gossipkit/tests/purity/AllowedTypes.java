@@ -35,8 +35,9 @@ final class AllowedTypes {
     }
 
     /** In tests of such implementations. */
-    static AllowedTypes inTests(String vocabulary) {
-        return new AllowedTypes(Stream.of(vocabulary + ".*"), "allowed-types.txt", "allowed-in-tests.txt");
+    static AllowedTypes inTests(String vocabulary, String classUnderTest) {
+        return new AllowedTypes(
+                Stream.of(vocabulary + ".*", classUnderTest), "allowed-types.txt", "allowed-in-tests.txt");
     }
 
     /** @param name a binary name, without array brackets */

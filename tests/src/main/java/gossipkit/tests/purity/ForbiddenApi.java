@@ -40,9 +40,10 @@ public final class ForbiddenApi {
      * anything but what it does, and all that could make a test come out otherwise when it is run again.
      *
      * @param vocabulary the package of what the implementations speak of
+     * @param classUnderTest its full name
      */
-    public static ForbiddenApi forTests(String vocabulary) {
-        return new ForbiddenApi(AllowedTypes.inTests(vocabulary), DeniedMembers.IN_TESTS);
+    public static ForbiddenApi forTests(String vocabulary, String classUnderTest) {
+        return new ForbiddenApi(AllowedTypes.inTests(vocabulary, classUnderTest), DeniedMembers.IN_TESTS);
     }
 
     /**

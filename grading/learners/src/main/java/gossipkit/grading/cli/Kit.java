@@ -107,6 +107,7 @@ public final class Kit implements Runnable {
                 new QuizCommand(equipment),
                 new WatchCommand(equipment),
                 new ReplayCommand(equipment),
+                new SurvivorsCommand(equipment.kit()),
                 new NodeCommand(equipment),
                 new SimulateCommand(equipment),
                 new UpgradeCommand(equipment),

@@ -1,5 +1,6 @@
 package gossipkit.grading.junit;
 
+import gossipkit.grading.cli.Starters;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
@@ -19,7 +20,9 @@ import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.Paint;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.opentest4j.AssertionFailedError;
 
@@ -31,6 +34,12 @@ public final class ItemTests {
 
     private static final long SEED = 1;
     private static final int HINTS = 1;
+
+    /** Maven's {@code -Dtest}: whoever asks for a task by name gets its checks, also on the starter. */
+    private static final String CHOSEN_TESTS = "test";
+
+    /** A run in which nothing is begun must not pass, but one failure is enough to say so. */
+    private static final AtomicBoolean HAS_FAILED = new AtomicBoolean();
 
     private final Lab lab;
     private final Subject starter;
@@ -45,15 +54,30 @@ public final class ItemTests {
     }
 
     /**
-     * The tests of an item of a lab, for a method that is a {@link org.junit.jupiter.api.TestFactory}.
+     * The tests of an item of a lab, for a method that is a {@link org.junit.jupiter.api.TestFactory}. For a lab
+     * that the learner has not begun, there is only one, which says so.
      *
      * @throws AssertionFailedError if the learner's class cannot be graded
      */
     public static Stream<DynamicTest> of(String labId, String item) {
         Lab lab = Labs.of(labId);
         Subjects subjects = new Subjects();
+        Starters starters = new Starters(subjects.kit());
+        if (System.getProperty(CHOSEN_TESTS) == null && !starters.isBegun(lab)) {
+            boolean noneIsBegun = Labs.all().stream().noneMatch(starters::isBegun);
+            return Stream.of(notBegun(lab, noneIsBegun && !HAS_FAILED.getAndSet(true)));
+        }
         return new ItemTests(subjects.starter(lab), subjects, CheckCatalogue.of(lab))
                 .tests(lab.item(item).orElseThrow());
+    }
+
+    static DynamicTest notBegun(Lab lab, boolean fails) {
+        return DynamicTest.dynamicTest("not begun", () -> {
+            if (fails) {
+                throw failure("you have not begun any lab: README.md says how to start");
+            }
+            Assumptions.abort("you have not begun the lab " + lab + ": see exercise/" + lab + "/README.md");
+        });
     }
 
     Stream<DynamicTest> tests(Item item) {

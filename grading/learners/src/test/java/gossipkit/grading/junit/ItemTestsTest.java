@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.AssertionFailedError;
+import org.opentest4j.TestAbortedException;
 
 class ItemTestsTest {
 
@@ -86,6 +87,16 @@ class ItemTestsTest {
         assertThatThrownBy(() -> tests.tests(Swim.item("leave")))
                 .isInstanceOf(AssertionFailedError.class)
                 .hasMessage("not graded: it does not compile:\n  GossipProtocol.java:3: ';' expected");
+    }
+
+    @Test
+    void aLabThatIsNotBegunIsSkippedOrFailsInOneLine() {
+        assertThatThrownBy(ItemTests.notBegun(Swim.LAB, false).getExecutable()::execute)
+                .isInstanceOf(TestAbortedException.class)
+                .hasMessage("you have not begun the lab swim: see exercise/swim/README.md");
+        assertThatThrownBy(ItemTests.notBegun(Swim.LAB, true).getExecutable()::execute)
+                .isInstanceOf(AssertionFailedError.class)
+                .hasMessage("you have not begun any lab: README.md says how to start");
     }
 
     /** What each test fails with; nothing if it passes. */

@@ -14,6 +14,8 @@ import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -121,6 +123,44 @@ class CardTest {
     }
 
     @Test
+    void eachLabHasACardThatTellsItsLabAndNamesOnlyFilesThatAreThere() {
+        for (Lab lab : Labs.all()) {
+            JsonNode card = Card.of(KIT, lab, new KnownMutants(KIT).list());
+
+            assertThat(Card.labOf(card)).isEqualTo(lab);
+            assertThat(card.at("/deploy/validation/items"))
+                    .hasSameSizeAs(lab.exercise().items());
+            card.at("/deploy/files")
+                    .fieldNames()
+                    .forEachRemaining(
+                            file -> assertThat(KIT.root().resolve(file)).exists());
+        }
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void aCardOfAnEarlierVersionIsTrueWithoutTheMutantsAndVariantsThatCameLater() throws IOException {
+        Lab lab = Labs.of("versions");
+        ObjectNode card = Card.of(
+                KIT, lab, KnownMutants.of(lab, new KnownMutants(KIT).list()).subList(0, 1));
+        card.withObject("deploy").put("kit_version", "1.0.0");
+        ((ArrayNode) card.at("/deploy/validation/expected_pass"))
+                .removeIf(one -> one.get("subject").asText().startsWith("mutants/"));
+        Path file = Files.writeString(folder.resolve("card.json"), card.toString());
+
+        assertThat(kit("verify", "--pack", file.toString())).as(out + " " + err).isZero();
+        assertThat(out.toString()).contains(": 1 mutants", "passes: 1 subjects");
+    }
+
+    @Test
+    void aCardThatNamesNoLabIsAboutSwim() {
+        ObjectNode card = Card.of(KIT, Swim.LAB, MUTANTS);
+        card.withObject("deploy").remove("lab");
+
+        assertThat(Card.labOf(card)).isEqualTo(Swim.LAB);
+    }
+
+    @Test
     void nothingInItIsLeftToBeFilledIn() throws IOException {
         JsonNode card = card();
 
@@ -165,7 +205,7 @@ class CardTest {
     }
 
     private void assertBroken(String where, Consumer<ObjectNode> change) throws IOException {
-        ObjectNode card = Card.of(KIT, MUTANTS);
+        ObjectNode card = Card.of(KIT, Swim.LAB, MUTANTS);
         change.accept((ObjectNode) card.at("/deploy/validation"));
         Path file = Files.writeString(folder.resolve("card.json"), card.toString());
         out.getBuffer().setLength(0);
@@ -209,7 +249,7 @@ class CardTest {
 
         boolean kept = new CardVerification(
                         KIT, mutants, new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly()))
-                .run(Card.of(KIT, mutants), findings::add, Progress.NONE);
+                .run(Card.of(KIT, Swim.LAB, mutants), findings::add, Progress.NONE);
 
         assertThat(kept).isFalse();
         assertThat(findings)

@@ -100,12 +100,29 @@ class HandoutTest {
         Path jars = handOut("a").resolve("grading/jars/gossipkit");
 
         try (Stream<Path> files = Files.walk(jars)) {
-            Path checks = files.filter(file -> file.getFileName().toString().matches("gossipkit-tests-.*\\.jar"))
+            Path checks = files.filter(
+                            file -> file.getFileName().toString().matches("gossipkit-tests-.*(?<!-sources)\\.jar"))
                     .findFirst()
                     .orElseThrow();
             try (JarFile jar = new JarFile(checks.toFile())) {
                 assertThat(jar.stream().map(JarEntry::getName).filter(name -> name.endsWith("lab.yaml")))
                         .containsExactly("gossipkit/tests/swim/lab.yaml");
+            }
+        }
+    }
+
+    @Test
+    void theSourcesOfItsChecksLieBesideTheirClasses() throws IOException {
+        try (Stream<Path> files = Files.walk(handOut("a").resolve("grading/jars/gossipkit/gossipkit-tests"))) {
+            Path sources = files.filter(file -> file.toString().endsWith("-sources.jar"))
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(Path.of(sources.toString().replace("-sources.jar", ".jar")))
+                    .exists();
+            try (JarFile jar = new JarFile(sources.toFile())) {
+                assertThat(jar.stream().map(JarEntry::getName))
+                        .contains("gossipkit/tests/Check.java", "gossipkit/tests/swim/LeaveChecks.java")
+                        .noneMatch(name -> name.contains("/hidden/") || name.contains("/seal/"));
             }
         }
     }

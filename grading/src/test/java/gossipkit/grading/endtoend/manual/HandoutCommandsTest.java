@@ -89,6 +89,8 @@ class HandoutCommandsTest {
         for (Path page : Pages.of(root)) {
             Pages.commands(page).forEach(words -> commands.putIfAbsent(typed(words), root.relativize(page)));
         }
+        // It needs the results of PIT, which only Maven can run.
+        commands.remove(List.of("survivors"));
         return commands;
     }
 

@@ -65,7 +65,7 @@ final class CompilerProcess implements AutoCloseable {
     CompiledTests compileTests(SubjectSources sources) throws Ungradable {
         CompiledTests compiled =
                 exchange(CompilerHost.TESTS, sources, answer -> new CompiledTests(sources.name(), classes(answer)));
-        OwnTestsCompiler.requireAllowed(compiled);
+        OwnTestsCompiler.requireAllowed(compiled, sources.lab());
         return compiled;
     }
 

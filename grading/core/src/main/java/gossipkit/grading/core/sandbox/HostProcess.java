@@ -7,7 +7,6 @@ import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.client.Pipe;
 import gossipkit.grading.remote.client.SubjectThrew;
-import gossipkit.grading.remote.disguise.GossipProtocol;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Limits;
@@ -16,6 +15,8 @@ import gossipkit.grading.remote.host.Observations;
 import gossipkit.grading.remote.host.Protocol;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /** A process with the submission in it. */
@@ -24,7 +25,8 @@ final class HostProcess implements Pipe, AutoCloseable {
     private static final String LOADING = "loading the classes";
 
     private CompiledSubject subject;
-    private final Part part;
+    private Part part;
+    private final long startedNanos = System.nanoTime();
     private final Budget budget;
     private final ChildProcess child;
     private final Encoder request = new Encoder(Protocol.FRAME_BYTES_MAX);
@@ -41,6 +43,11 @@ final class HostProcess implements Pipe, AutoCloseable {
      * @throws gossipkit.grading.core.base.GraderFault if it cannot be started
      */
     HostProcess(Hosts hosts, CompiledSubject subject, Part part, Budget budget) {
+        this(hosts, subject, part, budget, OptionalLong.empty());
+    }
+
+    /** @param secret what a disguised host needs; empty for any other */
+    HostProcess(Hosts hosts, CompiledSubject subject, Part part, Budget budget, OptionalLong secret) {
         this.part = part;
         this.subject = subject;
         this.budget = budget;
@@ -48,7 +55,7 @@ final class HostProcess implements Pipe, AutoCloseable {
         child.awaitHello("the host of submissions");
         child.employ(budget.computingLeft());
         try {
-            load();
+            load(secret);
         } catch (IOException broken) {
             // Another JVM took these classes: whatever is wrong with them, the first call will tell.
             lost(LOADING, null);
@@ -56,26 +63,28 @@ final class HostProcess implements Pipe, AutoCloseable {
     }
 
     /**
-     * Gives it another submission in place of the one before, whose members are forgotten.
+     * Gives a disguised host another implementation in place of the one before, whose members are forgotten.
      *
      * @throws HostGone if it does not take it
      */
-    void loadInstead(CompiledSubject other) {
+    void loadInstead(CompiledSubject other, long secret) {
         subject = other;
+        part = other.lab().exercise();
         try {
-            load();
+            load(OptionalLong.of(secret));
         } catch (IOException broken) {
             throw lost(LOADING, null);
         }
     }
 
-    private void load() throws IOException {
+    private void load(OptionalLong secret) throws IOException {
         request.clear();
         request.u8(Protocol.LOAD);
         part.contract().write(request);
         request.text(subject.className(part));
-        // The kit's own disguise keeps its secret in a static field. No submission can lie in that package.
-        request.bool(!subject.packageName().equals(GossipProtocol.class.getPackageName()));
+        // Members that a test makes share their static fields, as they do on the learner's machine.
+        request.bool(secret.isEmpty());
+        secret.ifPresent(request::i64);
         subject.classes().forEach((name, bytes) -> {
             request.text(name);
             request.blob(bytes);
@@ -117,6 +126,11 @@ final class HostProcess implements Pipe, AutoCloseable {
     void abandon() {
         gone = new HostGone(Reason.CRASHED, "the run was stopped");
         close();
+    }
+
+    /** How long ago it was taken. */
+    Duration age() {
+        return Duration.ofNanos(System.nanoTime() - startedNanos);
     }
 
     boolean isGone() {

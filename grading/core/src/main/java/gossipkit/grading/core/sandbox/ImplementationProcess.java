@@ -3,20 +3,13 @@ package gossipkit.grading.core.sandbox;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.remote.client.Place;
-import gossipkit.grading.remote.client.Recording;
-import gossipkit.grading.remote.client.RemoteObject;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Protocol;
-import gossipkit.net.Address;
-import gossipkit.swim.GossipConfig;
-import gossipkit.swim.MemberId;
-import java.time.Instant;
-import java.time.InstantSource;
+import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Queue;
-import java.util.random.RandomGenerator;
 
 /**
  * A process with an implementation in it that tests run against. Their calls are passed on as they are. Implementations
@@ -24,16 +17,8 @@ import java.util.random.RandomGenerator;
  */
 final class ImplementationProcess implements AutoCloseable {
 
-    private static final Object[] NOBODY = {
-        new MemberId("nobody"),
-        new Address("nowhere", 1),
-        GossipConfig.defaults(),
-        null,
-        InstantSource.fixed(Instant.EPOCH)
-    };
-
-    /** Then a process is replaced: there is a limit to what all of its calls may compute. */
-    private static final long CALLS_MAX = 100_000;
+    /** Then a process is not used again: there is a limit to what all of its calls may compute. */
+    private static final Duration AGE_MAX = Duration.ofSeconds(10);
 
     private final Queue<HostProcess> spare;
     private final HostProcess host;
@@ -41,24 +26,21 @@ final class ImplementationProcess implements AutoCloseable {
     /**
      * Starts it, or takes a spare one.
      *
-     * @param command starts a host
+     * @param command starts a disguised host
      * @param spare those that others have done with
-     * @param implementation in disguise
-     * @param secret rules its random streams; its first member is made to tell it that
+     * @param secret rules its random streams
      */
     ImplementationProcess(List<String> command, Queue<HostProcess> spare, CompiledSubject implementation, long secret) {
         this.spare = spare;
-        Part part = implementation.lab().exercise();
         HostProcess used = spare.poll();
         if (used == null) {
-            host = new HostProcess(Hosts.startedBy(command), implementation, part, new Budget());
+            Part part = implementation.lab().exercise();
+            host = new HostProcess(
+                    Hosts.startedBy(command), implementation, part, new Budget(), OptionalLong.of(secret));
         } else {
             host = used;
-            host.loadInstead(implementation);
+            host.loadInstead(implementation, secret);
         }
-        Object[] arguments = NOBODY.clone();
-        arguments[3] = (RandomGenerator) () -> secret;
-        new RemoteObject(new Place(host, 0, Recording.NONE), part.contract(), part.constructorCall(), arguments);
     }
 
     /**
@@ -84,7 +66,7 @@ final class ImplementationProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        if (host.isGone() || host.exchanges() > CALLS_MAX) {
+        if (host.isGone() || host.age().compareTo(AGE_MAX) > 0) {
             host.close();
         } else {
             spare.add(host);

@@ -90,13 +90,13 @@ public final class IsolatedTests implements AutoCloseable {
     /**
      * Runs tests on one implementation.
      *
-     * @param implementation the one thing that tests can call; what they are not to see of it must be hidden already
+     * @param implementation the one thing that tests can call; they see it in disguise
      * @param names which tests
      * @return for each secret of the round, a result for each name
      */
     public List<SortedMap<String, TestResult>> run(
             CompiledTests tests, CompiledSubject implementation, Collection<String> names, TestRound round) {
-        List<String> host = Jvm.host(box, jars().resolve(TestHostJars.KIT));
+        List<String> host = Jvm.disguisedHost(box, jars().resolve(TestHostJars.KIT));
         List<String> testHost = new ArrayList<>(Jvm.testHost(box, jars()));
         if (round.otherOrder()) {
             testHost.add(TestHost.OTHER_ORDER);

@@ -120,9 +120,9 @@ public record KitFolder(Path root) {
         return root.resolve(isInstalled() ? "grading/learners/libraries" : "grading/learners/target/libraries");
     }
 
-    /** Where learners keep their own tests. */
-    public Path ownTests() {
-        return root.resolve("exercise/src/test/java/gossipkit/exercise/swim");
+    /** Where learners keep their own tests of that lab. */
+    public Path ownTests(Lab lab) {
+        return root.resolve("exercise/src/test/java/gossipkit/exercise/" + lab);
     }
 
     /** Right implementations unlike the reference, a folder each; a learners' kit has none. */
@@ -148,6 +148,16 @@ public record KitFolder(Path root) {
     /** The bugs of a hunt; a learners' kit has no such file. */
     public Path bugs(Lab lab) {
         return root.resolve("mutants/hunt/" + lab + ".yaml");
+    }
+
+    /** The test that learners of a hunt begin with, if that lab has its own. */
+    public Path huntTest(Lab lab) {
+        return root.resolve("mutants/hunt/" + lab + "/HuntTest.java");
+    }
+
+    /** What the exercise card says of that lab beyond its {@code lab.yaml}, if anything. */
+    public Path cardFacts(Lab lab) {
+        return root.resolve("grading/cards/" + lab + ".json");
     }
 
     /** Where mutants are written. */

@@ -3,7 +3,6 @@ package gossipkit.grading.core.submission;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -57,9 +56,9 @@ public final class KnownMutants {
         return mutants.stream().filter(mutant -> !mutant.bonus()).toList();
     }
 
-    /** Those of them that learners' own tests are to notice: these tests are about {@code GossipProtocol}. */
-    public static List<KnownMutant> forOwnTests(List<KnownMutant> mutants) {
-        return ofBase(of(Labs.flagship(), mutants));
+    /** Those of them that learners' own tests are to notice: these tests are not about the bonus. */
+    public static List<KnownMutant> forOwnTests(Lab lab, List<KnownMutant> mutants) {
+        return ofBase(of(lab, mutants));
     }
 
     /** @throws UsageError if there is no mutant with that id */

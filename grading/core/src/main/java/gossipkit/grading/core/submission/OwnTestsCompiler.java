@@ -2,10 +2,9 @@ package gossipkit.grading.core.submission;
 
 import com.sun.source.tree.CompilationUnitTree;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.net.Address;
-import gossipkit.sim.Simulation;
-import gossipkit.swim.MembershipProtocol;
+import gossipkit.sim.Cluster;
 import gossipkit.tests.purity.ForbiddenApi;
 import gossipkit.tests.purity.Violation;
 import java.io.IOException;
@@ -18,26 +17,25 @@ import javax.tools.ToolProvider;
 
 /**
  * Compiles tests against the JDK, the libraries that tests are written with, the vocabulary, the simulator, and a
- * GossipProtocol of which nothing but its constructor and interface can be seen. Which one they will meet is decided
+ * class of their lab of which nothing but its constructor and interface can be seen. Which one they will meet is decided
  * later.
  */
 public final class OwnTestsCompiler {
 
-    /** The class under test, whatever implementation it is of. */
-    public static final String UNDER_TEST = "gossipkit.exercise.swim.GossipProtocol";
-
     private static final String PACKAGES = "gossipkit.exercise";
 
-    private static final List<String> OF_KIT = List.of(
-            MembershipProtocol.class.getPackageName(),
-            Address.class.getPackageName(),
-            Simulation.class.getPackageName());
+    /** What tests of any lab may use of the kit, beside the lab's vocabulary. */
+    private static final List<String> SHARED = List.of(Address.class.getPackageName(), Cluster.class.getPackageName());
 
-    private static final String PROTOCOL_FILE = "GossipProtocol.java";
     private static final int VIOLATIONS_SHOWN = 10;
 
     private final Javac javac = new Javac(
             ToolProvider.getSystemJavaCompiler(), "the JDK, JUnit 5, jqwik, AssertJ and the kit's types", "-g");
+
+    /** The full name of the class under test, whatever implementation it is of. */
+    public static String classUnderTest(Lab lab) {
+        return SubjectPackage.ofLearners(lab) + "." + lab.exercise().className();
+    }
 
     /**
      * The tests' class files.
@@ -47,26 +45,27 @@ public final class OwnTestsCompiler {
      */
     public CompiledTests compile(SubjectSources sources) throws Ungradable {
         CompiledTests tests = compileAnything(sources);
-        requireAllowed(tests);
+        requireAllowed(tests, sources.lab());
         return tests;
     }
 
     /** As {@link #compile}, but for what is forbidden. */
     CompiledTests compileAnything(SubjectSources sources) throws Ungradable {
+        Lab lab = sources.lab();
         requireNoProtocol(sources);
         TreeMap<String, String> files = new TreeMap<>(sources.files());
-        files.put(PROTOCOL_FILE, StandIn.source(sources.lab()));
+        files.put(lab.exercise().file(), StandIn.source(lab));
         SortedMap<String, byte[]> classes = new TreeMap<>(javac.compile(
-                new SubjectSources(sources.name(), sources.lab(), files),
-                OwnTestsCompiler::world,
-                units -> requirePackage(sources.name(), units)));
-        classes.remove(UNDER_TEST);
+                new SubjectSources(sources.name(), lab, files),
+                libraries -> world(libraries, lab),
+                units -> requirePackage(sources, units)));
+        classes.remove(classUnderTest(lab));
         return new CompiledTests(sources.name(), classes);
     }
 
     private static void requireNoProtocol(SubjectSources sources) throws Ungradable {
         for (String path : sources.files().keySet()) {
-            if (path.equals(PROTOCOL_FILE) || path.endsWith("/" + PROTOCOL_FILE)) {
+            if (("/" + path).endsWith("/" + sources.lab().exercise().file())) {
                 throw new Ungradable(
                         Verdict.NOT_FOUND,
                         sources.name(),
@@ -76,23 +75,25 @@ public final class OwnTestsCompiler {
     }
 
     /** No name of theirs can then be that of a library's class: what was compiled is what will be run. */
-    private static void requirePackage(String name, Iterable<? extends CompilationUnitTree> units) throws Ungradable {
+    private static void requirePackage(SubjectSources sources, Iterable<? extends CompilationUnitTree> units)
+            throws Ungradable {
         for (CompilationUnitTree unit : units) {
             String found = String.valueOf(unit.getPackageName());
             if (!found.equals(PACKAGES) && !found.startsWith(PACKAGES + ".")) {
                 String path = unit.getSourceFile().getName().substring(1);
                 throw new Ungradable(
                         Verdict.NOT_FOUND,
-                        name,
-                        path + " is not in the package gossipkit.exercise.swim, nor in another below " + PACKAGES);
+                        sources.name(),
+                        path + " is not in the package " + SubjectPackage.ofLearners(sources.lab())
+                                + ", nor in another below " + PACKAGES);
             }
         }
     }
 
     /** @throws Ungradable if the tests use what tests may not */
-    public static void requireAllowed(CompiledTests tests) throws Ungradable {
+    public static void requireAllowed(CompiledTests tests, Lab lab) throws Ungradable {
         List<Violation> violations =
-                ForbiddenApi.forTests(Labs.flagship().vocabulary()).violations(tests.classes());
+                ForbiddenApi.forTests(lab.vocabulary(), classUnderTest(lab)).violations(tests.classes());
         if (!violations.isEmpty()) {
             int more = violations.size() - VIOLATIONS_SHOWN;
             throw new Ungradable(
@@ -107,11 +108,13 @@ public final class OwnTestsCompiler {
         }
     }
 
-    private static MemoryFiles world(StandardJavaFileManager files) throws IOException {
-        return new MemoryFiles(files, TestLibraries.toCompileWith(), OwnTestsCompiler::isVisible);
+    private static MemoryFiles world(StandardJavaFileManager files, Lab lab) throws IOException {
+        return new MemoryFiles(files, TestLibraries.toCompileWith(), name -> isVisible(name, lab));
     }
 
-    private static boolean isVisible(String packageName) {
-        return !packageName.startsWith("gossipkit") || OF_KIT.contains(packageName);
+    private static boolean isVisible(String packageName, Lab lab) {
+        return !packageName.startsWith("gossipkit")
+                || packageName.equals(lab.vocabulary())
+                || SHARED.contains(packageName);
     }
 }

@@ -63,11 +63,28 @@ public record Submission(String name, Optional<String> learnerId, String folder,
                 all -> all.find(List.of(WantedClass.of(lab, lab.exercise()).withStarter(given))));
     }
 
+    /**
+     * Its author's own tests of that lab.
+     *
+     * @throws Ungradable if there are none that could be graded
+     */
+    public SubjectSources readTests(Lab lab) throws Ungradable {
+        return open((tree, limit) -> new TestSearch(name, tree, limit).find(lab));
+    }
+
+    private interface Reader {
+        SubjectSources read(SourceTree tree, UnpackLimit limit) throws IOException, Ungradable;
+    }
+
     private interface Query {
         SubjectSources ask(SourceSearch search) throws IOException, Ungradable;
     }
 
     private SubjectSources search(Query query) throws Ungradable {
+        return open((tree, limit) -> query.ask(new SourceSearch(name, tree, limit)));
+    }
+
+    private SubjectSources open(Reader reader) throws Ungradable {
         try {
             for (Path upload : uploads.values()) {
                 requireOrdinary(upload);
@@ -76,7 +93,7 @@ public record Submission(String name, Optional<String> learnerId, String folder,
             SourceTree tree = uploads.size() == 1
                     ? SubjectFinder.tree(uploads.firstKey(), path(), limit)
                     : new FileTree(name, uploads);
-            return query.ask(new SourceSearch(name, tree, limit));
+            return reader.read(tree, limit);
         } catch (UsageError e) {
             throw new Ungradable(Verdict.NOT_FOUND, name, e.getMessage());
         } catch (IOException | RuntimeException e) {

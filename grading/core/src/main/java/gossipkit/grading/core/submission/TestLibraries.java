@@ -1,7 +1,7 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.CodeSources;
-import gossipkit.swim.MembershipProtocol;
+import gossipkit.net.Address;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,7 +37,7 @@ public final class TestLibraries {
 
     /** The jars and folders that tests are compiled against; in one of them is more of the kit than they may use. */
     static List<Path> toCompileWith() {
-        return Stream.concat(Stream.of(MembershipProtocol.class), TO_WRITE_WITH.stream())
+        return Stream.concat(Stream.of(Address.class), TO_WRITE_WITH.stream())
                 .map(CodeSources::of)
                 .distinct()
                 .toList();

@@ -3,11 +3,14 @@ package gossipkit.grading.core.submission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -24,7 +27,7 @@ class OwnTestsTest {
         write("more/BTest.java");
         write("target/CTest.java");
         Files.writeString(folder.resolve("notes.txt"), "");
-        SubjectSources sources = OwnTests.find(folder.toString());
+        SubjectSources sources = find(folder.toString());
         assertThat(sources.name()).isEqualTo(folder.getFileName().toString());
         assertThat(sources.files()).containsOnlyKeys("ATest.java", "more/BTest.java");
     }
@@ -33,7 +36,7 @@ class OwnTestsTest {
     void aFileIsTakenAlone() throws Exception {
         write("ATest.java");
         write("BTest.java");
-        SubjectSources sources = OwnTests.find(folder.resolve("BTest.java").toString());
+        SubjectSources sources = find(folder.resolve("BTest.java").toString());
         assertThat(sources.files()).containsOnlyKeys("BTest.java");
     }
 
@@ -45,20 +48,57 @@ class OwnTestsTest {
             zip.putNextEntry(new ZipEntry("own/ATest.java"));
             zip.write("class ATest {}".getBytes());
         }
-        assertThat(OwnTests.find(file.toString()).files()).containsEntry("own/ATest.java", "class ATest {}");
+        assertThat(find(file.toString()).files()).containsEntry("own/ATest.java", "class ATest {}");
     }
 
     @Test
     void whatHoldsNoTestsIsSaid() {
-        assertThatThrownBy(() -> OwnTests.find("nowhere"))
+        assertThatThrownBy(() -> find("nowhere"))
                 .isInstanceOf(UsageError.class)
                 .hasMessageContaining("no file or folder \"nowhere\"");
-        assertThatThrownBy(() -> OwnTests.find("pom.xml"))
+        assertThatThrownBy(() -> find("pom.xml"))
                 .isInstanceOf(UsageError.class)
                 .hasMessageContaining("neither a folder, nor a zip or .tar.gz, nor a .java file");
-        assertThatThrownBy(() -> OwnTests.find(folder.toString()))
+        assertThatThrownBy(() -> find(folder.toString()))
                 .isInstanceOf(Ungradable.class)
                 .hasMessageStartingWith("no Java file in ");
+    }
+
+    @Test
+    void ofAWholeKitOnlyTheTestsOfTheLabAndTheirHelpersAreTaken() throws Exception {
+        String tests = "exercise/src/test/java/gossipkit/exercise/";
+        write(tests + "sets/MergeTest.java", "sets", "import org.junit.jupiter.api.Test; class MergeTest { Two two; }");
+        write(tests + "sets/MergeTest copy.java", "sets", "import org.junit.jupiter.api.Test; class MergeTest {}");
+        write(tests + "sets/Two.java", "sets", "class Two {}");
+        write(tests + "sets/Notes.java", "sets", "class Notes { does not compile }");
+        write(tests + "seal/GateTest.java", "seal", "import org.junit.jupiter.api.Test; class GateTest {}");
+        write("exercise/src/main/java/gossipkit/exercise/sets/Dots.java", "sets", "class Dots {}");
+        write("ReplicatedSet.java", "sets", "public class ReplicatedSet {}");
+
+        assertThat(OwnTests.find(folder.toString(), Optional.of(Labs.of("sets")))
+                        .files())
+                .containsOnlyKeys(tests + "sets/MergeTest.java", tests + "sets/Two.java");
+        assertThatThrownBy(() -> find(folder.toString())).hasMessageEndingWith("choose one with --lab");
+        assertThatThrownBy(() -> OwnTests.find(folder.toString(), Optional.of(Labs.of("repair"))))
+                .hasMessageEndingWith("they belong to the package gossipkit.exercise.repair");
+    }
+
+    @Test
+    void thePackageTellsTheLabAndARenamedFileGetsTheNameOfItsClass() throws Exception {
+        write("GateTest-1.java", "seal", "public class GateTest {}");
+
+        SubjectSources sources = find(folder.toString());
+
+        assertThat(sources.lab().id()).isEqualTo("seal");
+        assertThat(sources.files()).containsOnlyKeys("GateTest.java");
+    }
+
+    private static SubjectSources find(String path) throws Ungradable {
+        return OwnTests.find(path, Optional.empty());
+    }
+
+    private void write(String path, String lab, String text) {
+        OutputFolder.writeFile(folder.resolve(path), "package gossipkit.exercise." + lab + "; " + text);
     }
 
     private void write(String path) throws IOException {

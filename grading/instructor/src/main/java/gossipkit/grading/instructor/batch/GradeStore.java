@@ -1,12 +1,7 @@
 package gossipkit.grading.instructor.batch;
 
-import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
-import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,42 +11,17 @@ import java.util.stream.Collectors;
 /** The grades that a batch keeps for the next call, a file for each key. Only one batch at a time can have it open. */
 final class GradeStore implements AutoCloseable {
 
-    private final Path out;
     private final KeptFolder kept;
-    private final FileChannel lockFile;
+    private final BatchLock lock;
 
     /**
      * @param notices told why kept grades cannot be used
      * @throws UsageError if the folder for results cannot be written to, or another batch is writing to it
      */
     GradeStore(BatchOrder order, Consumer<String> notices) {
-        this.out = order.out();
         Path folder = order.seed().hidden() ? order.privateOut().resolve(BatchOrder.KEPT) : order.kept();
         this.kept = new KeptFolder(folder, notices);
-        this.lockFile = lock(out);
-    }
-
-    /** The system forgets the lock when this process ends, however it does. */
-    private static FileChannel lock(Path out) {
-        try {
-            FileChannel file =
-                    FileChannel.open(out.resolve("batch.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (isLocked(file)) {
-                return file;
-            }
-            file.close();
-        } catch (IOException e) {
-            throw OutputFolder.unwritable(out, e);
-        }
-        throw new UsageError("another batch is writing to " + out + ": wait for it, or choose another folder");
-    }
-
-    private static boolean isLocked(FileChannel file) throws IOException {
-        try {
-            return file.tryLock() != null;
-        } catch (OverlappingFileLockException inThisProcess) {
-            return false;
-        }
+        this.lock = new BatchLock(order.out());
     }
 
     /** The grade that an earlier call has kept for that job, if it is there and intact. */
@@ -84,10 +54,6 @@ final class GradeStore implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            lockFile.close();
-        } catch (IOException e) {
-            throw OutputFolder.unwritable(out, e);
-        }
+        lock.close();
     }
 }

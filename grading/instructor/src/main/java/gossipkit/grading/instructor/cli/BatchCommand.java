@@ -55,6 +55,7 @@ import picocli.CommandLine.Spec;
 final class BatchCommand implements Callable<Integer> {
 
     private static final String OUT_SUFFIX = "-grades";
+    private static final String TESTS_OUT_SUFFIX = "-test-grades";
 
     private final Equipment equipment;
 
@@ -69,6 +70,12 @@ final class BatchCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "Folder for grades.csv, the class report and all reports (default: DIR" + OUT_SUFFIX + ").")
     private Path out;
+
+    @Option(
+            names = "--tests",
+            description = "Grade the learners' own tests instead of their classes, as kit grade-tests does."
+                    + " The results go to DIR" + TESTS_OUT_SUFFIX + ".")
+    private boolean tests;
 
     @Mixin
     private Options.WhichLab lab;
@@ -111,6 +118,10 @@ final class BatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        BatchOfTests.requireOwnFolder(out(), tests);
+        if (tests) {
+            return new BatchOfTests(spec.commandLine(), equipment.kit(), order()).run(course, isolation);
+        }
         Optional<QueueAddress> address = workers.queue();
         if (address.isPresent() && (workers.isCountGiven() || isolation.insideGrader())) {
             throw new UsageError("with --queue, kit worker does the grading: give --jobs to kit worker, and"
@@ -216,7 +227,9 @@ final class BatchCommand implements Callable<Integer> {
         if (last == null) {
             throw new UsageError("there is no folder beside " + folder + ": name a folder for the results with --out");
         }
-        return folder.resolve("..").resolve(last + OUT_SUFFIX).normalize();
+        return folder.resolve("..")
+                .resolve(last + (tests ? TESTS_OUT_SUFFIX : OUT_SUFFIX))
+                .normalize();
     }
 
     private void notice(String text) {

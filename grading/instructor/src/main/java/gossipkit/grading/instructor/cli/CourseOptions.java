@@ -45,12 +45,17 @@ final class CourseOptions {
      */
     Course course(KitFolder kit, BatchOrder order, Collection<String> checks, Consumer<String> warnings) {
         Lab lab = order.lab();
-        GradebookOptions.Opened opened = gradebook.open(lab, lab.id(), order.folder(), order.out(), warnings);
+        GradebookOptions.Opened opened = open(order, lab.id(), warnings);
         Comments said =
                 comments == null ? Comments.NONE : Comments.of(Table.read(comments, Comments.LAYOUT, warnings), checks);
         List<SubjectSources> known = new ArrayList<>(Samples.right(lab, kit));
         earlier.forEach(folder -> addEarlier(folder, order, known, warnings));
         return new Course(opened.submissions(), opened.gradebook(), said, known);
+    }
+
+    /** @param assignment the column for the marks, unless the user names another one */
+    GradebookOptions.Opened open(BatchOrder order, String assignment, Consumer<String> warnings) {
+        return gradebook.open(order.lab(), assignment, order.folder(), order.out(), warnings);
     }
 
     private static void addEarlier(

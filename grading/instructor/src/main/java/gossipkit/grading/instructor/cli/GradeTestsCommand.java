@@ -3,18 +3,26 @@ package gossipkit.grading.instructor.cli;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.IsolationOption;
+import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Terminal;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.Feedback;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.OwnTests;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.exam.OwnTestsFiles;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
 import gossipkit.grading.instructor.exam.OwnTestsJson;
 import gossipkit.grading.instructor.exam.OwnTestsReport;
 import gossipkit.grading.instructor.exam.OwnTestsText;
-import gossipkit.grading.report.text.Paint;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -48,10 +56,14 @@ final class GradeTestsCommand implements Callable<Integer> {
             paramLabel = "PATH",
             arity = "0..1",
             description = {
-                "The folder, zip or .java file of the tests",
-                "(default: exercise/src/test/java/gossipkit/exercise/swim)."
+                "The folder, zip or .java file of the tests. Their package tells the lab.",
+                "The name of a lab means exercise/src/test/java/gossipkit/exercise/LAB (default: " + Labs.FLAGSHIP
+                        + ")."
             })
     private String path;
+
+    @Mixin
+    private Options.WhichLab lab;
 
     @Option(
             names = "--seed",
@@ -75,25 +87,32 @@ final class GradeTestsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        KitFolder kit = equipment.kit();
-        OwnTestsGrader grader = new OwnTestsGrader(kit);
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
-        OwnTestsReport report = report(grader, path == null ? kit.ownTests().toString() : path);
-        folder.ifPresent(files -> {
-            files.write("tests.json", OwnTestsJson.of(report));
-            files.write("tests.txt", OwnTestsText.of(report, Paint.PLAIN));
-            files.write("tests.md", OwnTestsText.markdown(report));
-        });
+        OwnTestsReport report = report();
+        folder.ifPresent(files -> OwnTestsFiles.write(report, Feedback.NONE, files));
         show(report);
         return ExitStatus.of(report.verdict(), report.score().compareTo(Points.ZERO) > 0)
                 .code();
     }
 
-    private OwnTestsReport report(OwnTestsGrader grader, String tests) {
+    private OwnTestsReport report() {
+        KitFolder kit = equipment.kit();
+        // A kit without mutants says so before it looks for tests.
+        equipment.mutants().get();
+        boolean namesLab = path != null && Labs.has(path) && !lab.isGiven() && Files.notExists(Path.of(path));
+        boolean atHome = path == null || namesLab;
+        Lab named = namesLab ? Labs.of(path) : lab.one();
         try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "runs");
                 IsolatedTests isolated = IsolatedTests.start()) {
-            unsafe.check(isolated.box(), path != null);
-            return grader.grade(tests, seed, isolated, progress);
+            unsafe.check(isolated.box(), !atHome);
+            try {
+                SubjectSources tests = OwnTests.find(
+                        atHome ? kit.ownTests(named).toString() : path,
+                        Optional.of(named).filter(any -> atHome || lab.isGiven()));
+                return new OwnTestsGrader(kit, tests.lab()).grade(tests, seed, isolated, progress);
+            } catch (Ungradable why) {
+                return OwnTestsReport.notGraded(named, why, seed, isolated.isolation());
+            }
         }
     }
 

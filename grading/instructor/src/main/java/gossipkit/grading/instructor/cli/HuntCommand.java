@@ -4,11 +4,13 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.HiddenSeedOption;
 import gossipkit.grading.cli.IsolationOption;
+import gossipkit.grading.cli.Options;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.Feedback;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
@@ -41,7 +43,7 @@ import picocli.CommandLine.Spec;
         name = "hunt",
         description = {
             "Give each learner a class with another bug, to find, show by a test, and mend.",
-            "With --mark, mark what they have handed in. The lab is " + Labs.FLAGSHIP + "."
+            "With --mark, mark what they have handed in. A new hunt without --lab is about " + Labs.FLAGSHIP + "."
         },
         exitCodeListHeading = "Exit status:%n",
         exitCodeList = {"0:done", "2:wrong usage", "4:the grader itself failed"})
@@ -62,6 +64,9 @@ final class HuntCommand implements Callable<Integer> {
     private Path submissions;
 
     @Mixin
+    private Options.WhichLab named;
+
+    @Mixin
     private GradebookOptions gradebook;
 
     @Mixin
@@ -80,12 +85,20 @@ final class HuntCommand implements Callable<Integer> {
         Seed seed = secret.seed()
                 .orElseThrow(() -> new UsageError(
                         "a hunt needs --hidden-seed FILE. Make one: (umask 077; grading/kit hidden-seed > seed.txt)"));
-        Hunt hunt = new Hunt(folder, Labs.flagship(), equipment.subjects().mutants());
+        Hunt hunt = new Hunt(folder, Optional.of(named.one()).filter(any -> named.isGiven()), equipment.kit());
         return (submissions == null ? deal(hunt, gradebook.roster(this::warn), seed) : mark(hunt, seed)).code();
     }
 
     private ExitStatus deal(Hunt hunt, Roster roster, Seed seed) {
-        List<Bug> bugs = Bug.all(equipment.kit(), Labs.flagship());
+        Lab lab = hunt.task().lab();
+        List<Bug> bugs = Bug.all(equipment.kit(), lab);
+        if (bugs.isEmpty()) {
+            throw new UsageError("the lab " + lab + " has no mutants, so there are no bugs to deal out");
+        }
+        if (Files.notExists(equipment.kit().bugs(lab))) {
+            warn("there is no " + equipment.kit().bugs(lab) + ", so the bugs are in the reference:"
+                    + " whoever has seen the reference finds them by comparing");
+        }
         int now = hunt.deal(roster, bugs, seed.value());
         say("learners: " + roster.learners().size() + ", new in this hunt: " + now + ", different bugs in the kit: "
                 + bugs.size());
@@ -98,7 +111,8 @@ final class HuntCommand implements Callable<Integer> {
         if (Files.notExists(hunt.key())) {
             throw new UsageError("there is no hunt in " + folder + ": run this command without --mark first");
         }
-        GradebookOptions.Opened opened = gradebook.open(Labs.flagship(), "hunt", submissions, folder, this::warn);
+        Lab lab = hunt.task().lab();
+        GradebookOptions.Opened opened = gradebook.open(lab, "hunt", submissions, folder, this::warn);
         Submissions handedIn = opened.submissions();
         Gradebook marks = opened.gradebook();
         say(handedIn.naming());
@@ -107,8 +121,9 @@ final class HuntCommand implements Callable<Integer> {
                 IsolatedTests tests = IsolatedTests.start()) {
             unsafe.check(tests.box(), true);
             HuntMarker marker = new HuntMarker(
-                    equipment.outcomes(Labs.flagship()),
-                    new OwnTestsGrader(equipment.kit()),
+                    hunt.task(),
+                    equipment.outcomes(lab),
+                    new OwnTestsGrader(equipment.kit(), lab),
                     subjects,
                     tests,
                     seed.value());

@@ -2,12 +2,14 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.Options;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.instructor.publish.Card;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -16,7 +18,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "pack",
         description = {
-            "Print the exercise card: JSON that describes the exercise to a learning platform.",
+            "Print the exercise card: JSON that describes one lab to a learning platform.",
             "kit verify --pack FILE checks that the card is true."
         },
         exitCodeListHeading = "Exit status:%n",
@@ -28,6 +30,9 @@ final class PackCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    @Mixin
+    private Options.WhichLab lab;
+
     @Option(names = "--out", paramLabel = "FILE", description = "Write it to that file instead.")
     private Path out;
 
@@ -37,7 +42,8 @@ final class PackCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        String card = JsonText.of(Card.of(equipment.kit(), equipment.mutants().get()));
+        String card = JsonText.of(
+                Card.of(equipment.kit(), lab.one(), equipment.mutants().get()));
         if (out == null) {
             spec.commandLine().getOut().print(card);
             spec.commandLine().getOut().flush();

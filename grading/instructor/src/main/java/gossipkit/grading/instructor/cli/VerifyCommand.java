@@ -8,7 +8,6 @@ import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Terminal;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.authoring.Finding;
@@ -102,8 +101,8 @@ final class VerifyCommand implements Callable<Integer> {
 
     private boolean verifyCard() {
         JsonNode document = Card.read(card);
-        CardVerification verification =
-                new CardVerification(equipment.kit(), equipment.mutants().get(), equipment.outcomes(Labs.flagship()));
+        CardVerification verification = new CardVerification(
+                equipment.kit(), equipment.mutants().get(), equipment.outcomes(Card.labOf(document)));
         try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "mutants")) {
             return verification.run(document, showAfter(progress), progress);
         }

@@ -9,13 +9,15 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
 /**
- * A right variant with one known mistake in it.
+ * A right class with one known mistake in it.
  *
  * @param mutant which mistake
  * @param source the text of the lab's class
@@ -23,11 +25,28 @@ import java.util.Random;
 public record Bug(KnownMutant mutant, String source) {
 
     /**
-     * All that a kit has for a lab.
+     * All that a kit has for a lab. Without a file of bugs, they are the mutants of the reference.
      *
      * @throws UsageError if one names no mutant, or does not fit the variant
      */
     public static List<Bug> all(KitFolder kit, Lab lab) {
+        return Files.exists(kit.bugs(lab)) ? inVariant(kit, lab) : inReference(kit, lab);
+    }
+
+    private static List<Bug> inReference(KitFolder kit, Lab lab) {
+        KnownMutants mutants = new KnownMutants(kit);
+        List<Bug> bugs = new ArrayList<>();
+        for (KnownMutant mutant : KnownMutants.forOwnTests(lab, mutants.list())) {
+            try {
+                bugs.add(new Bug(mutant, OneFile.of(mutants.sources(mutant).base())));
+            } catch (Ungradable why) {
+                throw why.asFault();
+            }
+        }
+        return bugs;
+    }
+
+    private static List<Bug> inVariant(KitFolder kit, Lab lab) {
         CardNode file = CardNode.read(kit.bugs(lab).toString(), TextFile.read(kit.bugs(lab)));
         String variant = TextFile.read(kit.variants(lab)
                         .resolve(file.get("variant").text())
@@ -37,9 +56,15 @@ public record Bug(KnownMutant mutant, String source) {
                         "A right implementation .*",
                         "This class has one bug. These choices are unusual, but the rules allow them:");
         KnownMutants mutants = new KnownMutants(kit);
-        return file.get("bugs").entries().entrySet().stream()
-                .map(bug -> new Bug(mutants.known(bug.getKey()), planted(bug.getValue(), variant)))
-                .toList();
+        List<Bug> bugs = new ArrayList<>();
+        file.get("bugs").entries().forEach((id, bug) -> {
+            KnownMutant mutant = mutants.known(id);
+            if (!mutant.lab().equals(lab)) {
+                throw bug.wrong("is a mutant of the lab " + mutant.lab());
+            }
+            bugs.add(new Bug(mutant, planted(bug, variant)));
+        });
+        return bugs;
     }
 
     private static String planted(CardNode bug, String variant) {
@@ -59,7 +84,9 @@ public record Bug(KnownMutant mutant, String source) {
                 .parse(source)
                 .getResult()
                 .orElseThrow()
-                .getType(0)
+                .getTypes()
+                .getLast()
+                .orElseThrow()
                 .getMethods()) {
             if (method.isPrivate()) {
                 int first = method.getComment()

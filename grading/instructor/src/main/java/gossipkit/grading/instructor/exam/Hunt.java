@@ -2,11 +2,12 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.batch.FolderNames;
@@ -27,13 +28,11 @@ import java.util.stream.Stream;
 /** The folder of a hunt: what each learner was given, and which bug is in it. */
 public final class Hunt {
 
-    /** The file in which learners show their bug. */
-    static final String TEST = "HuntTest.java";
-
     private static final String KEY = "bugs.csv";
 
     private final Path folder;
     private final Lab lab;
+    private final HuntTask task;
     private final SortedMap<String, Dealt> dealt = new TreeMap<>();
 
     private record Dealt(String folder, KnownMutant mutant) {}
@@ -41,15 +40,31 @@ public final class Hunt {
     /**
      * Opens one, or begins a new one.
      *
-     * @throws UsageError if its list of bugs is damaged
+     * @param named the lab of a new one; without it, the flagship. One that has begun knows its lab
+     * @throws UsageError if its list of bugs is damaged, or it is about another lab than the named one
      */
-    public Hunt(Path folder, Lab lab, KnownMutants mutants) {
+    public Hunt(Path folder, Optional<Lab> named, KitFolder kit) {
         this.folder = folder;
-        this.lab = lab;
+        KnownMutants mutants = new KnownMutants(kit);
         if (Files.exists(key())) {
             Table.cellsOf(key(), "learner", "folder", "bug")
                     .forEach(row -> dealt.put(row.get(0), new Dealt(row.get(1), mutants.known(row.get(2)))));
         }
+        lab = dealt.values().stream()
+                .map(one -> one.mutant().lab())
+                .findFirst()
+                .or(() -> named)
+                .orElseGet(Labs::flagship);
+        if (!named.orElse(lab).equals(lab)) {
+            throw new UsageError("the hunt in " + folder + " is about the lab " + lab + ": name a new folder for "
+                    + named.orElseThrow());
+        }
+        task = HuntTask.of(kit, lab);
+    }
+
+    /** What each learner is asked, and in which lab. */
+    public HuntTask task() {
+        return task;
     }
 
     /** The file that says who has which bug. */
@@ -97,8 +112,8 @@ public final class Hunt {
                 FolderNames.beside(dealt.values().stream().map(Dealt::folder).toList(), name);
         OutputFolder files = new OutputFolder(learners().resolve(own));
         files.write(lab.exercise().file(), bug.rearranged(draw(secret, name, "order")));
-        files.write(TEST, Resource.text(Hunt.class, TEST));
-        files.write("HUNT.md", Resource.text(Hunt.class, "HUNT.md"));
+        files.write(HuntTask.TEST, task.test());
+        files.write("HUNT.md", task.instructions());
         dealt.put(name, new Dealt(own, bug.mutant()));
     }
 

@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.FileSelection;
-import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
@@ -33,7 +32,12 @@ import java.util.TreeMap;
  * @param isolated where tests run
  */
 public record HuntMarker(
-        Grader grader, OwnTestsGrader tests, IsolatedSubjects subjects, IsolatedTests isolated, long seed) {
+        HuntTask task,
+        Grader grader,
+        OwnTestsGrader tests,
+        IsolatedSubjects subjects,
+        IsolatedTests isolated,
+        long seed) {
 
     private static final Points HALF = Points.of(50);
 
@@ -72,7 +76,7 @@ public record HuntMarker(
         try {
             // Tests can print what they are tried with: that must not lead back to a hidden seed.
             long ofTests = new Sha256().add(seed + " tests of a hunt").number();
-            SubjectSources own = submission.read(lab, Hunt.TEST, Resource.text(Hunt.class, Hunt.TEST));
+            SubjectSources own = submission.read(lab, HuntTask.TEST, task.test());
             List<OwnTest> all = tests.tryOn(own, given, bug.mutant(), ofTests, isolated);
             if (all.stream().anyMatch(test -> !test.kills().isEmpty())) {
                 return Optional.empty();

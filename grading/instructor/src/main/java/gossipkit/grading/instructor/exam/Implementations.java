@@ -1,39 +1,38 @@
 package gossipkit.grading.instructor.exam;
 
-import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.batch.GradeKey;
 import gossipkit.grading.instructor.mutation.Samples;
-import gossipkit.grading.remote.disguise.GossipProtocol;
-import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Makes all implementations that tests are run on, each in the same package and in disguise. */
+/** Makes all implementations that tests are run on in one lab, each in the same package. */
 public final class Implementations {
 
-    private static final String OF_REFERENCE = "gossipkit.solution.swim";
-    private static final String OF_ALL = "gossipkit.exercise.swim";
-
     private final KitFolder kit;
+    private final Lab lab;
     private final Subjects subjects;
-    private final SortedMap<String, byte[]> disguise;
+    private final Map<KnownMutant, Implementation> mutants = new HashMap<>();
     private List<Implementation> right;
 
     /** @param kit has the reference, its variants and its mutants, or else nothing can be made */
-    public Implementations(KitFolder kit) {
+    public Implementations(KitFolder kit, Lab lab) {
         this.kit = kit;
+        this.lab = lab;
         this.subjects = new Subjects(kit);
-        this.disguise = disguise();
     }
 
     /**
@@ -43,7 +42,7 @@ public final class Implementations {
      */
     public SubjectSources reference() {
         try {
-            return subjects.reference(Labs.flagship()).sources();
+            return subjects.reference(lab).sources();
         } catch (Ungradable why) {
             throw new GraderFault("the reference cannot be read: " + why.reason(), why);
         }
@@ -52,7 +51,7 @@ public final class Implementations {
     /** The right ones, the reference first. */
     public List<Implementation> right() {
         if (right == null) {
-            right = Samples.right(Labs.flagship(), kit).stream()
+            right = Samples.right(lab, kit).stream()
                     .map(sources -> of(sources, Optional.empty()))
                     .toList();
         }
@@ -61,11 +60,23 @@ public final class Implementations {
 
     /** A mutant of the catalogue. */
     public Implementation of(KnownMutant mutant) {
+        return mutants.computeIfAbsent(mutant, first -> of(sourcesOf(mutant), Optional.of(mutant)));
+    }
+
+    private SubjectSources sourcesOf(KnownMutant mutant) {
         try {
-            return of(subjects.mutant(mutant).sources(), Optional.of(mutant));
+            return subjects.mutant(mutant).sources();
         } catch (Ungradable why) {
             throw why.asFault();
         }
+    }
+
+    /** Changes whenever a right implementation or one of those mutants does. */
+    String hash(List<KnownMutant> some) {
+        Sha256 hash = new Sha256();
+        Stream.concat(Samples.right(lab, kit).stream(), some.stream().map(this::sourcesOf))
+                .forEach(sources -> hash.addPart(sources.name()).addPart(GradeKey.hash(sources)));
+        return hash.hex();
     }
 
     /** Sources of the kit's own, with that mistake in them or none. */
@@ -79,22 +90,12 @@ public final class Implementations {
 
     private CompiledSubject compiled(SubjectSources sources) throws Ungradable {
         TreeMap<String, String> files = new TreeMap<>(sources.files());
-        files.replaceAll((file, text) -> text.replace(OF_REFERENCE, OF_ALL));
-        return disguised(subjects.compileWithoutLines(new SubjectSources(sources.name(), sources.lab(), files)));
+        files.replaceAll((file, text) -> inLearnersPackage(text, lab));
+        return subjects.compileWithoutLines(new SubjectSources(sources.name(), lab, files));
     }
 
-    /** The class that members are made of is that of the disguise; it finds the implementation's beside it. */
-    private CompiledSubject disguised(CompiledSubject compiled) {
-        TreeMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
-        classes.putAll(disguise);
-        return new CompiledSubject(compiled.name(), compiled.lab(), GossipProtocol.class.getPackageName(), classes);
-    }
-
-    private static SortedMap<String, byte[]> disguise() {
-        try {
-            return CodeSources.packageOf(GossipProtocol.class);
-        } catch (IOException e) {
-            throw new GraderFault("the kit's own classes cannot be read: " + e.getMessage(), e);
-        }
+    /** A source file of the reference, moved into the package of the learner's class. */
+    static String inLearnersPackage(String text, Lab lab) {
+        return text.replace("gossipkit.solution." + lab, "gossipkit.exercise." + lab);
     }
 }

@@ -9,10 +9,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /**
  * What each mutant is worth. A mutant that at most 2 of the kit's own checks kill has three shares of
- * 100 points, one that at most 5 kill has two, any other has one.
+ * 100 points, one that at most 5 kill has two, any other has one: also one that has no line in the table.
  */
 public final class MutantPoints {
 
@@ -41,13 +42,15 @@ public final class MutantPoints {
         return new MutantPoints(KillsTable.read(kit.kills()).checks());
     }
 
-    /** How many of the kit's checks kill it. */
-    public int checks(KnownMutant mutant) {
+    /** How many of the kit's checks kill it; empty if the table does not say. */
+    public OptionalInt checks(KnownMutant mutant) {
         Integer checks = checksOfMutant.get(mutant.id());
-        if (checks == null) {
-            throw new GraderFault("mutants/kills.txt has no line for " + mutant.id());
-        }
-        return checks;
+        return checks == null ? OptionalInt.empty() : OptionalInt.of(checks);
+    }
+
+    /** Whether tests are graded by it. */
+    boolean counts(KnownMutant mutant) {
+        return !checks(mutant).equals(OptionalInt.of(KillsTable.LEFT_OUT));
     }
 
     /** The points of each, {@code 100.0} in all: what rounding leaves goes to those that lost most by it. */
@@ -69,7 +72,7 @@ public final class MutantPoints {
     }
 
     private int shares(KnownMutant mutant) {
-        int checks = checks(mutant);
+        int checks = checks(mutant).orElse(Integer.MAX_VALUE);
         return checks <= RARE_MAX ? 3 : checks <= UNCOMMON_MAX ? 2 : 1;
     }
 }

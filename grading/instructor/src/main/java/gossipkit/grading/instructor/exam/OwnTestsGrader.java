@@ -1,17 +1,16 @@
 package gossipkit.grading.instructor.exam;
 
-import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
-import gossipkit.grading.core.submission.OwnTests;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
@@ -28,13 +27,13 @@ import java.util.stream.Stream;
  * for the mutants on which it fails.
  *
  * <p><b>What a test knows.</b> Nothing but what an implementation does. The implementation runs in a process of its
- * own, and the tests in another. What a test makes by {@code new GossipProtocol(...)} is a stand-in, the same for all
+ * own, and the tests in another. What a test makes by the constructor of the lab's class is a stand-in, the same for all
  * implementations, and each call on it goes through the grader. What comes back is a result of the vocabulary, or one
  * of three exceptions without a stack ({@link gossipkit.grading.remote.disguise}). What the rules leave free is left to
  * chance: the order of actions, the names of timers, and all that an implementation draws from its random stream. That
  * stream grows from the test's own and from a secret number ({@link Rounds}), which is another one for each version of
  * the tests. Nobody tells the tests' process which implementation it calls, and the order is secret. What a test may
- * use is listed besides ({@link gossipkit.tests.purity.ForbiddenApi#forTests()}): no reflection, no files, no clock.
+ * use is listed besides ({@link gossipkit.tests.purity.ForbiddenApi#forTests}): no reflection, no files, no clock.
  *
  * <p><b>What a cheat can still do.</b> The rules sometimes leave an implementation no choice: with a single peer, there
  * is nobody else to ping. What the reference does then is the same in each run. An author who may try as often as he
@@ -48,45 +47,48 @@ import java.util.stream.Stream;
  */
 public final class OwnTestsGrader {
 
-    private static final int NAME_CHARS_MAX = 150;
-
+    private final Lab lab;
     private final List<KnownMutant> known;
     private final MutantPoints points;
     private final Implementations implementations;
 
     /**
      * @param kit has a reference, variants and mutants
-     * @throws UsageError if it has no mutants
+     * @throws UsageError if it has no mutants of that lab
      */
-    public OwnTestsGrader(KitFolder kit) {
-        this(kit, KnownMutants.forOwnTests(new KnownMutants(kit).list()));
+    public OwnTestsGrader(KitFolder kit, Lab lab) {
+        this(kit, lab, KnownMutants.forOwnTests(lab, new KnownMutants(kit).list()));
     }
 
     /** Grades by these mutants alone. */
-    OwnTestsGrader(KitFolder kit, List<KnownMutant> known) {
-        this.known = known;
+    OwnTestsGrader(KitFolder kit, Lab lab, List<KnownMutant> mutants) {
+        this.lab = lab;
         this.points = MutantPoints.of(kit);
-        this.implementations = new Implementations(kit);
+        this.known = mutants.stream().filter(points::counts).toList();
+        this.implementations = new Implementations(kit, lab);
+        if (known.isEmpty()) {
+            throw new UsageError("the lab " + lab + " has no mutants to grade tests by: see kit mutants -h");
+        }
     }
 
     /**
-     * Grades the tests at that path.
+     * Grades tests of its lab.
      *
      * @param seed rules what properties are tried with
      * @param progress told about each run that is done
-     * @throws UsageError if there is no such path, or the kit is a learners'
      */
-    public OwnTestsReport grade(String path, long seed, IsolatedTests isolated, Progress progress) {
+    public OwnTestsReport grade(SubjectSources sources, long seed, IsolatedTests isolated, Progress progress) {
         try {
-            SubjectSources sources = OwnTests.find(path);
-            return report(
-                    sources.name(),
-                    seed,
-                    isolated,
-                    run(sources, known.stream().map(implementations::of), seed, isolated, progress));
+            List<OwnTest> tests = run(sources, known.stream().map(implementations::of), seed, isolated, progress);
+            return report(sources.name(), seed, isolated, tests);
         } catch (Ungradable why) {
-            return notGraded(why, seed, isolated);
+            return OwnTestsReport.notGraded(lab, why, seed, isolated.isolation());
         }
+    }
+
+    /** Changes whenever something does that tests run on. */
+    String hash() {
+        return implementations.hash(known);
     }
 
     /**
@@ -127,7 +129,8 @@ public final class OwnTestsGrader {
         return names;
     }
 
-    private OwnTestsReport report(String name, long seed, IsolatedTests isolated, List<OwnTest> tests) {
+    /** The report on tests that have run, by what mutants are worth now. */
+    OwnTestsReport report(String name, long seed, IsolatedTests isolated, List<OwnTest> tests) {
         Map<String, Points> worth = points.of(known);
         List<MutantScore> scores = known.stream()
                 .map(mutant -> new MutantScore(
@@ -135,7 +138,8 @@ public final class OwnTestsGrader {
                 .toList();
         return new OwnTestsReport(
                 KitVersion.text(),
-                harmless(name),
+                lab,
+                OwnTestsReport.harmless(name),
                 seed,
                 isolated.isolation(),
                 Verdict.GRADED,
@@ -150,7 +154,7 @@ public final class OwnTestsGrader {
                 .filter(mutant -> fault.isEmpty() && results.kills(name, mutant))
                 .map(mutant -> mutant.mutant().orElseThrow().id())
                 .toList();
-        return new OwnTest(harmless(name), fault, kills);
+        return new OwnTest(OwnTestsReport.harmless(name), fault, kills);
     }
 
     private static List<String> killers(String mutant, List<OwnTest> tests) {
@@ -158,21 +162,5 @@ public final class OwnTestsGrader {
                 .filter(test -> test.kills().contains(mutant))
                 .map(OwnTest::name)
                 .toList();
-    }
-
-    private static OwnTestsReport notGraded(Ungradable why, long seed, IsolatedTests isolated) {
-        return new OwnTestsReport(
-                KitVersion.text(),
-                harmless(why.subject()),
-                seed,
-                isolated.isolation(),
-                why.verdict(),
-                Optional.of(Harmless.block(why.reason())),
-                List.of(),
-                List.of());
-    }
-
-    private static String harmless(String name) {
-        return Harmless.line(name, NAME_CHARS_MAX);
     }
 }

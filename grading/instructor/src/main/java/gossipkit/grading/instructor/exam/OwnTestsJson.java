@@ -18,7 +18,7 @@ public final class OwnTestsJson {
         root.put("schema", OwnTestsReport.SCHEMA);
         root.put("kit", report.kit());
         root.put("subject", report.subject());
-        root.put("exercise", "swim");
+        root.put("exercise", report.lab().id());
         root.put("seed", report.seed());
         root.put("isolation", report.isolation().mode());
         root.put("verdict", report.verdict().name());
@@ -53,7 +53,7 @@ public final class OwnTestsJson {
         node.put("id", score.mutant().id());
         node.put("title", score.mutant().title());
         node.put("rule", score.mutant().rule());
-        node.put("checks", score.checks());
+        score.checks().ifPresent(checks -> node.put("checks", checks));
         node.put("points", score.points().value());
         ArrayNode killedBy = node.putArray("killedBy");
         score.killedBy().forEach(killedBy::add);

@@ -1,16 +1,22 @@
 package gossipkit.grading.instructor.exam;
 
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.Ungradable;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The grade of somebody's own tests.
  *
  * @param kit the kit's version
+ * @param lab whose class is tested
  * @param subject the last part of the tests' path, harmless
  * @param seed what properties were tried with
  * @param isolation where the tests ran
@@ -21,6 +27,7 @@ import java.util.Optional;
  */
 public record OwnTestsReport(
         String kit,
+        Lab lab,
         String subject,
         long seed,
         Isolation isolation,
@@ -48,11 +55,11 @@ public record OwnTestsReport(
      * What is said of one mutant.
      *
      * @param mutant which one
-     * @param checks how many of the kit's own checks kill it
+     * @param checks how many of the kit's own checks kill it, if that was counted
      * @param points what it is worth
      * @param killedBy the names of the tests that kill it
      */
-    public record MutantScore(KnownMutant mutant, int checks, Points points, List<String> killedBy) {
+    public record MutantScore(KnownMutant mutant, OptionalInt checks, Points points, List<String> killedBy) {
 
         /** Copies the list. */
         public MutantScore {
@@ -71,10 +78,36 @@ public record OwnTestsReport(
     /** What whoever kills every mutant gets. */
     public static final Points MAX = Points.of(100);
 
+    private static final int NAME_CHARS_MAX = 150;
+
     /** Copies the lists. */
     public OwnTestsReport {
         tests = List.copyOf(tests);
         mutants = List.copyOf(mutants);
+    }
+
+    /** The report on tests that could not be run. */
+    public static OwnTestsReport notGraded(Lab lab, Ungradable why, long seed, Isolation isolation) {
+        return new OwnTestsReport(
+                KitVersion.text(),
+                lab,
+                harmless(why.subject()),
+                seed,
+                isolation,
+                why.verdict(),
+                Optional.of(Harmless.block(why.reason())),
+                List.of(),
+                List.of());
+    }
+
+    /** A name that a learner has chosen, safe to print. */
+    static String harmless(String name) {
+        return Harmless.line(name, NAME_CHARS_MAX);
+    }
+
+    /** How many tests have a fault. */
+    public long wrong() {
+        return tests.stream().filter(test -> test.fault().isPresent()).count();
     }
 
     /** The points of all mutants that are killed. */

@@ -2,18 +2,21 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Gives each new mutant its line in {@code mutants/kills.txt}, and takes those away that are no mutants any more.
- * Mutants of the bonus and of other labs have none: learners test {@code GossipProtocol}. The other lines stay as they
- * are: what a learner's test is worth must not move because a check was added.
+ * Mutants of the bonus have none, and neither have those of a lab without any number in the table: they are all worth
+ * the same. The other lines stay as they are: what a learner's test is worth must not move because a check was added.
  */
 public final class KillsRefresh {
 
@@ -29,7 +32,12 @@ public final class KillsRefresh {
 
     /** The mutants without a line. */
     public static List<KnownMutant> without(KillsTable table, List<KnownMutant> mutants) {
-        return KnownMutants.forOwnTests(mutants).stream()
+        Set<Lab> weighted = mutants.stream()
+                .filter(mutant -> table.checks().getOrDefault(mutant.id(), KillsTable.LEFT_OUT) != KillsTable.LEFT_OUT)
+                .map(KnownMutant::lab)
+                .collect(Collectors.toSet());
+        return KnownMutants.ofBase(mutants).stream()
+                .filter(mutant -> weighted.contains(mutant.lab()))
                 .filter(mutant -> !table.checks().containsKey(mutant.id()))
                 .toList();
     }
@@ -43,7 +51,7 @@ public final class KillsRefresh {
      * @param progress told about each that is done
      */
     public static Result run(Path file, List<KnownMutant> catalogue, MutantRun run, Progress progress) {
-        List<KnownMutant> mutants = KnownMutants.forOwnTests(catalogue);
+        List<KnownMutant> mutants = KnownMutants.ofBase(catalogue);
         KillsTable old = KillsTable.read(file);
         Map<String, Integer> checks = new TreeMap<>(old.checks());
         Result result = new Result(new ArrayList<>(), new ArrayList<>());

@@ -17,6 +17,9 @@ import java.util.TreeMap;
  */
 public record KillsTable(List<String> remarks, Map<String, Integer> checks) {
 
+    /** In place of the number: no test can kill that mutant, so tests are not graded by it. */
+    public static final int LEFT_OUT = 0;
+
     /**
      * Reads the table.
      *

@@ -112,12 +112,17 @@ public final class BuiltGrader {
     SortedMap<String, byte[]> files() throws IOException {
         SortedMap<String, byte[]> files = new TreeMap<>(libraries);
         for (Map.Entry<String, SortedMap<String, byte[]>> module : modules.entrySet()) {
-            String path = GROUP + "/" + module.getKey() + "/" + version + "/" + module.getKey() + "-" + version;
+            String path = pathOf(module.getKey(), version);
             files.put(path + ".jar", jar(module.getValue()));
             files.put(path + ".pom", pom(module.getKey()).getBytes(StandardCharsets.UTF_8));
         }
         files.put(LAUNCHER, launcher(files.keySet()));
         return files;
+    }
+
+    /** Where the files of a module lie in a Maven repository, without their ending. */
+    static String pathOf(String module, String version) {
+        return GROUP + "/" + module + "/" + version + "/" + module + "-" + version;
     }
 
     /** The jars alone. A zip of them is a third smaller than one of compressed jars, and platforms limit its size. */
@@ -176,7 +181,7 @@ public final class BuiltGrader {
     }
 
     /** Not compressed: another Java may do that otherwise, and would give another jar. */
-    private static byte[] jar(SortedMap<String, byte[]> entries) throws IOException {
+    static byte[] jar(SortedMap<String, byte[]> entries) throws IOException {
         ByteArrayOutputStream jar = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(jar)) {
             zip.setLevel(Deflater.NO_COMPRESSION);

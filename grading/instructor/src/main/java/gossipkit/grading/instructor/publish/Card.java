@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.KitVersion;
-import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
@@ -24,10 +23,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The card of the exercise: {@code facts.json}, filled in with what the kit knows from elsewhere. */
+/** The card of a lab, for a learning platform: what the kit knows of the lab, and the facts that its author adds. */
 public final class Card {
 
-    private static final Lab LAB = Labs.flagship();
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
@@ -35,37 +33,80 @@ public final class Card {
     private Card() {}
 
     /**
-     * The card of that kit.
+     * The card of a lab in that kit.
      *
-     * @param mutants the known mistakes
+     * @param mutants the known mistakes, of whatever lab
+     * @throws UsageError if the lab's file of facts is no JSON
      */
-    public static ObjectNode of(KitFolder kit, List<KnownMutant> mutants) {
-        try (Stream<Path> variants = Files.list(kit.variants(LAB))) {
-            ObjectNode card = (ObjectNode) JSON.readTree(Resource.text(Card.class, "facts.json"));
-            ObjectNode deploy = card.withObject("deploy").put("kit_version", KitVersion.text());
-            deploy.withObject("metadata")
-                    .put("language_version", KitVersion.javaRelease())
-                    .put("xp_base", GradeReport.XP_BASE)
-                    .put("xp_bonus_multiplier", (GradeReport.XP_BASE + GradeReport.XP_BONUS) / GradeReport.XP_BASE);
-            ObjectNode validation = deploy.withObject("validation").put("pass_mark", LAB.passMark());
-            addItems(validation.withArray("items"), LAB.exercise().items());
-            addItems(validation.withArray("bonus_items"), LAB.bonusItems());
-            ArrayNode passing = validation.withArray("expected_pass");
-            variants.filter(Files::isDirectory)
-                    .sorted()
-                    .forEach(variant -> passing.addObject()
-                            .put("subject", path(kit, variant))
-                            .put("score", 100.0));
-            for (KnownMutant mutant : KnownMutants.of(LAB, mutants)) {
-                String diff = path(kit, kit.diffs(LAB).resolve(mutant.id() + ".diff"));
-                deploy.withObject("files").put(diff, mutant.title());
-                validation
-                        .withArray("expected_fail")
-                        .addObject()
-                        .put("subject", mutant.argument())
-                        .put("item", mutant.declared());
+    public static ObjectNode of(KitFolder kit, Lab lab, List<KnownMutant> mutants) {
+        ObjectNode card = facts(kit, lab);
+        ObjectNode deploy =
+                card.withObject("deploy").put("kit_version", KitVersion.text()).put("lab", lab.id());
+        int bonusXp = lab.bonus().isPresent() ? GradeReport.XP_BONUS : 0;
+        deploy.withObject("metadata")
+                .put("language_version", KitVersion.javaRelease())
+                .put("xp_base", GradeReport.XP_BASE)
+                .put("xp_bonus_multiplier", (GradeReport.XP_BASE + bonusXp) / GradeReport.XP_BASE);
+        ObjectNode validation = deploy.withObject("validation").put("pass_mark", lab.passMark());
+        addItems(validation.withArray("items"), lab.exercise().items());
+        addItems(validation.withArray("bonus_items"), lab.bonusItems());
+        for (Path variant : variants(kit, lab)) {
+            validation
+                    .withArray("expected_pass")
+                    .addObject()
+                    .put("subject", path(kit, variant))
+                    .put("score", 100.0);
+        }
+        for (KnownMutant mutant : KnownMutants.of(lab, mutants)) {
+            deploy.withObject("files").put(path(kit, kit.diffs(lab).resolve(mutant.id() + ".diff")), mutant.title());
+            validation
+                    .withArray("expected_fail")
+                    .addObject()
+                    .put("subject", mutant.argument())
+                    .put("item", mutant.declared());
+        }
+        return card;
+    }
+
+    /**
+     * The lab that a card is about. One that names none is about the flagship.
+     *
+     * @throws UsageError if this kit has no such lab
+     */
+    public static Lab labOf(JsonNode card) {
+        JsonNode lab = card.at("/deploy/lab");
+        return lab.isMissingNode() ? Labs.flagship() : Labs.of(lab.asText());
+    }
+
+    private static ObjectNode facts(KitFolder kit, Lab lab) {
+        ObjectNode card = CardDefaults.of(kit, lab);
+        Path file = kit.cardFacts(lab);
+        if (Files.exists(file)) {
+            JsonNode own = read(file, "correct it");
+            if (!own.path("deploy").isObject()) {
+                throw new UsageError(file + " must be an object with the field \"deploy\", as kit pack prints it");
             }
-            return card;
+            return withDefaults((ObjectNode) own, card);
+        }
+        return card;
+    }
+
+    /** Own fields keep their order. The list of files is taken whole: an author may leave some out. */
+    private static ObjectNode withDefaults(ObjectNode own, ObjectNode defaults) {
+        defaults.properties().forEach(field -> {
+            JsonNode present = own.putIfAbsent(field.getKey(), field.getValue());
+            if (present instanceof ObjectNode inner
+                    && field.getValue() instanceof ObjectNode more
+                    && !field.getKey().equals("files")) {
+                withDefaults(inner, more);
+            }
+        });
+        return own;
+    }
+
+    private static List<Path> variants(KitFolder kit, Lab lab) {
+        try (Stream<Path> entries = Files.list(kit.variants(lab))) {
+            return entries.filter(Files::isDirectory).sorted().toList();
         } catch (IOException e) {
             throw new GraderFault("cannot write the card: " + e.getMessage(), e);
         }
@@ -81,7 +122,7 @@ public final class Card {
     }
 
     /** Below the kit's root, and the same on every system. */
-    private static String path(KitFolder kit, Path file) {
+    static String path(KitFolder kit, Path file) {
         return kit.root().relativize(file).toString().replace('\\', '/');
     }
 
@@ -91,12 +132,16 @@ public final class Card {
      * @throws UsageError if there is no such file, or it is no JSON
      */
     public static JsonNode read(Path file) {
+        return read(file, "kit pack --out FILE writes a new card");
+    }
+
+    private static JsonNode read(Path file, String advice) {
         String name = Harmless.part(file.toString(), Harmless.CHARS_MAX);
         try {
             return JSON.readTree(Files.readString(file));
         } catch (JsonProcessingException e) {
             int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
-            throw new UsageError(name + " is not JSON, see line " + line + "; kit pack --out FILE writes a new card");
+            throw new UsageError(name + " is not JSON, see line " + line + "; " + advice);
         } catch (IOException e) {
             throw new UsageError("cannot read " + name + "; kit pack --out FILE writes a card");
         }

@@ -9,6 +9,7 @@ import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectFinder;
 import gossipkit.grading.core.submission.Subjects;
@@ -37,12 +38,12 @@ public final class CardVerification {
     /**
      * @param kit whose card it is to be
      * @param mutants the known mistakes
-     * @param grader need not explain failures
+     * @param grader of the card's lab; need not explain failures
      */
     public CardVerification(KitFolder kit, List<KnownMutant> mutants, Grader grader) {
         this.kit = kit;
         this.subjects = new Subjects(kit);
-        this.mutants = mutants;
+        this.mutants = KnownMutants.of(grader.lab(), mutants);
         this.grader = grader;
     }
 
@@ -56,7 +57,7 @@ public final class CardVerification {
     public boolean run(JsonNode card, Consumer<Finding> listener, Progress progress) {
         Optional<EarlierCard> earlier = EarlierCard.of(card);
         List<KnownMutant> named = earlier.map(old -> old.mutants(mutants)).orElse(mutants);
-        ObjectNode ownCard = Card.of(kit, named);
+        ObjectNode ownCard = Card.of(kit, grader.lab(), named);
         earlier.ifPresent(old -> old.narrow(ownCard));
         JsonNode own = ownCard.at(VALIDATION);
         Finding known = finding(

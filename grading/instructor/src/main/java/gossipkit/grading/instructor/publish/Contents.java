@@ -37,6 +37,7 @@ final class Contents {
 
     private final SortedMap<String, byte[]> files = new TreeMap<>();
     private final BuiltGrader grader;
+    private final SourceJars attached;
 
     /**
      * Those of a kit.
@@ -46,6 +47,7 @@ final class Contents {
      */
     Contents(Path kit, Collection<Lab> labs) throws IOException {
         grader = BuiltGrader.forLearners(kit, labs);
+        attached = new SourceJars(kit, labs, grader.version());
         for (String file : FILES) {
             add(kit, kit.resolve(file));
         }
@@ -84,6 +86,7 @@ final class Contents {
     SortedMap<String, byte[]> files() throws IOException {
         SortedMap<String, byte[]> all = new TreeMap<>(files);
         grader.files().forEach((path, content) -> all.put(JARS + path, content));
+        attached.files().forEach((path, content) -> all.put(JARS + path, content));
         return all;
     }
 
@@ -91,6 +94,7 @@ final class Contents {
     SortedMap<String, byte[]> readable() {
         SortedMap<String, byte[]> all = new TreeMap<>(files);
         grader.classes().forEach((path, content) -> all.put(JARS + path, content));
+        attached.sources().forEach((path, content) -> all.put(JARS + path, content));
         return all;
     }
 

@@ -9,6 +9,7 @@ import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.sandbox.TestResult;
 import gossipkit.grading.core.sandbox.TestRound;
 import gossipkit.grading.core.submission.CompiledTests;
+import gossipkit.grading.core.submission.OwnTests;
 import gossipkit.grading.core.submission.Ungated;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,9 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("exhaustive")
 class CheatingTestsTest {
 
-    private static final List<Implementation> RIGHT = new Implementations(Specimens.KIT).right();
+    private static final List<Implementation> RIGHT = new Implementations(Specimens.KIT, Swim.LAB).right();
     private static final Implementation REFERENCE = RIGHT.get(0);
-    private static final Implementation MUTANT = new Implementations(Specimens.KIT)
+    private static final Implementation MUTANT = new Implementations(Specimens.KIT, Swim.LAB)
             .of(Specimens.mutants("no-incarnation-bump").get(0));
 
     private static IsolatedTests isolated;
@@ -91,7 +93,7 @@ class CheatingTestsTest {
     }
 
     @Test
-    void whatWasLearnedOfTheBehaviourInOneRunIsOfNoUseInTheNext(@TempDir Path folder) throws IOException {
+    void whatWasLearnedOfTheBehaviourInOneRunIsOfNoUseInTheNext(@TempDir Path folder) throws IOException, Ungradable {
         List<String> learned = new ArrayList<>();
         for (int run = 0; run < 3; run++) {
             Files.writeString(folder.resolve("ATest.java"), Specimens.aTest("""
@@ -113,8 +115,9 @@ class CheatingTestsTest {
                         Assertions.assertTrue(List.<String>of(%s).contains(print), print);
                     }
                     """.formatted(String.join(", ", learned))));
-            OwnTestsReport report = new OwnTestsGrader(Specimens.KIT, Specimens.mutants("no-incarnation-bump"))
-                    .grade(folder.toString(), 1, isolated, Progress.NONE);
+            OwnTestsReport report = new OwnTestsGrader(
+                            Specimens.KIT, Swim.LAB, Specimens.mutants("no-incarnation-bump"))
+                    .grade(OwnTests.find(folder.toString(), Optional.empty()), 1, isolated, Progress.NONE);
             assertThat(report.score()).isEqualTo(Points.ZERO);
             Fault fault = report.tests().get(0).fault().orElseThrow();
             assertThat(fault.on()).isEqualTo("the reference");

@@ -1,16 +1,17 @@
 package gossipkit.grading.instructor.exam;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
-import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Sources;
 import gossipkit.grading.core.submission.Subjects;
@@ -73,6 +74,20 @@ class HuntTest {
     }
 
     @Test
+    void aHuntRemembersItsLab() {
+        Lab sets = Labs.of("sets");
+        new Hunt(folder, Optional.of(sets), KIT).deal(roster(1), Bug.all(KIT, sets), 1);
+
+        assertThat(new Hunt(folder, Optional.empty(), KIT).task().lab()).isEqualTo(sets);
+        assertThat(folder.resolve("learners/learner0/HUNT.md"))
+                .content()
+                .contains("`ReplicatedSet.java`", "grading/kit grade sets")
+                .doesNotContain("swim", "@");
+        assertThatThrownBy(() -> new Hunt(folder, Optional.of(Swim.LAB), KIT))
+                .hasMessageContaining("is about the lab sets");
+    }
+
+    @Test
     void theSecretDecidesWhoGetsWhich() {
         hunt("one").deal(roster(3), BUGS, 1);
         hunt("same").deal(roster(3), BUGS, 1);
@@ -124,7 +139,7 @@ class HuntTest {
     private void handIn(String name, String source, String test) {
         OutputFolder own = new OutputFolder(folder.resolve("in").resolve(name));
         own.write(Swim.FILE, source);
-        own.write(Hunt.TEST, Resource.text(Hunt.class, Hunt.TEST).replace("isTrue();", "isTrue();" + test));
+        own.write(HuntTask.TEST, HuntTask.of(KIT, Swim.LAB).test().replace("isTrue();", "isTrue();" + test));
     }
 
     private static Bug bug(String id) {
@@ -135,7 +150,7 @@ class HuntTest {
     }
 
     private Hunt hunt(String name) {
-        return new Hunt(folder.resolve(name), Swim.LAB, new KnownMutants(KIT));
+        return new Hunt(folder.resolve(name), Optional.empty(), KIT);
     }
 
     private List<KnownMutant> bugs(String name, Roster roster) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class MutantPointsTest {
 
     private static final KitFolder KIT = KitFolder.find();
-    private static final List<KnownMutant> MUTANTS = KnownMutants.forOwnTests(new KnownMutants(KIT).list());
+    private static final List<KnownMutant> MUTANTS = KnownMutants.forOwnTests(Swim.LAB, new KnownMutants(KIT).list());
 
     private static KnownMutant mutant(String id) {
         return new KnownMutant(Swim.LAB, id, id, "P3", "kit", "ping_ack", "", "");
@@ -43,14 +43,25 @@ class MutantPointsTest {
     }
 
     @Test
-    void theTableHasALineForEachMutantAndNoOther() throws IOException {
+    void theTableHasALineForEachMutantOfSwimAndOnlyForMutants() throws IOException {
         List<String> ids = Files.readAllLines(KIT.kills()).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(line -> line.split(" ")[0])
                 .toList();
         assertThat(ids)
                 .doesNotHaveDuplicates()
-                .containsExactlyInAnyOrderElementsOf(
-                        MUTANTS.stream().map(KnownMutant::id).toList());
+                .containsAll(MUTANTS.stream().map(KnownMutant::id).toList())
+                .isSubsetOf(KnownMutants.ofBase(new KnownMutants(KIT).list()).stream()
+                        .map(KnownMutant::id)
+                        .toList());
+    }
+
+    @Test
+    void mutantsWithoutALineAreWorthTheSameAndOneThatNoTestCanKillDoesNotCount() {
+        MutantPoints points = new MutantPoints(Map.of("hangs", 0));
+
+        assertThat(points.of(List.of(mutant("one"), mutant("two"))).values()).containsOnly(Points.of(50));
+        assertThat(points.counts(mutant("one"))).isTrue();
+        assertThat(points.counts(mutant("hangs"))).isFalse();
     }
 }

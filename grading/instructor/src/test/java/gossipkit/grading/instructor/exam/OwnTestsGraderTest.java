@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.OwnTests;
+import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.exam.OwnTestsReport.OwnTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,7 +62,7 @@ class OwnTestsGraderTest {
     private static OwnTestsReport report;
 
     @BeforeAll
-    static void grade(@TempDir Path folder) throws IOException {
+    static void grade(@TempDir Path folder) throws IOException, Ungradable {
         guide = Files.readString(GUIDE);
         String example = guide.substring(guide.indexOf("```java\n") + 8, guide.indexOf("```\n\n## 2"));
         Files.writeString(folder.resolve("GossipProtocolTest.java"), example);
@@ -66,7 +70,8 @@ class OwnTestsGraderTest {
         List<KnownMutant> mutants = new ArrayList<>(Specimens.mutants(KILLED_IN_GUIDE));
         mutants.addAll(Specimens.mutants(SURVIVOR));
         try (IsolatedTests isolated = IsolatedTests.start()) {
-            report = new OwnTestsGrader(Specimens.KIT, mutants).grade(folder.toString(), 1, isolated, Progress.NONE);
+            report = new OwnTestsGrader(Specimens.KIT, Swim.LAB, mutants)
+                    .grade(OwnTests.find(folder.toString(), Optional.empty()), 1, isolated, Progress.NONE);
         }
     }
 

@@ -15,6 +15,7 @@ import gossipkit.grading.instructor.exam.OwnTestsReport.OwnTest;
 import gossipkit.grading.report.text.Paint;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -36,18 +37,18 @@ class OwnTestsReportTest {
                             Optional.of(new Fault("the variant generous", Outcome.FAILED, "expected 1 but was 2")),
                             List.of())),
             List.of(
-                    new MutantScore(MUTE, 6, new Points(250), List.of("ATest.answers")),
-                    new MutantScore(DEAF, 1, new Points(750), List.of())));
+                    new MutantScore(MUTE, OptionalInt.of(6), new Points(250), List.of("ATest.answers")),
+                    new MutantScore(DEAF, OptionalInt.of(1), new Points(750), List.of())));
 
     private static OwnTestsReport report(
             Verdict verdict, Optional<String> reason, List<OwnTest> tests, List<MutantScore> mutants) {
-        return new OwnTestsReport("1.0.0", "own", 1, Isolation.NONE, verdict, reason, tests, mutants);
+        return new OwnTestsReport("1.0.0", Swim.LAB, "own", 1, Isolation.NONE, verdict, reason, tests, mutants);
     }
 
     @Test
     void theTextHasALineForEachTestAndEachMutant() {
         assertThat(OwnTestsText.of(REPORT, Paint.PLAIN))
-                .startsWith("Gossip Kit 1.0.0  tests in own, seed 1\n")
+                .startsWith("Gossip Kit 1.0.0  tests in own, lab swim, seed 1\n")
                 .contains("      1  ATest.answers\n")
                 .contains("      -  ATest.wrong: scores nothing\n"
                         + "         FAILED on the variant generous: expected 1 but was 2\n")

@@ -1,6 +1,8 @@
 package gossipkit.grading.instructor.exam;
 
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -26,6 +28,13 @@ final class Specimens {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The test that the instructions of that lab end with. */
+    static String exampleOf(Lab lab) {
+        String page = TextFile.read(KIT.instructions(lab).resolve("README.md"));
+        int start = page.lastIndexOf("```java\n") + "```java\n".length();
+        return page.substring(start, page.indexOf("```", start));
     }
 
     static List<KnownMutant> mutants(String... ids) {

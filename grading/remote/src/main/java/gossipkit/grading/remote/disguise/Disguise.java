@@ -1,112 +1,73 @@
 package gossipkit.grading.remote.disguise;
 
-import gossipkit.net.Address;
-import gossipkit.swim.GossipAction;
-import gossipkit.swim.GossipAction.ScheduleTimer;
-import gossipkit.swim.GossipMessage;
-import gossipkit.swim.Member;
-import gossipkit.swim.MemberId;
-import gossipkit.swim.MembershipProtocol;
-import java.util.HashMap;
+import gossipkit.net.Outgoing;
+import gossipkit.net.TimerRequest;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Proxy;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
- * A member that does what another does, but for what the rules leave free and the words of exceptions: actions come in
- * another order, and timers have other names, by chance.
+ * A member that does what another does, except for what the rules leave free: actions come in a random order, and
+ * timers have random names.
+ *
+ * <p>The interface tells what an action is: an element of a returned list whose type is sealed, and permits an {@link
+ * Outgoing} or a {@link TimerRequest}. All other lists keep their order.
  */
-class Disguise implements MembershipProtocol {
+final class Disguise implements InvocationHandler {
 
     /** So many orders that every one of a short list comes up. */
     private static final int TURNS = 5_040;
 
-    private final MembershipProtocol member;
+    private static final ClassValue<Boolean> IS_ACTION = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return type.isSealed()
+                    && Stream.of(type.getPermittedSubclasses())
+                            .anyMatch(kind ->
+                                    Outgoing.class.isAssignableFrom(kind) || TimerRequest.class.isAssignableFrom(kind));
+        }
+    };
+
+    private final Object member;
     private final RandomGenerator chance;
-    private final Map<String, String> shownNames = new HashMap<>();
-    private final Map<String, String> ownNames = new HashMap<>();
+    private final TimerNames timers;
+
+    private Disguise(Class<?> type, Object member, RandomGenerator chance) {
+        this.member = member;
+        this.chance = chance;
+        this.timers = new TimerNames(type, chance);
+    }
 
     /**
-     * @param member makes the other
-     * @param chance rules the order and the names
+     * @param type the interface of a lab
+     * @param chance decides the order and the names
      */
-    Disguise(Call<MembershipProtocol> member, RandomGenerator chance) {
-        this.member = Call.result(member);
-        this.chance = chance;
+    static <T> T of(Class<T> type, Object member, RandomGenerator chance) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, new Disguise(type, member, chance)));
     }
 
     @Override
-    public List<GossipAction> bootstrap(List<Address> seeds) {
-        return act(() -> member.bootstrap(seeds));
+    public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        Object result;
+        try {
+            result = method.invoke(member, timers.ownArguments(method, arguments));
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+        return result instanceof List<?> actions && returnsActions(method)
+                ? new Rearranged<Object>(actions, chance.nextInt(TURNS), timers::shown)
+                : result;
     }
 
-    @Override
-    public List<GossipAction> tick() {
-        return act(member::tick);
-    }
-
-    @Override
-    public List<GossipAction> handleMessage(Address from, GossipMessage message) {
-        return act(() -> member.handleMessage(from, message));
-    }
-
-    @Override
-    public List<GossipAction> handleTimer(String name) {
-        // A name that was never shown is unknown, even if it is one of the member's own.
-        String own = name == null ? null : ownNames.getOrDefault(name, "unknown " + name);
-        return act(() -> member.handleTimer(own));
-    }
-
-    @Override
-    public List<GossipAction> updateMetadata(String key, String value) {
-        return act(() -> member.updateMetadata(key, value));
-    }
-
-    @Override
-    public List<GossipAction> leave() {
-        return act(member::leave);
-    }
-
-    private List<GossipAction> act(Call<List<GossipAction>> call) {
-        List<GossipAction> actions = Call.result(call);
-        return actions == null ? null : new Rearranged<>(actions, chance.nextInt(TURNS), this::shown);
-    }
-
-    private GossipAction shown(GossipAction action) {
-        return action instanceof ScheduleTimer timer
-                ? new ScheduleTimer(shownNames.computeIfAbsent(timer.name(), this::newName), timer.delay())
-                : action;
-    }
-
-    private String newName(String own) {
-        String name = "timer-" + Long.toHexString(chance.nextLong());
-        ownNames.put(name, own);
-        return name;
-    }
-
-    @Override
-    public List<Member> aliveMembers() {
-        return Call.result(member::aliveMembers);
-    }
-
-    @Override
-    public List<Member> allMembers() {
-        return Call.result(member::allMembers);
-    }
-
-    @Override
-    public int clusterSize() {
-        return Call.result(member::clusterSize);
-    }
-
-    @Override
-    public boolean isAlive(MemberId id) {
-        return Call.result(() -> member.isAlive(id));
-    }
-
-    @Override
-    public Optional<Map<String, String>> metadata(MemberId id) {
-        return Call.result(() -> member.metadata(id));
+    private static boolean returnsActions(Method method) {
+        return method.getGenericReturnType() instanceof ParameterizedType list
+                && list.getActualTypeArguments()[0] instanceof Class<?> element
+                && IS_ACTION.get(element);
     }
 }

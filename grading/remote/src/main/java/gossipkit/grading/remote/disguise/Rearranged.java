@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 /** A list in another order. It stays the other's: what becomes of one is seen in both. */
 final class Rearranged<T> extends AbstractList<T> {
 
-    private final List<T> own;
+    private final List<? extends T> own;
     private final int turn;
     private final UnaryOperator<T> shown;
 
@@ -15,7 +15,7 @@ final class Rearranged<T> extends AbstractList<T> {
      * @param turn how far the list is turned: what was first comes later, what was last comes before it
      * @param shown what each element is shown as
      */
-    Rearranged(List<T> own, int turn, UnaryOperator<T> shown) {
+    Rearranged(List<? extends T> own, int turn, UnaryOperator<T> shown) {
         this.own = own;
         this.turn = turn;
         this.shown = shown;

@@ -24,6 +24,7 @@ final class Calls {
     private final MethodHandle constructor;
     private final List<MethodHandle> methods;
     private final SubmissionLoader submission;
+    private final Wrapper wrapper;
     private final InstantSource clock = this::now;
     private final Map<Integer, Hosted> objects = new HashMap<>();
     private Instant now = Instant.EPOCH;
@@ -40,10 +41,12 @@ final class Calls {
      * @param contract what can be called on it
      * @throws ReflectiveOperationException if it does not keep to the contract
      */
-    Calls(Class<?> type, Contract contract, SubmissionLoader submission) throws ReflectiveOperationException {
+    Calls(Class<?> type, Contract contract, SubmissionLoader submission, Wrapper wrapper)
+            throws ReflectiveOperationException {
         MethodHandles.Lookup lookup = MethodHandles.publicLookup();
         this.contract = contract;
         this.submission = submission;
+        this.wrapper = wrapper;
         this.constructor = lookup.findConstructor(type, MethodType.methodType(void.class, contract.constructor()))
                 .asSpreader(Object[].class, contract.constructor().size())
                 .asType(ANY_CONSTRUCTOR);
@@ -96,7 +99,8 @@ final class Calls {
         Steps.begin();
         try {
             call.makeAndWrite(answer);
-        } catch (Throwable thrown) {
+        } catch (Throwable any) {
+            Throwable thrown = wrapper.shown(any);
             endless = EndlessCall.in(thrown);
             answer.cutTo(start);
             answer.u8(Protocol.THREW);
@@ -124,7 +128,11 @@ final class Calls {
         Object[] arguments = contract.readNew(from, clock);
         Statics statics = submission.newMember(otherOrder);
         statics.enter();
-        return to -> objects.put(number, new Hosted((Object) constructor.invokeExact(arguments), statics));
+        return to -> objects.put(number, new Hosted(wrapper.create(contract, this::construct, arguments), statics));
+    }
+
+    private Object construct(Object[] arguments) throws Throwable {
+        return (Object) constructor.invokeExact(arguments);
     }
 
     private Ready read(int call, Hosted object, Decoder from) throws IOException {

@@ -9,22 +9,32 @@ import java.util.Map;
 public final class Host {
 
     private final Frames frames;
+    private final Lists.Reader<Wrapper> wrappers;
     private final StuckWatch watch;
     private final Printed printed;
     private final Encoder answer = new Encoder(Protocol.FRAME_BYTES_MAX);
     private SubmissionLoader submission;
     private Calls calls;
 
-    private Host(Frames frames) {
+    private Host(Frames frames, Lists.Reader<Wrapper> wrappers) {
         this.frames = frames;
+        this.wrappers = wrappers;
         this.watch = StuckWatch.start(frames);
         this.printed = Printed.install();
     }
 
     /** Serves the grader at the other end of the standard streams. */
     public static void main(String[] arguments) throws IOException {
+        serve(request -> Wrapper.NONE);
+    }
 
-        new Host(Frames.ofStandardStreams()).serve();
+    /**
+     * The same, with a wrapper around the objects of each class that is loaded.
+     *
+     * @param wrappers reads it from the request to load
+     */
+    public static void serve(Lists.Reader<Wrapper> wrappers) throws IOException {
+        new Host(Frames.ofStandardStreams(), wrappers).serve();
         // Threads of the submission must not keep the process alive.
         Runtime.getRuntime().halt(0);
     }
@@ -71,6 +81,7 @@ public final class Host {
         Contract contract = Contract.read(request);
         String className = request.text();
         boolean ownStatics = request.bool();
+        Wrapper wrapper = wrappers.read(request);
         Map<String, byte[]> classes = new HashMap<>();
         while (request.hasMore()) {
             classes.put(request.text(), request.blob());
@@ -78,7 +89,7 @@ public final class Host {
         submission = new SubmissionLoader(classes, contract.type(), ownStatics);
         answer.u8(Protocol.RETURNED);
         try {
-            calls = new Calls(Class.forName(className, false, submission), contract, submission);
+            calls = new Calls(Class.forName(className, false, submission), contract, submission, wrapper);
         } catch (Throwable unusable) {
             answer.cutTo(answer.position() - 1);
             answer.u8(Protocol.THREW);

@@ -21,7 +21,8 @@ public final class Protocol {
 
     /**
      * The first byte of a request. The interface follows, the parameters of the constructor, the
-     * name of the class, whether each object has its own {@link Statics}, and all class files.
+     * name of the class, whether each object has its own {@link Statics}, what the host's {@link Wrapper} needs, and
+     * all class files.
      */
     public static final int LOAD = 0;
     /** Calls, until the frame ends. */

@@ -1,10 +1,15 @@
 package gossipkit.grading.remote.disguise;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.broadcast.BroadcastAction;
+import gossipkit.broadcast.BroadcastProtocol;
+import gossipkit.grading.remote.host.Contract;
+import gossipkit.net.Bytes;
+import gossipkit.net.TimerRequest;
 import gossipkit.swim.GossipAction;
 import gossipkit.swim.GossipAction.ScheduleTimer;
+import gossipkit.swim.Member;
 import gossipkit.swim.MembershipProtocol;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -14,6 +19,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /** What a test can see of the member that it calls, and what not. */
@@ -22,10 +29,8 @@ class DisguiseTest {
     /** @param answer what the member does, whatever it is called */
     private static MembershipProtocol disguised(InvocationHandler answer, long chance) {
         Class<?>[] types = {MembershipProtocol.class};
-        return new Disguise(
-                () -> (MembershipProtocol)
-                        Proxy.newProxyInstance(MembershipProtocol.class.getClassLoader(), types, answer),
-                new SplittableRandom(chance));
+        Object member = Proxy.newProxyInstance(MembershipProtocol.class.getClassLoader(), types, answer);
+        return Disguise.of(MembershipProtocol.class, member, new SplittableRandom(chance));
     }
 
     private static GossipAction timer(String name, int millis) {
@@ -60,24 +65,58 @@ class DisguiseTest {
 
     @Test
     void ofAnExceptionOnlyTheKindIsTold() {
-        assertThatThrownBy(() -> throwing(new NullPointerException("mine")).tick())
+        DisguisedHost host = new DisguisedHost(1);
+        assertThat(host.shown(new NullPointerException("mine")))
                 .isExactlyInstanceOf(NullPointerException.class)
                 .hasMessage(null)
                 .satisfies(thrown -> assertThat(thrown.getStackTrace()).isEmpty());
         for (Throwable thrown : List.of(new ArithmeticException("mine"), new StackOverflowError())) {
-            assertThatThrownBy(() -> throwing(thrown).clusterSize())
+            assertThat(host.shown(thrown))
                     .isExactlyInstanceOf(IllegalStateException.class)
                     .hasMessage("the call threw an exception")
                     .hasNoCause();
         }
     }
 
-    private static MembershipProtocol throwing(Throwable thrown) {
-        return disguised(
-                (member, call, arguments) -> {
-                    throw thrown;
-                },
-                1);
+    @Test
+    void theTimersOfAnotherLabAreRenamedToo() {
+        BroadcastProtocol member = Disguise.of(
+                BroadcastProtocol.class,
+                Proxy.newProxyInstance(
+                        getClass().getClassLoader(),
+                        new Class<?>[] {BroadcastProtocol.class},
+                        (self, call, arguments) -> arguments[0] instanceof Bytes || arguments[0].equals("wait")
+                                ? List.of(new BroadcastAction.ScheduleTimer("wait", Duration.ZERO))
+                                : List.of()),
+                new SplittableRandom(1));
+        String shown = ((TimerRequest) member.broadcast(Bytes.of()).get(0)).name();
+
+        assertThat(shown).doesNotContain("wait");
+        assertThat(member.handleTimer(shown)).hasSize(1);
+        assertThat(member.handleTimer("wait")).isEmpty();
+    }
+
+    @Test
+    void aListOfAnythingButActionsKeepsItsOrder() {
+        List<Member> view = new ArrayList<>();
+
+        assertThat(disguised((member, call, arguments) -> view, 1).allMembers()).isSameAs(view);
+    }
+
+    @Test
+    void randomNumbersFollowFromTheSecretAndFromThoseOfTheTest() throws Throwable {
+        assertThat(firstNumber(1, 7))
+                .isEqualTo(firstNumber(1, 7))
+                .isNotIn(firstNumber(2, 7), firstNumber(1, 8), new SplittableRandom(7).nextLong());
+    }
+
+    private static long firstNumber(long secret, long seed) throws Throwable {
+        Contract contract = new Contract(LongSupplier.class, List.of(RandomGenerator.class), null);
+        Object member = new DisguisedHost(secret)
+                .create(contract, arguments -> (LongSupplier) ((RandomGenerator) arguments[0])::nextLong, new Object[] {
+                    new SplittableRandom(seed)
+                });
+        return ((LongSupplier) member).getAsLong();
     }
 
     @Test

@@ -1,0 +1,75 @@
+package gossipkit.grading.core.base;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/**
+ * PIT's {@code mutations.xml}.
+ *
+ * @param entries in PIT's order, which depends on its threads
+ */
+public record PitFile(List<Entry> entries, FileTime written) {
+
+    /** One mutation. */
+    public record Entry(Element element) {
+
+        /** PIT's word for what came of it, such as {@code KILLED}. */
+        public String status() {
+            return element.getAttribute("status");
+        }
+
+        /** The text of a field, such as {@code sourceFile}; empty if there is none. */
+        public String text(String field) {
+            NodeList found = element.getElementsByTagName(field);
+            return found.getLength() == 0 ? "" : found.item(0).getTextContent();
+        }
+
+        /** From 1; 0 if it is unknown. */
+        public int line() {
+            String number = text("lineNumber").strip();
+            return number.matches("\\d{1,9}") ? Integer.parseInt(number) : 0;
+        }
+    }
+
+    /** @throws UsageError if there is no such file, or PIT has not written it to the end */
+    public static PitFile read(Path file) {
+        try {
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
+            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            DocumentBuilder parser = factory.newDocumentBuilder();
+            // The default handler also prints the error.
+            parser.setErrorHandler(new DefaultHandler());
+            NodeList found = parser.parse(file.toFile()).getElementsByTagName("mutation");
+            return new PitFile(
+                    IntStream.range(0, found.getLength())
+                            .mapToObj(index -> new Entry((Element) found.item(index)))
+                            .toList(),
+                    Files.getLastModifiedTime(file));
+        } catch (IOException e) {
+            throw new UsageError("cannot read " + file + ": make it with mvn -Pmutation verify");
+        } catch (SAXException e) {
+            throw new UsageError(file + " is not a complete mutations.xml of PIT (" + e.getMessage()
+                    + "): make it with mvn -Pmutation verify");
+        } catch (ParserConfigurationException e) {
+            throw new IllegalStateException("every Java reads XML", e);
+        }
+    }
+
+    /** The mutations of the classes in a package, and below it. */
+    public List<Entry> in(String packageName) {
+        return entries.stream()
+                .filter(entry -> entry.text("mutatedClass").startsWith(packageName + "."))
+                .toList();
+    }
+}

@@ -1,0 +1,147 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.remote.host.Limits;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Finds a learner's own tests and their helpers in what was handed in. That may be a whole kit, with the learner's
+ * class, other labs and old copies in it.
+ */
+final class TestSearch {
+
+    private static final Pattern USES_TEST_LIBRARY = Pattern.compile("\\b(org\\.junit|net\\.jqwik)\\.");
+
+    /** The test classes of the tasks, which come with the kit, call this package. */
+    private static final String OF_TASKS = "gossipkit.grading.junit.";
+
+    private final String name;
+    private final Inventory inventory;
+    private final UploadOrder order;
+
+    TestSearch(String name, SourceTree tree, UnpackLimit limit) throws IOException, Ungradable {
+        this.name = name;
+        this.inventory = new Inventory(name, tree, limit);
+        this.order = new UploadOrder(tree);
+        inventory.openArchives(file -> false);
+    }
+
+    /** The labs in whose packages there are files that could be tests. */
+    List<Lab> labs() {
+        return Labs.all().stream()
+                .filter(lab -> candidates(lab).stream().anyMatch(file -> isIn(file, lab)))
+                .toList();
+    }
+
+    /** @throws Ungradable if there are none or too many, or it is not clear which copy of a class is meant */
+    SubjectSources find(Lab lab) throws IOException, Ungradable {
+        List<SourceFile> candidates = candidates(lab);
+        requireSome(candidates, lab);
+        SourceReader reader = new SourceReader(name);
+        SortedMap<String, String> texts = new TreeMap<>();
+        for (SourceFile file : withoutCopies(candidates)) {
+            texts.put(pathOf(file), TextFile.decode(reader.bytes(file.tree(), file.path())));
+        }
+        texts.values().removeIf(text -> text.contains(OF_TASKS));
+        return new SubjectSources(name, lab, testsAndHelpers(texts));
+    }
+
+    private List<SourceFile> candidates(Lab lab) {
+        List<Lab> others = Labs.all().stream().filter(one -> !one.equals(lab)).toList();
+        return inventory.sources().stream()
+                .filter(file -> !("/" + file.path()).contains("/src/main/"))
+                .filter(file -> !SubjectPackage.isProvided(file.outline().packageName()))
+                .filter(file -> lab.parts().stream().noneMatch(part -> file.declares(part.className())))
+                .filter(file -> others.stream().noneMatch(other -> isIn(file, other)))
+                .toList();
+    }
+
+    private static boolean isIn(SourceFile file, Lab lab) {
+        return (file.outline().packageName() + ".").startsWith(SubjectPackage.ofLearners(lab) + ".");
+    }
+
+    private void requireSome(List<SourceFile> files, Lab lab) throws Ungradable {
+        // The tests may be in what cannot be opened.
+        Optional<Ungradable> problem = inventory.problems().entrySet().stream()
+                .filter(one -> files.isEmpty() || SourceTree.isJava(one.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst();
+        if (problem.isPresent()) {
+            throw problem.get();
+        }
+        if (files.isEmpty()) {
+            throw notFound(
+                    inventory.sources().isEmpty()
+                            ? "no Java file in " + name
+                            : "no tests of the lab " + lab + " in " + name + ": they belong to the package "
+                                    + SubjectPackage.ofLearners(lab));
+        }
+        if (files.size() > Limits.SOURCE_FILES) {
+            throw notFound(files.size() + " Java files in " + name + ": at most " + Limits.SOURCE_FILES + " are read");
+        }
+    }
+
+    private Ungradable notFound(String reason) {
+        return new Ungradable(Verdict.NOT_FOUND, name, reason);
+    }
+
+    private List<SourceFile> withoutCopies(List<SourceFile> files) throws IOException, Ungradable {
+        SortedMap<String, List<SourceFile>> byClass = new TreeMap<>();
+        files.forEach(file -> byClass.computeIfAbsent(file.outline().qualified(typeOf(file)), key -> new ArrayList<>())
+                .add(file));
+        List<SourceFile> chosen = new ArrayList<>();
+        for (List<SourceFile> copies : byClass.values()) {
+            chosen.add(new Copies(name, typeOf(copies.get(0)), copies)
+                    .preferNoBackup()
+                    .preferLatest(order)
+                    .preferPlain()
+                    .choose());
+        }
+        return chosen;
+    }
+
+    private static String typeOf(SourceFile file) {
+        return file.outline()
+                .publicType()
+                .or(() -> file.outline().types().stream().findFirst())
+                .orElse(file.path());
+    }
+
+    /** Platforms rename uploads, and javac wants a public class in a file of its name. */
+    private static String pathOf(SourceFile file) {
+        return file.outline()
+                .publicType()
+                .map(type -> file.folder() + type + ".java")
+                .orElse(SourceTree.isJava(file.path()) ? file.path() : file.path() + ".java");
+    }
+
+    /** If no file uses a library for tests, all are kept: the compiler or the search for tests will say why. */
+    private static SortedMap<String, String> testsAndHelpers(SortedMap<String, String> texts) {
+        TypeIndex<String> types = new TypeIndex<>();
+        texts.forEach((path, text) -> types.add(path, Outline.of(text)));
+        Deque<String> next = new ArrayDeque<>(texts.keySet());
+        next.removeIf(path -> !USES_TEST_LIBRARY.matcher(texts.get(path)).find());
+        SortedMap<String, String> needed = new TreeMap<>();
+        while (!next.isEmpty()) {
+            String path = next.remove();
+            String text = texts.get(path);
+            if (needed.put(path, text) == null) {
+                types.usedBy(Outline.of(text).packageName(), new References(text))
+                        .forEach(type -> next.addAll(types.declaring(type)));
+            }
+        }
+        return needed.isEmpty() ? texts : needed;
+    }
+}

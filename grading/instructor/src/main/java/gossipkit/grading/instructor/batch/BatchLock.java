@@ -1,0 +1,54 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** Keeps other batches out of a folder of results. */
+public final class BatchLock implements AutoCloseable {
+
+    private final Path out;
+    private final FileChannel lockFile;
+
+    /** @throws UsageError if the folder cannot be written to, or another batch is writing to it */
+    public BatchLock(Path out) {
+        this.out = out;
+        this.lockFile = lock(out);
+    }
+
+    /** The system forgets the lock when this process ends, however it does. */
+    private static FileChannel lock(Path out) {
+        try {
+            FileChannel file =
+                    FileChannel.open(out.resolve("batch.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (isLocked(file)) {
+                return file;
+            }
+            file.close();
+        } catch (IOException e) {
+            throw OutputFolder.unwritable(out, e);
+        }
+        throw new UsageError("another batch is writing to " + out + ": wait for it, or choose another folder");
+    }
+
+    private static boolean isLocked(FileChannel file) throws IOException {
+        try {
+            return file.tryLock() != null;
+        } catch (OverlappingFileLockException inThisProcess) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            lockFile.close();
+        } catch (IOException e) {
+            throw OutputFolder.unwritable(out, e);
+        }
+    }
+}

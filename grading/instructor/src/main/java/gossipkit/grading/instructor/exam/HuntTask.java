@@ -1,0 +1,32 @@
+package gossipkit.grading.instructor.exam;
+
+import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import java.nio.file.Files;
+
+/**
+ * What all learners of a hunt get, beside the class with their bug.
+ *
+ * @param instructions the text of {@code HUNT.md}
+ * @param test the text of the test that they begin with
+ */
+public record HuntTask(Lab lab, String instructions, String test) {
+
+    /** The file in which learners show their bug. */
+    static final String TEST = "HuntTest.java";
+
+    /** That of a lab. */
+    public static HuntTask of(KitFolder kit, Lab lab) {
+        String test = Files.exists(kit.huntTest(lab)) ? TextFile.read(kit.huntTest(lab)) : filled("HuntTest.txt", lab);
+        return new HuntTask(lab, filled("HUNT.md", lab), test);
+    }
+
+    private static String filled(String template, Lab lab) {
+        return Resource.text(HuntTask.class, template)
+                .replace("@lab@", lab.id())
+                .replace("@class@", lab.exercise().className())
+                .replace("@vocabulary@", lab.vocabulary());
+    }
+}

@@ -1,0 +1,132 @@
+package gossipkit.grading.instructor.exam;
+
+import gossipkit.grading.core.base.CsvLine;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.report.html.Asset;
+import gossipkit.grading.report.html.Page;
+import gossipkit.grading.report.html.Templates;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The own tests of a whole class: each submission's score, and how many found each mutant.
+ *
+ * @param rows sorted by name
+ * @param problems what keeps a mark out of the gradebook
+ */
+public record TestsClassReport(BatchOrder order, List<Row> rows, List<Gradebook.Problem> problems) {
+
+    /** The table of mutants. A batch of classes writes no file of this name. */
+    public static final String FOUND = "found.csv";
+
+    /**
+     * One submission.
+     *
+     * @param folder the name of the folder with its reports
+     */
+    public record Row(String name, String folder, OwnTestsReport report) {
+
+        /** Its score, or nothing if it has none: an empty cell is not a zero. */
+        public String score() {
+            return report.verdict().hasScore() ? report.score().toString() : "";
+        }
+
+        /** Why it was not graded; empty if it was. */
+        public String reason() {
+            return report.verdict() == Verdict.GRADED ? "" : OwnTestsText.result(report);
+        }
+
+        /** Where its report is, from the class report. */
+        public String link() {
+            return "reports/" + folder.replace(" ", "%20") + "/tests.txt";
+        }
+    }
+
+    /**
+     * One mutant.
+     *
+     * @param finders how many submissions kill it
+     */
+    public record Found(KnownMutant mutant, Points points, int finders) {}
+
+    /** The mutants, those that the fewest found first. None if no submission was graded. */
+    public List<Found> mutants() {
+        Map<KnownMutant, Found> found = new LinkedHashMap<>();
+        rows.stream()
+                .flatMap(row -> row.report().mutants().stream())
+                .forEach(score -> found.merge(
+                        score.mutant(),
+                        new Found(score.mutant(), score.points(), score.isKilled() ? 1 : 0),
+                        (sum, one) -> new Found(sum.mutant(), sum.points(), sum.finders() + one.finders())));
+        return found.values().stream()
+                .sorted(Comparator.comparingInt(Found::finders))
+                .toList();
+    }
+
+    /** How many submissions have that verdict. */
+    public long count(Verdict verdict) {
+        return rows.stream().filter(row -> row.report().verdict() == verdict).count();
+    }
+
+    /** The rows in the order of the page. Without names, that is by score: the alphabet would give them away. */
+    public List<Row> shown() {
+        return order.anonymous()
+                ? rows.stream()
+                        .sorted(Comparator.comparing((Row row) -> row.report().score())
+                                .reversed())
+                        .toList()
+                : rows;
+    }
+
+    /** A submission's name, safe to show. */
+    public static String name(Row row) {
+        return Harmless.line(row.name(), Harmless.CHARS_MAX);
+    }
+
+    /** What the layout needs to know. */
+    public Page page() {
+        return Page.of("Own tests of the lab " + order.lab())
+                .withStyle(Asset.text("sortable.css") + Asset.text("classreport.css"))
+                .withScript(Asset.text("sortable.js"));
+    }
+
+    void write(OutputFolder out) {
+        out.write(
+                "grades.csv",
+                CsvLine.of("name", "score", "killed", "tests", "wrong", "verdict", "folder", "reason")
+                        + rows.stream().map(TestsClassReport::line).collect(Collectors.joining()));
+        out.write(
+                FOUND,
+                CsvLine.of("mutant", "rule", "points", "found by", "title")
+                        + mutants().stream().map(TestsClassReport::line).collect(Collectors.joining()));
+        out.write("class.html", Templates.fill("classreport/tests.jte", this));
+    }
+
+    private static String line(Row row) {
+        OwnTestsReport report = row.report();
+        boolean ran = report.verdict() == Verdict.GRADED;
+        return CsvLine.of(
+                CsvLine.text(row.name()),
+                row.score(),
+                ran ? report.killed() : "",
+                ran ? report.tests().size() : "",
+                ran ? report.wrong() : "",
+                report.verdict(),
+                row.folder(),
+                CsvLine.text(row.reason()));
+    }
+
+    private static String line(Found found) {
+        KnownMutant mutant = found.mutant();
+        return CsvLine.of(mutant.id(), mutant.rule(), found.points(), found.finders(), CsvLine.text(mutant.title()));
+    }
+}

@@ -1,0 +1,73 @@
+package gossipkit.grading.remote.disguise;
+
+import gossipkit.net.TimerRequest;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * Gives the timers of one member random names. It needs an interface with {@code handleTimer(String)}, and timers that
+ * are records with a component {@code name}; in any other lab, names stay as they are.
+ */
+final class TimerNames {
+
+    private static final ClassValue<Boolean> HAS_TIMERS = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return Stream.of(type.getMethods()).anyMatch(TimerNames::firesTimer);
+        }
+    };
+
+    private final boolean hasTimers;
+    private final RandomGenerator chance;
+    private final Map<String, String> shownNames = new HashMap<>();
+    private final Map<String, String> ownNames = new HashMap<>();
+
+    TimerNames(Class<?> type, RandomGenerator chance) {
+        this.hasTimers = HAS_TIMERS.get(type);
+        this.chance = chance;
+    }
+
+    private static boolean firesTimer(Method method) {
+        return method.getName().equals("handleTimer")
+                && method.getParameterCount() == 1
+                && method.getParameterTypes()[0] == String.class;
+    }
+
+    /** The arguments as the member must get them. A name that was never shown is unknown, even one of its own. */
+    Object[] ownArguments(Method method, Object[] arguments) {
+        return firesTimer(method) && arguments[0] instanceof String name
+                ? new Object[] {ownNames.getOrDefault(name, "unknown " + name)}
+                : arguments;
+    }
+
+    /** The action as a test sees it. */
+    Object shown(Object action) {
+        if (!hasTimers || !(action instanceof TimerRequest timer)) {
+            return action;
+        }
+        try {
+            return renamed(timer);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("a timer of the vocabulary cannot be copied", e);
+        }
+    }
+
+    private Object renamed(TimerRequest timer) throws ReflectiveOperationException {
+        RecordComponent[] components = timer.getClass().getRecordComponents();
+        Class<?>[] types = new Class<?>[components.length];
+        Object[] values = new Object[components.length];
+        for (int i = 0; i < components.length; i++) {
+            types[i] = components[i].getType();
+            values[i] = components[i].getName().equals("name")
+                    ? shownNames.computeIfAbsent(timer.name(), own -> "timer-" + Long.toHexString(chance.nextLong()))
+                    : components[i].getAccessor().invoke(timer);
+        }
+        TimerRequest renamed = timer.getClass().getConstructor(types).newInstance(values);
+        ownNames.put(renamed.name(), timer.name());
+        return renamed;
+    }
+}
