@@ -506,6 +506,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
+        <inherited>false</inherited>
         <executions>
           <execution>
             <?m2e ignore?>

@@ -24,6 +24,7 @@ import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -35,6 +36,10 @@ import net.jqwik.api.constraints.IntRange;
 public class PingAckChecks {
 
     private static final Duration MILLISECOND = Duration.ofMillis(1);
+    private static final int RELAYS_OF_A_PERIOD = 10;
+    private static final int FEW_PERIODS = 3;
+    /** P8 allows two. */
+    private static final int PERIODS_TO_FORGET = 4;
 
     @Property(tries = 10)
     @Check(rules = "P3")
@@ -69,6 +74,42 @@ public class PingAckChecks {
         Scene scene = Scene.judging(Clause.P8).learns(Peer.numbers(2, 4)).answeredTicks(1);
         Pinged relay = relay(scene);
         scene.answeredTicks(periods).receive(relay.target(), relay.ack());
+    }
+
+    @Example
+    @Check(rules = "P8")
+    void nothingIsKeptOfPingsThatAreOver() {
+        SoloMember member = SoloMember.start();
+        Scene scene = new Scene(member, Clause.P8).learns(Peer.numbers(2, 4)).answeredTicks(1);
+        relayFor(scene, 0, FEW_PERIODS);
+        OptionalLong few = member.heldObjects();
+        int more = 9 * FEW_PERIODS;
+        relayFor(scene, FEW_PERIODS, more);
+        OptionalLong many = member.heldObjects();
+        if (few.isPresent() && many.isPresent()) {
+            demand(
+                    "P8",
+                    many.getAsLong() - few.getAsLong() < more,
+                    "about " + few.getAsLong() + " objects in node1, as before " + more
+                            + " more periods of probes and relays",
+                    many.getAsLong());
+        }
+    }
+
+    /** In each period the member probes once and relays several Pings, of which half are answered. */
+    private static void relayFor(Scene scene, int firstPeriod, int periods) {
+        Peer requester = Peer.number(2);
+        for (int period = firstPeriod; period < firstPeriod + periods; period++) {
+            for (int number = 0; number < RELAYS_OF_A_PERIOD; number++) {
+                PingReq request = requester.pingReq((long) period * RELAYS_OF_A_PERIOD + number, Peer.number(3));
+                Pinged relay = Pinged.in(scene.receive(requester, request), "P7");
+                if (number % 2 == 0) {
+                    scene.receive(relay.target(), relay.ack());
+                }
+            }
+            scene.answeredTicks(1);
+        }
+        scene.answeredTicks(PERIODS_TO_FORGET);
     }
 
     @Property(tries = 12)

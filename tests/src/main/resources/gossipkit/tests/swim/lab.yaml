@@ -234,6 +234,11 @@ exercise:
           - Look at the state in which you note who asked you to relay. When is an entry removed if no Ack comes (P8)?
           - A relay note is dropped with the Ack, or within two periods, by a tick or by a timer. After that the Ack is
             forwarded no more. In time, it still is (P7).
+        nothing-is-kept-of-pings-that-are-over:
+          - Which of your collections is larger after a hundred periods than after ten?
+          - Look at everything that you add to for a Ping, a PingReq or a timer, and at what removes it again (P8).
+          - An entry goes with its Ack or within two periods. Ignoring an old entry is not enough, and a list of past
+            events counts too.
         every-order-serves-each-requester-once:
           - Several requests are open at once, and their Acks come in any order. Whose is it, and who asked?
           - Look at what you remember for each relayed Ping, and under which key (P7).

@@ -24,8 +24,11 @@ class HeldObjectsTest {
 
     /** The failed checks of the reference, if it also has that field and runs that statement for each rumour. */
     private static List<String> failedChecks(String field, String statement) throws Ungradable {
-        SubjectSources sources = BOTH.referenceBut("rumour", IS_OVER, field + IS_OVER + statement);
-        return BOTH.grade(sources, Optional.of("expire")).allItems().stream()
+        return failedChecks(BOTH.referenceBut("rumour", IS_OVER, field + IS_OVER + statement), "expire");
+    }
+
+    private static List<String> failedChecks(SubjectSources sources, String task) throws Ungradable {
+        return BOTH.grade(sources, Optional.of(task)).allItems().stream()
                 .flatMap(item -> item.checks().stream())
                 .filter(check -> !check.passed())
                 .map(CheckReport::id)
@@ -43,6 +46,16 @@ class HeldObjectsTest {
     void aStaticFieldCountsToo() throws Ungradable {
         assertThat(failedChecks("static final StringBuilder LOG = new StringBuilder();", "LOG.append(rumour.id());"))
                 .containsExactly("expire.nothing-is-kept-of-what-is-over");
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void relaysThatAreRememberedBreakP8() throws Ungradable {
+        String forward = "private void forward(Relay relay, Outbox out) {";
+        String field = "private final List<Relay> done = new java.util.ArrayList<>();";
+
+        assertThat(failedChecks(BOTH.referenceBut("swim", forward, field + forward + "done.add(relay);"), "ping_ack"))
+                .containsExactly("ping_ack.nothing-is-kept-of-pings-that-are-over");
     }
 
     @Test

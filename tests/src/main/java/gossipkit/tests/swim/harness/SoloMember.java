@@ -11,6 +11,7 @@ import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.swim.MembershipProtocol;
+import gossipkit.tests.HeldObjects;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Subject;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -114,6 +116,11 @@ public final class SoloMember {
     /** The host calls updateMetadata, now. */
     public Actions updateMetadata(String key, String value) {
         return call("updateMetadata(" + key + ", " + value + ")", () -> protocol.updateMetadata(key, value));
+    }
+
+    /** How many objects it holds; empty where they cannot be counted. */
+    public OptionalLong heldObjects() {
+        return HeldObjects.of(protocol);
     }
 
     /** The host calls leave, now. */
