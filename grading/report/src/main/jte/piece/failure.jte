@@ -11,10 +11,10 @@
 @if(check.state().isPresent())
 !{var table = check.state().get();}
 <div class="part"><dt>state</dt><dd class="state"><table>
-<thead><tr><td></td><th scope="col"><span class="quoted">${table.member()}</span> holds</th>@if(table.compared())<th scope="col">should hold</th>@endif<td></td></tr></thead>
+<thead><tr><td></td>@for(var heading : table.headings())<th scope="col" class="quoted">${heading}</th>@endfor<td></td></tr></thead>
 <tbody>
 @for(var entry : table.entries())
-<tr class="${entry.differs() ? "differs" : ""}"><th scope="row" class="quoted">${entry.name()}</th><td class="quoted">${entry.held()}</td>@if(table.compared())<td class="quoted">${entry.expected()}</td>@endif<td class="soft quoted">${entry.note()}</td></tr>
+<tr class="${entry.differs() ? "differs" : ""}"><th scope="row" class="quoted">${entry.name()}</th>@for(var cell : entry.cells())<td class="quoted">${cell}</td>@endfor<td class="soft quoted">${entry.note()}</td></tr>
 @endfor
 </tbody>
 </table>

@@ -8,23 +8,32 @@ import java.util.function.Supplier;
  * What one member holds, beside what the lab's model says that it should hold. A report shows it under a failure.
  *
  * @param member the member's name
- * @param held a short text for each thing that it holds, by the thing's name
+ * @param held a short text for each thing that it holds, by the thing's name; empty if it has no view
  * @param expected the same for what it should hold; empty if no model watches it
  * @param notes times that matter, such as {@code expires at 60000 ms}, by the name of a thing or of a timer
  */
 public record Holdings(
-        String member, Map<String, String> held, Optional<Map<String, String>> expected, Map<String, String> notes) {
+        String member,
+        Optional<Map<String, String>> held,
+        Optional<Map<String, String>> expected,
+        Map<String, String> notes) {
 
     private static Supplier<Holdings> offered;
+    private static Run offeredIn;
 
     /** Of a member that a model watches. Where the rules allow several states, pass the member's own as expected. */
     public static Holdings of(String member, Map<String, String> held, Map<String, String> expected) {
-        return new Holdings(member, held, Optional.of(expected), Map.of());
+        return new Holdings(member, Optional.of(held), Optional.of(expected), Map.of());
     }
 
     /** Of a member that no model watches. */
     public static Holdings of(String member, Map<String, String> held) {
-        return new Holdings(member, held, Optional.empty(), Map.of());
+        return new Holdings(member, Optional.of(held), Optional.empty(), Map.of());
+    }
+
+    /** Of a member whose interface does not show what it holds. */
+    public static Holdings expectedOf(String member, Map<String, String> expected) {
+        return new Holdings(member, Optional.empty(), Optional.of(expected), Map.of());
     }
 
     /** The same with those notes. */
@@ -33,17 +42,19 @@ public record Holdings(
     }
 
     /**
-     * Says what to show if the check fails now. The offer ends with the next one, or when another member is made.
+     * Says what to show if the check fails now. The offer ends with the next one, and with the run.
      *
      * @param holdings is called only after a failure, and may call the member
      */
     public static void offer(Supplier<Holdings> holdings) {
         offered = holdings;
+        offeredIn = Subject.lastRun().orElse(null);
     }
 
-    /** For the grader: returns the offer that stands, and ends it. */
+    /** Ends the offer that stands, and returns it. */
     public static Optional<Supplier<Holdings>> takeOffer() {
-        Optional<Supplier<Holdings>> offer = Optional.ofNullable(offered);
+        Optional<Supplier<Holdings>> offer = Optional.ofNullable(offered)
+                .filter(any -> offeredIn == Subject.lastRun().orElse(null));
         offered = null;
         return offer;
     }

@@ -108,6 +108,7 @@ public final class Referee {
         try {
             run.accept(this);
         } catch (Stopped stopped) {
+            Subject.rehearsed();
             return blamed;
         } catch (RuntimeException | AssertionError | StackOverflowError failure) {
             List<Integer> stopped = tasksStoppedBy(failure);
@@ -116,6 +117,7 @@ public final class Referee {
             }
             blamed.addAll(stopped);
         }
+        Subject.rehearsed();
         return blamed;
     }
 

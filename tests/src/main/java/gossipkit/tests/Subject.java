@@ -21,6 +21,7 @@ public final class Subject {
     private static Maker bound;
     private static long seed;
     private static Run lastRun;
+    private static long rehearsals;
 
     private Subject() {}
 
@@ -108,5 +109,15 @@ public final class Subject {
     /** The run that began last, if any has since {@link #bind}. */
     public static Optional<Run> lastRun() {
         return Optional.ofNullable(lastRun);
+    }
+
+    /** A history was played without failing the check. If more objects are made, a report leaves out its calls. */
+    static void rehearsed() {
+        rehearsals++;
+    }
+
+    /** How often that has happened in this JVM. */
+    public static long rehearsals() {
+        return rehearsals;
     }
 }

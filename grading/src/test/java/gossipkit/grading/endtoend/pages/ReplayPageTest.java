@@ -57,6 +57,25 @@ class ReplayPageTest {
     }
 
     @Test
+    @Tag("exhaustive")
+    void theRunOfAClusterIsPlayedAndOpensAtItsFailure() throws Exception {
+        Path page = folder.resolve("group.html");
+
+        assertThat(kit("replay", "spread.any-group", "mutant:known-names-all-that-is-held", "--html", page.toString()))
+                .isOne();
+
+        try (Browser browser = Browser.start()) {
+            browser.open(page);
+            assertThat(browser.find(".verdict").getText()).contains("rule ", "should hold");
+            assertThat(browser.run("return film.time === film.run.end && film.time > 0"))
+                    .isEqualTo(true);
+            assertThat(browser.find(".about").getText()).doesNotContain("has news after one second");
+            assertThat(browser.find(".counts").getText()).containsPattern("has heard (some|all)\\s+[1-9]");
+            assertThat(browser.consoleErrors()).isEmpty();
+        }
+    }
+
+    @Test
     void aRunThatFailsNoLongerIsPlayedToo() {
         Path page = folder.resolve("right.html");
 

@@ -4,6 +4,7 @@ import gossipkit.net.Address;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** What should be done about one message that was announced and has not come (G1 to G3). */
@@ -95,6 +96,11 @@ final class ExpectedSearch {
     /** Whether it was given up before (G3). */
     boolean isRepeated() {
         return repeated;
+    }
+
+    /** When the next holder must be asked, if one must. */
+    OptionalLong deadline() {
+        return mustAskAt == NEVER ? OptionalLong.empty() : OptionalLong.of(mustAskAt);
     }
 
     boolean isOverdue(long now) {

@@ -12,14 +12,17 @@ import gossipkit.broadcast.MessageId;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
 import gossipkit.sim.Step;
+import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import gossipkit.tests.Trial;
 import gossipkit.tests.broadcast.harness.ExpectedMember.Expected;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -52,6 +55,9 @@ public final class History {
     private final Waits waits;
     private final Set<MessageId> own = new HashSet<>();
     private Gossip ownLast = Messages.gossip(1);
+
+    /** While time passes, the member runs ahead of the model. */
+    private boolean passing;
 
     private History(BroadcastSettings given, List<Input> inputs, Referee referee) {
         BroadcastSettings settings = Input.settings(given, inputs);
@@ -166,12 +172,14 @@ public final class History {
 
     private void pass(Duration howLong) {
         referee.begins(expected.searches().isEmpty() ? ANNOUNCEMENTS : ANNOUNCEMENTS + 1);
+        passing = true;
         for (Step<BroadcastProtocol> timer : member.timersIn(howLong)) {
             if (!timer.actions().isEmpty()) {
                 compare(new Expected("A1", Actions.NONE), Actions.of(List.of(timer)), timer.atMillis());
             }
         }
         waits.demandNothingOverdue(lastPeer, member.now());
+        passing = false;
     }
 
     private void compare(Expected demanded, Actions found) {
@@ -212,8 +220,17 @@ public final class History {
             trial(given, control).run().accept(referee);
             Subject.began(words.run());
         }
+        Holdings.offer(this::holdings);
         String where =
                 addresses.map(odd -> " (node2..node4 are at " + odd + ")").orElse("");
         referee.stop(task, new RuleBroken(rule, demanded + where, found));
+    }
+
+    private Holdings holdings() {
+        Map<String, String> notes = new HashMap<>();
+        expected.searches()
+                .forEach((id, search) -> search.deadline()
+                        .ifPresent(at -> notes.put(words.of(id), "missing: a Graft is due at " + at + " ms")));
+        return (passing ? member.holdings() : member.holdings(expected.eager(), expected.lazy())).withNotes(notes);
     }
 }

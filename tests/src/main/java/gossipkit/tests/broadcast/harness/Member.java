@@ -11,12 +11,14 @@ import gossipkit.sim.Cluster;
 import gossipkit.sim.Invariant;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.sim.Step;
+import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -63,6 +65,7 @@ public final class Member {
         cluster = new Cluster<>(adapter, calm, List.of(new Recorder()));
         words = new BroadcastWords(cluster);
         Subject.began(words.run());
+        Holdings.offer(this::holdings);
         Arrays.stream(peers).forEach(this::up);
     }
 
@@ -140,6 +143,21 @@ public final class Member {
         return cluster.node(SELF);
     }
 
+    /** Its peers. */
+    Holdings holdings() {
+        return Holdings.of(
+                cluster.name(SELF), peers(protocol().eagerPeers(), protocol().lazyPeers()));
+    }
+
+    /** Its peers, beside those that it should have. */
+    Holdings holdings(Set<Address> eager, Set<Address> lazy) {
+        return Holdings.of(cluster.name(SELF), holdings().held().orElseThrow(), peers(eager, lazy));
+    }
+
+    private Map<String, String> peers(Set<Address> eager, Set<Address> lazy) {
+        return Map.of("eager peers", words.of(eager), "lazy peers", words.of(lazy));
+    }
+
     /** How messages and members are told. */
     public BroadcastWords words() {
         return words;
@@ -158,12 +176,18 @@ public final class Member {
 
     /** Its peers should be shared out like this. */
     public void demandPeers(String rule, Set<Integer> eager, Set<Integer> lazy) {
+        Holdings.offer(() -> holdings(addresses(eager), addresses(lazy)));
         demandPeers(rule, "eager peers: ", eager, protocol().eagerPeers());
         demandPeers(rule, "lazy peers: ", lazy, protocol().lazyPeers());
+        Holdings.offer(this::holdings);
+    }
+
+    private static Set<Address> addresses(Set<Integer> nodes) {
+        return nodes.stream().map(Member::address).collect(Collectors.toSet());
     }
 
     private void demandPeers(String rule, String what, Set<Integer> expected, Set<Address> found) {
-        Set<Address> addresses = expected.stream().map(Member::address).collect(Collectors.toSet());
+        Set<Address> addresses = addresses(expected);
         if (!addresses.equals(found)) {
             throw new RuleBroken(rule, what + words.of(addresses), found == null ? "null" : words.of(found));
         }

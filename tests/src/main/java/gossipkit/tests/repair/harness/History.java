@@ -210,6 +210,7 @@ public final class History {
         boolean repaired = unseen.remove(name);
         referee.begins(STORE);
         Map<String, Entry> expected = held(name);
+        replicas.show(name, () -> expected);
         Map<String, Entry> found = replicas.replica(name).entries();
         if (!expected.equals(found)) {
             Entry first = expected.get(Tree.keysThatDiffer(expected, found).first());

@@ -32,4 +32,12 @@ public record Letter(long number, long at, String from, String to, RepairMessage
     public String toString() {
         return from + " -> " + to + ": " + Words.of(message);
     }
+
+    /** The entries that it brings. */
+    Map<String, Entry> entries() {
+        if (message instanceof RepairMessage.Buckets shown) {
+            return shown.entries();
+        }
+        return message instanceof RepairMessage.Entries given ? given.entries() : Map.of();
+    }
 }

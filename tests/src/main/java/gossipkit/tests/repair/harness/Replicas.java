@@ -8,16 +8,20 @@ import gossipkit.repair.RepairAction.Send;
 import gossipkit.repair.RepairConfig;
 import gossipkit.repair.RepairMessage;
 import gossipkit.repair.Replica;
+import gossipkit.tests.Contrast;
+import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Run;
 import gossipkit.tests.Subject;
 import gossipkit.tests.story.Story;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Replicas of the implementation under test, and a network that delivers what they send when it is told to. */
 public final class Replicas implements Run {
@@ -84,6 +88,17 @@ public final class Replicas implements Run {
         return new TreeMap<>(returned("entries()", replica(name).entries()));
     }
 
+    /** If the check fails now, it shows what that replica holds beside those entries. */
+    void show(String name, Supplier<Map<String, Entry>> expected) {
+        Holdings.offer(() -> Holdings.of(name, texts(entries(name)), texts(expected.get())));
+    }
+
+    private static Map<String, String> texts(Map<String, Entry> entries) {
+        Map<String, String> texts = new HashMap<>();
+        entries.forEach((key, entry) -> texts.put(Contrast.element(key), String.valueOf(entry)));
+        return texts;
+    }
+
     /** The hash of a replica's tree. */
     public Bytes root(String name) {
         Bytes root = returned("root()", replica(name).root());
@@ -93,6 +108,7 @@ public final class Replicas implements Run {
 
     /** One replica begins a sync with another one. What it sends is not delivered yet. */
     public List<Letter> sync(String from, String to) {
+        Holdings.offer(() -> Holdings.of(from, texts(entries(from))));
         diary.called(from, "sync(" + to + ")");
         List<RepairAction> actions = returned("sync(...)", replica(from).sync(address(to)));
         return sent(from, actions, entries(from));
@@ -122,6 +138,7 @@ public final class Replicas implements Run {
         Map<String, Entry> after = entries(name);
         diary.changed(name, before, after);
         List<Letter> answer = sent(name, actions, after);
+        show(name, () -> Tree.merged(before, letter.entries()));
         new ExpectedAnswer(config, referee, letter, before).demand(after, answer);
         answer.forEach(listener);
         return answer;
@@ -187,6 +204,7 @@ public final class Replicas implements Run {
         if (heldByOne.equals(merge) && heldByOther.equals(merge)) {
             return;
         }
+        show(heldByOne.equals(merge) ? other : one, () -> merge);
         String found = heldByOne.equals(heldByOther)
                 ? "both hold " + Words.apart(heldByOne, merge)
                 : "they differ in " + Words.someOf(Tree.keysThatDiffer(heldByOne, heldByOther)) + "\n"

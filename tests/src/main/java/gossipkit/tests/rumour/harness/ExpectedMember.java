@@ -9,6 +9,7 @@ import gossipkit.rumour.RumourMessage.Pull;
 import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.tests.Contrast;
+import gossipkit.tests.Holdings;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +35,9 @@ final class ExpectedMember {
     private final Map<String, Integer> timesKnown = new TreeMap<>();
     /** What the last call has cooled. */
     private final Set<String> justCooled = new HashSet<>();
+
+    /** When each rumour that it has heard expires, for a report. */
+    private final Map<String, Instant> ends = new HashMap<>();
 
     ExpectedMember(RumourSettings settings, AskedRules rules) {
         this.settings = settings;
@@ -88,6 +92,7 @@ final class ExpectedMember {
         actions.delivered().forEach(rumour -> delivered.merge(rumour, 1, Integer::sum));
         for (Rumour rumour : rumours) {
             int times = delivered.getOrDefault(rumour, 0);
+            ends.put(rumour.id(), held.getOrDefault(rumour.id(), rumour).expires());
             if (isOver(rumour, now)) {
                 rules.demand(times == 0, () -> "no delivery of " + rumour + ", which is over", actions, "E1");
             } else if (held.containsKey(rumour.id())) {
@@ -229,6 +234,10 @@ final class ExpectedMember {
             new ExpectedViews(rules, held, timesKnown, justCooled).compare(heldNow, hotNow, now);
         }
         justCooled.clear();
+    }
+
+    Holdings holdings(String name, Set<String> heldNow, Set<String> hotNow, Instant now) {
+        return new ExpectedViews(rules, held, timesKnown, justCooled).holdings(name, ends, heldNow, hotNow, now);
     }
 
     static boolean isOver(Rumour rumour, Instant now) {

@@ -2,7 +2,9 @@ package gossipkit.tests.rumour.harness;
 
 import gossipkit.rumour.Rumour;
 import gossipkit.tests.Contrast;
+import gossipkit.tests.Holdings;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,5 +45,31 @@ record ExpectedViews(
                 rules.demand(held.containsKey(id), () -> "no " + Contrast.element(id) + " in a view", view, "E2", "V1");
             }
         }
+    }
+
+    /**
+     * Those views beside what they should be. A rumour that is over may be there until the next tick, or gone.
+     *
+     * @param ends of the rumours that the member was given
+     */
+    Holdings holdings(String name, Map<String, Instant> ends, Set<String> heldNow, Set<String> hotNow, Instant now) {
+        Map<String, String> found = new HashMap<>();
+        heldNow.forEach(id -> found.put(id, "cold"));
+        hotNow.forEach(id -> found.put(id, heldNow.contains(id) ? "hot" : "hot, but not in held()"));
+        Map<String, String> expected = new HashMap<>();
+        Map<String, String> notes = new HashMap<>();
+        held.forEach((id, rumour) -> {
+            boolean over = ExpectedMember.isOver(rumour, now);
+            if (!over || found.containsKey(id)) {
+                expected.put(id, over ? found.get(id) : timesKnown.containsKey(id) ? "hot" : "cold");
+            }
+        });
+        ends.forEach((id, end) -> {
+            if (expected.containsKey(id) || found.containsKey(id)) {
+                int known = timesKnown.getOrDefault(id, 0);
+                notes.put(id, Values.expiry(end, now) + (known == 0 ? "" : "; Known so far: " + known));
+            }
+        });
+        return Holdings.of(name, found, expected).withNotes(notes);
     }
 }

@@ -11,6 +11,7 @@ import gossipkit.sim.Invariant;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.sim.Step;
 import gossipkit.sim.TraceEvent;
+import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import java.util.List;
@@ -69,6 +70,7 @@ public final class Group {
                 ((WatchedMember) step.protocol()).judge(step.member(), new Actions(step.actions()));
                 return Optional.empty();
             } catch (RuleBroken broken) {
+                Holdings.offer(() -> ((WatchedMember) step.protocol()).holdings(step.member()));
                 throw new RuleBroken(broken.rule(), broken.expected(), broken.found() + ", at " + step.member());
             }
         }
@@ -96,6 +98,7 @@ public final class Group {
 
     /** Whether a member holds a rumour. */
     public boolean holds(int member, Rumour rumour) {
+        Holdings.offer(() -> ((WatchedMember) cluster.node(member)).holdings(cluster.name(member)));
         return Guard.ids(cluster.name(member), "held()", cluster.node(member)::held)
                 .contains(rumour.id());
     }

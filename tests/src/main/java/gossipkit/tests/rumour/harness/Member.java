@@ -12,6 +12,7 @@ import gossipkit.rumour.RumourSettings;
 import gossipkit.rumour.Rumours;
 import gossipkit.sim.Trace;
 import gossipkit.sim.TraceEvent;
+import gossipkit.tests.Holdings;
 import gossipkit.tests.Subject;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -50,6 +51,7 @@ public final class Member {
         Rumours made =
                 Guard.call(NAME, "new RumourProtocol(...)", () -> Subject.make(Rumours.class, settings, random, clock));
         this.protocol = new WatchedMember(made, settings, clock, new AskedRules(Set.of(rules)));
+        Holdings.offer(() -> protocol.holdings(NAME));
     }
 
     /** One with the default settings. */

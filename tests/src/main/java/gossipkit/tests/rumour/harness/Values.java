@@ -34,6 +34,7 @@ public final class Values {
     public static final RumourSettings ONE_PUSH = PUSH_ONLY.withFanout(1);
 
     private static final int PORT = 7946;
+    private static final int DAYS_TOLD_MAX = 1_000;
 
     private Values() {}
 
@@ -49,6 +50,13 @@ public final class Values {
     /** A rumour that is over so long after the start of the run. */
     public static Rumour rumour(String id, Duration end) {
         return new Rumour(id, START.plus(end), "news of " + id);
+    }
+
+    /** {@code expires at 3000 ms}, with the time of the diagram. */
+    static String expiry(Instant end, Instant now) {
+        Duration sinceStart = Duration.between(START, end);
+        String time = sinceStart.abs().toDays() > DAYS_TOLD_MAX ? end.toString() : sinceStart.toMillis() + " ms";
+        return (end.isAfter(now) ? "expires at " : "expired at ") + time;
     }
 
     /** So many rumours that last a day. */

@@ -10,11 +10,14 @@ import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.rumour.Rumours;
 import gossipkit.tests.HeldObjects;
+import gossipkit.tests.Holdings;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * A member under test with a model beside it. Once its host has carried out what a call returned, and so the run can
@@ -25,13 +28,15 @@ final class WatchedMember implements Rumours {
     private final Rumours member;
     private final ExpectedMember expected;
     private final InstantSource clock;
-    private Consumer<Actions> lastCall;
+    private final RumourSettings settings;
+    private final List<BiConsumer<ExpectedMember, Actions>> calls = new ArrayList<>();
 
     /** @param rules what to look at */
     WatchedMember(Rumours member, RumourSettings settings, InstantSource clock, AskedRules rules) {
         this.member = member;
         this.expected = new ExpectedMember(settings, rules);
         this.clock = clock;
+        this.settings = settings;
     }
 
     /**
@@ -50,33 +55,46 @@ final class WatchedMember implements Rumours {
 
     /** The same without a look at its views. */
     void judgeActions(Actions actions) {
-        lastCall.accept(actions);
+        calls.get(calls.size() - 1).accept(expected, actions);
+    }
+
+    /** What it holds beside what it should. A new model hears all calls: the judging one may have stopped, or be idle. */
+    Holdings holdings(String name) {
+        ExpectedMember model = new ExpectedMember(settings, new AskedRules(Set.of()));
+        calls.forEach(call -> call.accept(model, new Actions(List.of())));
+        return model.holdings(name, member.held(), member.hot(), clock.instant());
+    }
+
+    /** A call that throws has not happened. */
+    private List<RumourAction> follow(List<RumourAction> returned, BiConsumer<ExpectedMember, Actions> call) {
+        calls.add(call);
+        return returned;
     }
 
     @Override
     public List<RumourAction> publish(Rumour rumour) {
-        lastCall = actions -> expected.publishes(rumour, clock.instant(), actions);
-        return member.publish(rumour);
+        Instant now = clock.instant();
+        return follow(member.publish(rumour), (model, actions) -> model.publishes(rumour, now, actions));
     }
 
     @Override
     public List<RumourAction> tick(List<Address> peers) {
-        lastCall = actions -> expected.ticks(peers, clock.instant(), actions);
-        return member.tick(peers);
+        Instant now = clock.instant();
+        return follow(member.tick(peers), (model, actions) -> model.ticks(peers, now, actions));
     }
 
     @Override
     public List<RumourAction> handleMessage(Address from, RumourMessage message) {
-        lastCall = actions -> {
+        Instant now = clock.instant();
+        return follow(member.handleMessage(from, message), (model, actions) -> {
             if (message instanceof Push push) {
-                expected.gets(from, push, clock.instant(), actions);
+                model.gets(from, push, now, actions);
             } else if (message instanceof Known known) {
-                expected.gets(known, actions);
+                model.gets(known, actions);
             } else {
-                expected.gets(from, (Pull) message, clock.instant(), actions);
+                model.gets(from, (Pull) message, now, actions);
             }
-        };
-        return member.handleMessage(from, message);
+        });
     }
 
     @Override

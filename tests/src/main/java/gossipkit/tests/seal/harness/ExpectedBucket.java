@@ -2,6 +2,7 @@ package gossipkit.tests.seal.harness;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * How many tokens a bucket may hold by rule L1. Once time has passed, a right one may be a token away from the exact
@@ -20,6 +21,11 @@ final class ExpectedBucket {
 
     void take(long nowMillis) {
         takenAtMillis.add(nowMillis);
+    }
+
+    /** {@code 2.5 of 10}. */
+    String text(long nowMillis) {
+        return String.format(Locale.ROOT, "%.1f of %d", Math.max(0, Math.floor(tokens(nowMillis, 0) * 10) / 10), rate);
     }
 
     boolean surelyHasToken(long nowMillis) {

@@ -5,6 +5,7 @@ import gossipkit.seal.Keyring;
 import gossipkit.seal.Seal;
 import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
+import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
 import java.util.function.Consumer;
 
@@ -16,11 +17,13 @@ public final class ObservedGate {
     private final Keyring keys;
     private final Seal gate;
     private final Scene scene;
+    private final GateLog log;
 
     ObservedGate(Keyring keys, Seal gate, Scene scene) {
         this.keys = keys;
         this.gate = gate;
         this.scene = scene;
+        this.log = new GateLog(keys.self(), scene.config());
     }
 
     /**
@@ -35,6 +38,7 @@ public final class ObservedGate {
     /** The same with any payload. */
     Sealed seal(String rule, Bytes payload) {
         String call = "seal(" + Tale.text(payload) + ") -> ";
+        Holdings.takeOffer();
         Sealed sealed;
         try {
             sealed = gate.seal(payload);
@@ -67,6 +71,7 @@ public final class ObservedGate {
         try {
             Verdict verdict = gate.admit(Scene.address(from), message);
             answer = String.valueOf(verdict);
+            log.add(scene.nowMillis(), from, message, verdict);
             return verdict;
         } finally {
             scene.tale().brought(from, keys.self(), message, () -> scene.isGenuine(message), answer);
@@ -115,6 +120,7 @@ public final class ObservedGate {
      * @throws RuleBroken blaming R1, if it is not
      */
     public void demandRefused(String call, Consumer<Seal> withNull) {
+        Holdings.takeOffer();
         String outcome = "no exception";
         try {
             withNull.accept(gate);

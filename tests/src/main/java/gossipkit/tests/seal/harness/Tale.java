@@ -6,6 +6,7 @@ import gossipkit.tests.Run;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Message;
 import gossipkit.tests.story.Message.Claim;
+import gossipkit.tests.story.Moment;
 import gossipkit.tests.story.Story;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -39,6 +40,14 @@ final class Tale implements Run {
                 0,
                 time.sinceBeginMillis(),
                 Story.Prelude.NONE);
+    }
+
+    /** A call is told when it has returned, so it is the next event. */
+    @Override
+    public Supplier<Moment> bookmark() {
+        int before = events.size();
+        long at = time.sinceBeginMillis();
+        return () -> new Moment(Math.min(before + 1, events.size()), at);
     }
 
     /** @param answer what the gate said, or that it threw */

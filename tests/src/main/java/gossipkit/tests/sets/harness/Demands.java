@@ -2,8 +2,11 @@ package gossipkit.tests.sets.harness;
 
 import gossipkit.sets.SetReplica;
 import gossipkit.tests.Contrast;
+import gossipkit.tests.Holdings;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** What a check insists on. */
 public final class Demands {
@@ -20,7 +23,12 @@ public final class Demands {
         Set<String> found = new TreeSet<>(replica.elements());
         Set<String> expected = Set.of(elements);
         if (!expected.equals(found)) {
+            Holdings.offer(() -> Holdings.of(replica.toString(), present(found), present(expected)));
             throw Contrast.broken(rule, "elements of " + replica, expected, found);
         }
+    }
+
+    private static Map<String, String> present(Set<String> elements) {
+        return elements.stream().collect(Collectors.toMap(Contrast::element, element -> "present"));
     }
 }

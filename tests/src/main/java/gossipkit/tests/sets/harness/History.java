@@ -3,6 +3,7 @@ package gossipkit.tests.sets.harness;
 import gossipkit.sets.Dot;
 import gossipkit.sets.SetReplica;
 import gossipkit.sets.SetState;
+import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
@@ -202,6 +203,7 @@ public final class History {
 
     /** What the replica knows now: by its own account if the model looks, else what it should. */
     private Parcel look(String name, Meaning expected) {
+        Holdings.offer(() -> Holdings.of(name, Meaning.of(replica(name).state()).texts(), expected.texts()));
         Parcel now = new Parcel(expected);
         unseen.add(name);
         if (referee.looks()) {

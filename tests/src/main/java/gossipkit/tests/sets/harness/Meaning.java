@@ -130,11 +130,20 @@ public record Meaning(Map<Dot, Optional<String>> dots, Map<String, Long> increme
 
     /** {@code a:1 alive with milk}, {@code a:1 dead}, {@code a:1 unseen}. */
     String stage(Dot dot) {
-        Optional<String> its = dots.get(dot);
-        String stage = its == null
-                ? "unseen"
-                : its.map(element -> "alive with " + Contrast.element(element)).orElse("dead");
-        return dot + " " + stage;
+        return dot + " " + (dots.containsKey(dot) ? stageOf(dots.get(dot)) : "unseen");
+    }
+
+    private static String stageOf(Optional<String> element) {
+        return element.map(alive -> "alive with " + Contrast.element(alive)).orElse("dead");
+    }
+
+    /** The stage of each dot that it has seen, and each count, by name. */
+    Map<String, String> texts() {
+        Map<String, String> texts = new HashMap<>();
+        dots.forEach((dot, element) -> texts.put("dot " + dot, stageOf(element)));
+        increments.forEach((replica, count) -> texts.put("increments of " + replica, count.toString()));
+        decrements.forEach((replica, count) -> texts.put("decrements of " + replica, count.toString()));
+        return texts;
     }
 
     /** The first dot that has another stage in the other one. */

@@ -17,6 +17,7 @@ import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.swim.MembershipProtocol;
+import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import java.time.Duration;
@@ -166,6 +167,9 @@ public final class Cluster {
      */
     public void demandState(String rule, int viewer, int about, MemberState state) {
         Optional<Member> held = belief(viewer, about);
+        if (!held.map(Member::state).equals(Optional.of(state))) {
+            Holdings.offer(() -> ViewText.of(simulation.id(viewer), members(viewer)));
+        }
         demandOf(
                 about,
                 rule,

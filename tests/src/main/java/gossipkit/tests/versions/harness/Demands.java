@@ -3,10 +3,13 @@ package gossipkit.tests.versions.harness;
 import static gossipkit.tests.Demands.demandEqual;
 
 import gossipkit.net.Bytes;
+import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
+import gossipkit.versions.Read;
 import gossipkit.versions.Register;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /** What a check insists on. */
 public final class Demands {
@@ -21,6 +24,14 @@ public final class Demands {
      */
     public static void demandValues(String rule, Register register, Bytes... values) {
         List<Bytes> expected = Arrays.stream(values).sorted().toList();
+        Holdings.offer(() -> {
+            Read read = register.read();
+            return Holdings.of(
+                            register.toString(),
+                            Map.of("values", read.values().toString()),
+                            Map.of("values", expected.toString()))
+                    .withNotes(Map.of("values", "events that it knows: " + read.context()));
+        });
         demandEqual(
                 rule, "values that read() returns", expected, register.read().values());
     }

@@ -4,6 +4,7 @@ import static gossipkit.tests.Demands.demandEqual;
 
 import gossipkit.net.Bytes;
 import gossipkit.tests.Contrast;
+import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
 import gossipkit.tests.Subject;
 import gossipkit.tests.Trial;
@@ -220,8 +221,10 @@ public final class History {
     }
 
     private Inspection inspection(String replica) {
-        return new Inspection(
+        Inspection inspection = new Inspection(
                 referee, replica, register(replica), expected(replica).state());
+        Holdings.offer(inspection::holdings);
+        return inspection;
     }
 
     private Register register(String replica) {

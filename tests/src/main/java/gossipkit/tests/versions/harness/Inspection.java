@@ -5,7 +5,9 @@ import static gossipkit.tests.versions.harness.History.MERGE;
 import static gossipkit.tests.versions.harness.History.RESTART;
 
 import gossipkit.net.Bytes;
+import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
+import gossipkit.versions.Context;
 import gossipkit.versions.Read;
 import gossipkit.versions.Register;
 import gossipkit.versions.RegisterState;
@@ -66,5 +68,16 @@ record Inspection(Referee referee, String replica, Register register, RegisterSt
                 state.context().vector());
         referee.stopUnlessEqual(MERGE, "V2", "values" + of, right.values(), state.values());
         return state;
+    }
+
+    /** What it reads beside what it should. */
+    Holdings holdings() {
+        Read read = register.read();
+        List<Bytes> values = right.values().values().stream().sorted().toList();
+        return Holdings.of(replica, texts(read.values(), read.context()), texts(values, right.context()));
+    }
+
+    private static Map<String, String> texts(List<Bytes> values, Context context) {
+        return Map.of("values", values.toString(), "events", context.toString());
     }
 }

@@ -21,9 +21,10 @@ final class RunRecorder implements AutoCloseable {
 
     private static final int PRINTS_MAX = 500;
 
-    private final CallStory calls = new CallStory();
     private final PrintTap tap = new PrintTap();
     private final Deque<Taken> prints = new ArrayDeque<>();
+    private CallStory calls = new CallStory();
+    private long rehearsals = Subject.rehearsals();
 
     /** @param run a check may begin several, and only the last one is shown */
     private record Taken(Run run, Supplier<Moment> moment, String object, String call, String text) {}
@@ -34,7 +35,14 @@ final class RunRecorder implements AutoCloseable {
 
     /** A constructor has returned, or thrown. */
     void made(String object, String call) {
-        Holdings.takeOffer();
+        if (rehearsals != Subject.rehearsals()) {
+            rehearsals = Subject.rehearsals();
+            calls = new CallStory();
+        }
+        if (run() == calls) {
+            // Nothing else tells that the check has turned to other objects.
+            Holdings.takeOffer();
+        }
         calls.made(object);
         takePrinted(object, call);
     }

@@ -62,7 +62,7 @@ public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport>
      * causes does not depend on shrinking, so a grade that explains nothing has the same.
      */
     public static List<FailureGroup> of(List<ItemReport> items) {
-        Comparator<Failed> order = items.stream().anyMatch(ItemReport::isNotBegun)
+        Comparator<Failed> order = ItemReport.anyIsNotBegun(items)
                 ? TELLING_FIRST.thenComparing(failed -> failed.item().item()).thenComparing(SHORTEST_FIRST)
                 : TELLING_FIRST.thenComparing(SHORTEST_FIRST);
         return items.stream()

@@ -38,9 +38,15 @@ public record ItemReport(Item item, Points points, List<CheckReport> checks) {
                 .anyMatch(check -> check.todo().map(todo -> todo.isOf(item)).orElse(true));
     }
 
-    /** Whether a check stops at a TODO, or not even the essential check passes: not every TODO throws. */
-    boolean isNotBegun() {
-        return failures().stream().anyMatch(check -> check.isUnwritten() || check.essential());
+    /**
+     * Whether one of the tasks is not begun. Not every TODO throws, so an essential check that fails counts too, unless
+     * the last task is done.
+     */
+    static boolean anyIsNotBegun(List<ItemReport> items) {
+        List<CheckReport> failures = failures(items);
+        return failures.stream().anyMatch(CheckReport::isUnwritten)
+                || failures.stream().anyMatch(CheckReport::essential)
+                        && !items.get(items.size() - 1).isFull();
     }
 
     /** How many checks failed, in words; empty if none did. */

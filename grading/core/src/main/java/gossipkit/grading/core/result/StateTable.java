@@ -3,6 +3,7 @@ package gossipkit.grading.core.result;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.story.Names;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,23 +15,27 @@ import java.util.stream.Stream;
 /**
  * What a member held when a check failed, beside what it should have held. All text in it is safe to print.
  *
- * @param member whose state it is
- * @param compared whether a model has said what it should hold
+ * @param headings of its one or two columns: {@code ann holds}, {@code should hold}
  * @param entries the few that matter most: those that differ come first
  * @param more how many are left out, in words; empty if none is
  */
-public record StateTable(String member, boolean compared, List<Entry> entries, String more) {
+public record StateTable(List<String> headings, List<Entry> entries, String more) {
 
     private static final int ENTRIES_MAX = 6;
     private static final int CHARS_MAX = 200;
     private static final String NOTHING = "-";
 
-    /** One thing that the member holds or should hold, or one timer. */
-    public record Entry(String name, String held, String expected, String note, boolean differs) {}
+    /**
+     * One thing that the member holds or should hold, or one timer.
+     *
+     * @param cells one for each heading
+     */
+    public record Entry(String name, List<String> cells, String note, boolean differs) {}
 
     /** The table of those holdings; empty if there is nothing to show. */
     public static Optional<StateTable> of(Holdings holdings) {
-        Map<String, String> held = holdings.held();
+        List<String> headings = headings(holdings);
+        Map<String, String> held = holdings.held().or(holdings::expected).orElseThrow();
         Map<String, String> expected = holdings.expected().orElse(held);
         Predicate<String> differs = name -> !Objects.equals(held.get(name), expected.get(name));
         List<String> names = Stream.of(held, expected, holdings.notes())
@@ -42,28 +47,33 @@ public record StateTable(String member, boolean compared, List<Entry> entries, S
                 .toList();
         List<Entry> entries = names.stream()
                 .limit(ENTRIES_MAX)
-                .map(name -> entry(
-                        name,
-                        held.get(name),
-                        expected.get(name),
-                        holdings.notes().getOrDefault(name, "")))
+                .map(name -> new Entry(
+                        safe(name),
+                        cells(held.get(name), expected.get(name)).subList(0, headings.size()),
+                        safe(holdings.notes().getOrDefault(name, "")),
+                        differs.test(name)))
                 .toList();
         int rest = names.size() - entries.size();
         long wrong = names.stream().skip(ENTRIES_MAX).filter(differs).count();
         String more = rest == 0 ? "" : "and " + rest + " more" + (wrong == 0 ? "" : ", " + wrong + " of them wrong");
-        return Optional.of(new StateTable(
-                        safe(holdings.member()), holdings.expected().isPresent(), entries, more))
-                .filter(table -> !entries.isEmpty());
+        return Optional.of(new StateTable(headings, entries, more)).filter(table -> !entries.isEmpty());
     }
 
-    private static Entry entry(String name, String held, String expected, String note) {
+    private static List<String> headings(Holdings holdings) {
+        String member = safe(holdings.member());
+        if (holdings.held().isEmpty()) {
+            return List.of(member + " should hold");
+        }
+        return holdings.expected().isEmpty() ? List.of(member + " holds") : List.of(member + " holds", "should hold");
+    }
+
+    private static List<String> cells(String held, String expected) {
         if (Objects.equals(held, expected)) {
-            String both = held == null ? "" : safe(held);
-            return new Entry(safe(name), both, both, safe(note), false);
+            return Collections.nCopies(2, held == null ? "" : safe(held));
         }
         Mismatch texts = Mismatch.of(expected == null ? NOTHING : expected, held == null ? NOTHING : held)
                 .within(CHARS_MAX, CHARS_MAX);
-        return new Entry(safe(name), safe(texts.found()), safe(texts.expected()), safe(note), true);
+        return List.of(safe(texts.found()), safe(texts.expected()));
     }
 
     private static String safe(String text) {

@@ -74,6 +74,9 @@ class LabsTest {
             assertThat(hints).as(check).hasSize(3).doesNotHaveDuplicates();
             assertThat(hints).as(check).allSatisfy(hint -> assertThat(hint).hasSizeBetween(30, 180));
             assertThat(hints.get(0)).as(check).contains("?");
+            assertThat(hints)
+                    .as(check + ": a check can fail without an exception")
+                    .noneMatch(hint -> hint.matches(".*(makes your code throw|that the exception names).*"));
             assertThat(hints.get(1)).as(check + ": a rule to read again").containsPattern("\\b[A-Z]\\d\\b");
         });
     }

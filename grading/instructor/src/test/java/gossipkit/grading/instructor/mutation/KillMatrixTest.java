@@ -64,6 +64,24 @@ class KillMatrixTest {
     }
 
     @Test
+    void mutantsWhoseFirstFailureNamesAnotherRuleAreCountedAndListed() {
+        KillMatrix matrix = new KillMatrix(1, 1, MATRIX.reference(), List.of(naming("P3"), naming("M1"), naming(null)));
+
+        assertThat(MatrixText.of(matrix, Paint.PLAIN)).contains("""
+                  first failure names the mutant's rule: 1 / 3 = 33.3 %
+                    mute breaks P3, but its first failure names M1 in leave
+                    mute breaks P3, but its first failure names no rule in leave
+                """);
+        assertThat(CachedMatrix.of(matrix).matrix()).isEqualTo(matrix);
+    }
+
+    private static MutantResult naming(String rule) {
+        FirstFailure first = new FirstFailure("leave", Optional.ofNullable(rule));
+        return new MutantResult(
+                MUTANT, Status.KILLED, Points.ZERO, Optional.empty(), Map.of(), List.of(), Optional.of(first));
+    }
+
+    @Test
     void aMutantOfTheBonusMustCostNothingElse() {
         assertThat(bonus(Swim.item("anti_entropy")).isKilledAsDeclared()).isTrue();
         assertThat(bonus(Swim.item("leave")).isKilledAsDeclared()).isFalse();

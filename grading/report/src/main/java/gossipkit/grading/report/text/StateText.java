@@ -3,6 +3,7 @@ package gossipkit.grading.report.text;
 import gossipkit.grading.core.result.StateTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What a member holds beside what it should hold, as lines under a failure. A {@code !} marks what differs. */
 final class StateText {
@@ -25,11 +26,15 @@ final class StateText {
 
     private static List<String> aligned(StateTable table) {
         List<List<String>> cells = new ArrayList<>();
-        cells.add(List.of("", table.member() + " holds", table.compared() ? "should hold" : "", ""));
-        table.entries()
-                .forEach(entry -> cells.add(
-                        List.of(marked(entry), entry.held(), table.compared() ? entry.expected() : "", entry.note())));
+        cells.add(row("", table.headings(), ""));
+        table.entries().forEach(entry -> cells.add(row(marked(entry), entry.cells(), entry.note())));
         return cells.stream().map(row -> padded(row, cells)).toList();
+    }
+
+    private static List<String> row(String name, List<String> cells, String note) {
+        return Stream.of(List.of(name), cells, List.of(note))
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static String padded(List<String> row, List<List<String>> all) {
@@ -48,12 +53,13 @@ final class StateText {
     }
 
     private static List<String> sentences(StateTable table) {
-        List<String> lines = new ArrayList<>(List.of(table.member() + " holds"));
+        List<String> lines = new ArrayList<>(table.headings().subList(0, 1));
         for (StateTable.Entry entry : table.entries()) {
-            String note = entry.note().isEmpty() || entry.held().isEmpty() ? entry.note() : " (" + entry.note() + ")";
-            lines.add(marked(entry) + ": " + entry.held() + note);
+            String held = entry.cells().get(0);
+            String note = entry.note().isEmpty() || held.isEmpty() ? entry.note() : " (" + entry.note() + ")";
+            lines.add(marked(entry) + ": " + held + note);
             if (entry.differs()) {
-                lines.add("    should hold: " + entry.expected());
+                lines.add("    should hold: " + entry.cells().get(1));
             }
         }
         return lines;
