@@ -74,6 +74,6 @@ public final class Contrast {
     public static String element(Object element) {
         return element instanceof String text && (!PLAIN.matcher(text).matches() || text.equals("null"))
                 ? '"' + text + '"'
-                : String.valueOf(element);
+                : String.valueOf(element).isEmpty() ? "(empty)" : String.valueOf(element);
     }
 }

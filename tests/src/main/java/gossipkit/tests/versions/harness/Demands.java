@@ -3,6 +3,7 @@ package gossipkit.tests.versions.harness;
 import static gossipkit.tests.Demands.demandEqual;
 
 import gossipkit.net.Bytes;
+import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.versions.Read;
@@ -26,10 +27,7 @@ public final class Demands {
         List<Bytes> expected = Arrays.stream(values).sorted().toList();
         Holdings.offer(() -> {
             Read read = register.read();
-            return Holdings.of(
-                            register.toString(),
-                            Map.of("values", read.values().toString()),
-                            Map.of("values", expected.toString()))
+            return Holdings.of(register.toString(), texts(read.values()), texts(expected))
                     .withNotes(Map.of("values", "events that it knows: " + read.context()));
         });
         demandEqual(
@@ -46,5 +44,10 @@ public final class Demands {
         if (!found.contains(value)) {
             throw new RuleBroken(rule, value + " among the values that read() returns", found.toString());
         }
+    }
+
+    /** Those values, for the table under a failure. */
+    static Map<String, String> texts(List<Bytes> values) {
+        return Map.of("values", values.stream().map(Contrast::element).toList().toString());
     }
 }

@@ -11,6 +11,7 @@ import gossipkit.versions.Context;
 import gossipkit.versions.Read;
 import gossipkit.versions.Register;
 import gossipkit.versions.RegisterState;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,6 +79,8 @@ record Inspection(Referee referee, String replica, Register register, RegisterSt
     }
 
     private static Map<String, String> texts(List<Bytes> values, Context context) {
-        return Map.of("values", values.toString(), "events", context.toString());
+        Map<String, String> texts = new HashMap<>(Demands.texts(values));
+        texts.put("events", context.toString());
+        return texts;
     }
 }

@@ -5,6 +5,7 @@ import gossipkit.grading.core.lab.Rule;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,9 +23,6 @@ public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport>
     private static final Comparator<Failed> TELLING_FIRST = Comparator.comparing(
                     (Failed failed) -> failed.check().outcome() == Outcome.NOT_RUN)
             .thenComparing(failed -> failed.check().hidden());
-
-    /** The fewer calls it takes to break a rule, the less else can have gone wrong before. */
-    private static final Comparator<Failed> SHORTEST_FIRST = Comparator.comparingInt(Failed::calls);
 
     /** The earliest task that checks a rule is the one that teaches it, and has the hints for it. */
     private static final Comparator<Failed> PLAINEST_FIRST = TELLING_FIRST
@@ -57,18 +55,23 @@ public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport>
     }
 
     /**
-     * The failures of code that is written, in the order in which to read them: first the rule that broke after the
-     * fewest calls. While a task is not begun, the tasks keep their order, because later checks may need it. The order of
-     * causes does not depend on shrinking, so a grade that explains nothing has the same.
+     * The failures of code that is written, in the order in which to read them. A check that fails because of another
+     * rule may blame its own, so the rule that most checks name comes first; of equals, the one that broke after the fewest
+     * calls. While a task is not begun, the tasks keep their order, because later checks may need it. None of this depends
+     * on shrinking, so a grade that explains nothing has the same order of causes.
      */
     public static List<FailureGroup> of(List<ItemReport> items) {
-        Comparator<Failed> order = ItemReport.anyIsNotBegun(items)
-                ? TELLING_FIRST.thenComparing(failed -> failed.item().item()).thenComparing(SHORTEST_FIRST)
-                : TELLING_FIRST.thenComparing(SHORTEST_FIRST);
-        return items.stream()
+        List<Failed> all = items.stream()
                 .flatMap(item -> item.failures().stream().map(check -> new Failed(item, check)))
                 .filter(failed -> !failed.check().isUnwritten())
-                .sorted(order)
+                .toList();
+        Map<Object, Long> counts = all.stream().collect(Collectors.groupingBy(Failed::cause, Collectors.counting()));
+        Comparator<Failed> order = ItemReport.anyIsNotBegun(items)
+                ? TELLING_FIRST.thenComparing(failed -> failed.item().item())
+                : TELLING_FIRST;
+        return all.stream()
+                .sorted(order.thenComparingLong(failed -> -counts.get(failed.cause()))
+                        .thenComparingInt(Failed::calls))
                 .collect(Collectors.groupingBy(Failed::cause, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()

@@ -5,11 +5,13 @@ import gossipkit.tests.Holdings;
 import gossipkit.tests.story.Names;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +25,7 @@ public record StateTable(List<String> headings, List<Entry> entries, String more
 
     private static final int ENTRIES_MAX = 6;
     private static final int CHARS_MAX = 200;
+    private static final int JOINED_CHARS_MAX = 24;
     private static final String NOTHING = "-";
 
     /**
@@ -45,18 +48,32 @@ public record StateTable(List<String> headings, List<Entry> entries, String more
                         .thenComparing(name -> !holdings.notes().containsKey(name))
                         .thenComparing(Names.BY_NAME))
                 .toList();
-        List<Entry> entries = names.stream()
-                .limit(ENTRIES_MAX)
+        List<Entry> all = names.stream()
                 .map(name -> new Entry(
                         safe(name),
                         cells(held.get(name), expected.get(name)).subList(0, headings.size()),
                         safe(holdings.notes().getOrDefault(name, "")),
                         differs.test(name)))
+                .collect(Collectors.groupingBy(
+                        entry -> List.of(entry.cells(), entry.note()), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(StateTable::joined)
                 .toList();
-        int rest = names.size() - entries.size();
-        long wrong = names.stream().skip(ENTRIES_MAX).filter(differs).count();
+        List<Entry> entries = all.stream().limit(ENTRIES_MAX).toList();
+        int rest = all.size() - entries.size();
+        long wrong = all.stream().skip(ENTRIES_MAX).filter(Entry::differs).count();
         String more = rest == 0 ? "" : "and " + rest + " more" + (wrong == 0 ? "" : ", " + wrong + " of them wrong");
         return Optional.of(new StateTable(headings, entries, more)).filter(table -> !entries.isEmpty());
+    }
+
+    /** Entries that say the same share a line, if their names are short enough: {@code node2..node9}. */
+    private static Stream<Entry> joined(List<Entry> alike) {
+        Entry first = alike.get(0);
+        String names = Names.of(alike.stream().map(Entry::name).toList());
+        return names.length() > JOINED_CHARS_MAX
+                ? alike.stream()
+                : Stream.of(new Entry(names, first.cells(), first.note(), first.differs()));
     }
 
     private static List<String> headings(Holdings holdings) {

@@ -114,7 +114,9 @@ public final class TextReport {
                 line(failures.brief(group.first()));
                 failures.repeats(group).forEach(this::line);
             }
-            line(failures.howToUnfold());
+            if (groups.stream().skip(1).anyMatch(group -> group.first().replay().isPresent())) {
+                line(failures.howToUnfold());
+            }
         }
     }
 

@@ -95,10 +95,10 @@ class ReportTest {
     }
 
     @Test
-    void theRuleThatBreaksAfterTheFewestCallsIsToldFirstAndTheRestIsFolded() {
+    void theRuleThatMostChecksNameIsToldFirstAndTheRestIsFolded() {
         GradeReport report = report(
                 new ItemReport(Swim.item("ping_ack"), Points.of(2), List.of(broken("ping_ack.a", "P4", 40))),
-                new ItemReport(Swim.item("leave"), Points.of(2), List.of(broken("leave.b", "M1", 3))),
+                new ItemReport(Swim.item("leave"), Points.of(2), List.of(broken("leave.b", "M1", 70))),
                 new ItemReport(Swim.item("refutation"), Points.of(14), List.of(broken("refutation.c", "M1", 90))));
 
         assertThat(TextReport.of(report, Paint.PLAIN, "exercise", 1))
@@ -107,10 +107,17 @@ class ReportTest {
 
                           Other failures: they may follow from the first, so fix that one first
                           ping_ack.a  FAILED: P4, expected one, found another
-                          to see one in full: grading/kit replay CHECK exercise
-                        """);
+                          """);
         assertThat(new ReportPage(report, "exercise", 1, List.of()).html())
                 .containsSubsequence("What broke first", "#refutation.c", "1 more check fails on rule M1");
+    }
+
+    @Test
+    void ofRulesThatEquallyManyChecksNameTheOneThatBreaksAfterTheFewestCallsIsFirst() {
+        ItemReport late = new ItemReport(Swim.item("ping_ack"), Points.of(2), List.of(broken("ping_ack.a", "P4", 40)));
+        ItemReport soon = new ItemReport(Swim.item("leave"), Points.of(4), List.of(broken("leave.b", "M1", 3)));
+
+        assertThat(ids(late, soon)).containsExactly("leave.b", "ping_ack.a");
     }
 
     @Test

@@ -36,16 +36,18 @@ class StateTextTest {
     }
 
     @Test
-    void ofALargeStateTheRestIsCounted() {
+    void entriesThatSayTheSameShareALineAndTheRestIsCounted() {
         Map<String, String> held = new TreeMap<>();
         IntStream.range(0, 1_000).forEach(n -> held.put("r" + n, "hot"));
-        Map<String, String> expected = new TreeMap<>(held);
-        expected.put("r900", "cold");
+        Map<String, String> oneCold = new TreeMap<>(held);
+        oneCold.put("r900", "cold");
+        Map<String, String> allOther = new TreeMap<>(held);
+        allOther.replaceAll((name, text) -> name);
 
-        assertThat(text(Holdings.of("ann", held, expected), 100))
-                .contains("! r900")
-                .endsWith("and 994 more");
-        assertThat(text(Holdings.of("ann", held, Map.of()), 100)).endsWith("and 994 more, 994 of them wrong");
+        assertThat(text(Holdings.of("ann", held, oneCold), 100))
+                .contains("! r900", "r0..r899, r901..r999")
+                .hasLineCount(3);
+        assertThat(text(Holdings.of("ann", held, allOther), 100)).endsWith("and 994 more, 994 of them wrong");
     }
 
     private static String text(Holdings holdings, int columns) {
