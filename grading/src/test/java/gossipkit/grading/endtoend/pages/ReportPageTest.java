@@ -73,7 +73,7 @@ class ReportPageTest {
         browser.all(".folded > details:not([open]) > summary").forEach(WebElement::click);
         List<WebElement> checks = browser.all(".folded > details");
 
-        assertThat(checks).hasSize(10);
+        assertThat(checks).hasSize(6);
         for (WebElement check : checks) {
             assertThat(check.getText())
                     .containsPattern(

@@ -18,7 +18,7 @@ record ViewTable(GossipConfig config, View view, Probes probes, SuspicionTimers 
     Holdings beside(List<Member> found) {
         Map<String, String> notes = new HashMap<>();
         List<Member> expected = view.all().stream().map(view::asItIsDue).toList();
-        for (Member member : expected) {
+        for (Member member : view.all()) {
             String note = Stream.of(probes.note(member.id()), suspicions.note(member.id()), retention(member))
                     .flatMap(Optional::stream)
                     .collect(Collectors.joining("; "));

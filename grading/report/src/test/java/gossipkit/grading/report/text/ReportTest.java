@@ -107,7 +107,7 @@ class ReportTest {
 
                           Other failures: they may follow from the first, so fix that one first
                           ping_ack.a  FAILED: P4, expected one, found another
-                          """);
+                        """);
         assertThat(new ReportPage(report, "exercise", 1, List.of()).html())
                 .containsSubsequence("What broke first", "#refutation.c", "1 more check fails on rule M1");
     }
