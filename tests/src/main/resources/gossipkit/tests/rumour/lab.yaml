@@ -140,11 +140,12 @@ exercise:
       hints:
         the-third-known-ends-the-telling:
           - Three friends say "I knew that". Do you still tell it to the next one?
-          - Look at what handleKnown counts, and for which rumours. C1 says when a rumour is cold.
-          - Keep a number for each hot rumour. At coolAfter, take the rumour out of the hot ones, and not before.
+          - C1 says when a rumour is cold. Look at what handleKnown counts, and at whether tick and hot() use that count.
+          - Keep a number for each hot rumour. From coolAfter on, and not before, leave the rumour out of hot() and out
+            of the Push that tick sends.
         the-telling-ends:
           - Everybody knows your news, and says so. When do you stop?
-          - Look for the place where a hot rumour becomes cold. C1 says after how many answers.
+          - C1 says after how many answers a rumour is cold. Does your tick send what is hot, or all that you hold?
           - When the count of a rumour reaches coolAfter, it is no longer hot, and no tick sends it.
         what-is-cold-does-not-come-back-as-news:
           - You no longer tell this rumour. Do you still know it?
@@ -152,7 +153,8 @@ exercise:
           - Cooling removes a rumour from the hot ones only. It stays in the map of those that you hold.
         what-is-cold-is-still-held:
           - Which of the two views does a cold rumour leave?
-          - Compare what cooling removes with C1 and C2. A Known names rumours, and the others are not concerned.
+          - Compare hot() and held() with C1 and C2. Does hot() still return all that you hold? A Known cools only the
+            rumours that it names.
           - The id leaves hot() and stays in held(). Whoever tells a cold rumour is told that it was known.
         any-answers:
           - "Look at the last call: how often was this rumour known to others before it?"
@@ -178,12 +180,14 @@ exercise:
           - Answer from the map of all that you hold. The rumour stays cold. If nothing is missing, send nothing.
         a-pull-names-all-that-is-held:
           - You ask somebody who cannot know what you have. What happens if you forget to mention something?
-          - Look at the ids that you put into your Pull. Q1 wants all that is held, hot or cold, even if that is
-            nothing.
-          - The Pull holds the same ids as held(). A member that holds nothing sends an empty Pull.
+          - Q1 wants a Pull with all that is held, even if that is nothing. Look at its ids, and for a return that
+            leaves tick before it asks.
+          - The Pull holds the same ids as held(). A member that holds nothing sends an empty Pull, so decide
+            whether to ask before you return for lack of news.
         each-peer-is-asked-as-often-as-any-other:
           - Whom do you ask? Always the same one?
-          - Look at how you choose the peer. Q1 wants it drawn like those in P1.
+          - Look at how you choose the peer. Q1 wants it drawn like those in P1. If nobody is asked at all, look for an
+            early return in tick.
           - Use the method that draws peers for a Push, and draw one.
         an-answer-has-room-for-max-rumours:
           - Somebody new asks, and you hold a thousand rumours. How large is your answer?
@@ -195,8 +199,10 @@ exercise:
           - First leave out what the Pull names. Then take at most settings.maxRumours() of the rest.
         any-questions:
           - "Look at the last call: what is held, hot or cold, and is it time to ask?"
-          - Count the ticks since the last Pull. Q1 says when the next one comes, and Q2 what a Pull gets.
-          - Count the ticks, and ask when the count is a multiple of pullEvery. A tick that asks tells nothing.
+          - Count the ticks since the last Pull. Q1 says when the next one comes, and Q2 what a Pull gets. Does tick
+            return early when there is nothing to tell?
+          - Count every tick, also one without news, and ask when the count is a multiple of pullEvery. A tick that
+            asks tells nothing.
 
     expire:
       category: Edge

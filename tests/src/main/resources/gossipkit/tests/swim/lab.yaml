@@ -5,7 +5,7 @@
 id: swim
 place: 2
 title: Cluster membership and failure detection with SWIM
-hours: {pass: 5, all: 8}
+hours: {pass: 5, all: 10}
 
 # How clusters of its members are simulated and shown.
 simulation: gossipkit.tests.swim.simulation.SwimSimulation

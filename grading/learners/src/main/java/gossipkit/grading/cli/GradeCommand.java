@@ -70,7 +70,7 @@ final class GradeCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Write report.html, report.json, report.txt, report.md, junit.xml and gradescope.json there.")
+            description = "Write report.html, report.json, report.txt, report.md and the files for platforms there.")
     private Path out;
 
     @Option(names = "--json", description = "Print only report.json.")
@@ -118,6 +118,10 @@ final class GradeCommand implements Callable<Integer> {
                 : report;
         folder.ifPresent(files -> files(report, local, subject, hintSteps).forEach(files::write));
         show(json ? report : local, subject, hintSteps);
+        if (subject instanceof Subject.Starter && item.isEmpty() && !json) {
+            spec.commandLine().getOut().print(new Debrief(lab).pointer(equipment.kit(), report));
+            spec.commandLine().getOut().flush();
+        }
         if (argument.isEmpty() && item.isEmpty() && !json) {
             spec.commandLine().getOut().print(LauncherScript.withOwnName(labs.begunInstead(lab)));
             spec.commandLine().getOut().flush();

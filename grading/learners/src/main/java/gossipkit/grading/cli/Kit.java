@@ -7,12 +7,12 @@ import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.ListResourceBundle;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.ResourceBundle;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -58,8 +58,12 @@ public final class Kit implements Runnable {
 
     private static CommandLine commandLine(List<Object> commands, KitFolder folder) {
         CommandLine kit = with(commands).setResourceBundle(words(folder));
-        hide(kit, "quiz", !Files.exists(folder.quiz()));
-        hide(kit, "node", !Labs.has(Labs.FLAGSHIP));
+        hide(
+                kit,
+                "experiment",
+                () -> Labs.all().stream()
+                        .allMatch(lab -> new Debrief(lab).experiments().isEmpty()));
+        hide(kit, "node", () -> !Labs.has(Labs.FLAGSHIP));
         return kit.setExecutionStrategy(parsed -> execute(parsed, folder));
     }
 
@@ -80,9 +84,9 @@ public final class Kit implements Runnable {
     }
 
     /** What does not work in this kit is in no list. Whoever tries it is told why. */
-    private static void hide(CommandLine kit, String command, boolean hidden) {
+    private static void hide(CommandLine kit, String command, BooleanSupplier hidden) {
         Optional.ofNullable(kit.getSubcommands().get(command))
-                .ifPresent(one -> one.getCommandSpec().usageMessage().hidden(hidden));
+                .ifPresent(one -> one.getCommandSpec().usageMessage().hidden(hidden.getAsBoolean()));
     }
 
     /** What help says of this kit: {@code ${bundle:subjects}} are the subjects that learners do not have. */
@@ -104,6 +108,7 @@ public final class Kit implements Runnable {
         Stream<Object> ofLearners = Stream.of(
                 new GradeCommand(equipment),
                 new LabsCommand(equipment),
+                new ExperimentCommand(equipment),
                 new QuizCommand(equipment),
                 new WatchCommand(equipment),
                 new ReplayCommand(equipment),

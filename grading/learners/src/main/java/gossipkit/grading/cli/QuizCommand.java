@@ -1,7 +1,10 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.quiz.AnswerSheet;
+import gossipkit.grading.quiz.Quiz;
 import gossipkit.grading.quiz.QuizJson;
 import gossipkit.grading.quiz.QuizReport;
 import gossipkit.grading.quiz.QuizText;
@@ -18,13 +21,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "quiz",
         description = {
-            "Grade your answers to exercise/swim/QUIZ.md, and explain them.",
-            "A learners' kit only has the answers to the first five questions."
+            "Grade your answers to a lab's QUIZ.md, and explain them.",
+            "In a longer quiz, your instructor keeps the answers after the fifth question."
         },
         exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
-            "0:passed; in a learners' kit: you have answered all questions",
-            "1:not passed; in a learners' kit: some questions are open",
+            "0:passed; if this kit lacks some answers: you have answered all questions",
+            "1:not passed; if this kit lacks some answers: some questions are open",
             "2:wrong usage, or a line that is not an answer",
             "4:the grader itself failed"
         })
@@ -36,9 +39,17 @@ final class QuizCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Parameters(
+            index = "0",
+            paramLabel = "LAB",
+            arity = "0..1",
+            description = "Name of the lab (default: the lab that FILE names, or else the same as for kit grade).")
+    private String labOrFile;
+
+    @Parameters(
+            index = "1",
             paramLabel = "FILE",
             arity = "0..1",
-            description = "The file with your answers (default: exercise/swim/quiz.txt).")
+            description = "The file with your answers (default: exercise/LAB/quiz.txt). It may come without LAB.")
     private Path file;
 
     @Option(names = "--json", description = "Print only JSON.")
@@ -50,14 +61,43 @@ final class QuizCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        KitFolder kit = equipment.kit();
-        if (!Files.exists(kit.quiz())) {
-            throw new UsageError("this kit has no quiz: it comes with the lab swim");
-        }
-        QuizReport report = QuizReport.of(kit, file == null ? kit.quizAnswers() : file);
+        QuizReport report = grade();
         spec.commandLine().getOut().print(json ? QuizJson.of(report) : QuizText.of(report, Terminal.paint(spec)));
         spec.commandLine().getOut().flush();
         boolean fine = report.isMarked() ? report.passed() : report.open().isEmpty();
         return (fine ? ExitStatus.OK : ExitStatus.BELOW).code();
+    }
+
+    private QuizReport grade() {
+        if (file != null) {
+            return gradeFile(Labs.of(labOrFile), file);
+        }
+        if (labOrFile != null && namesFile(labOrFile)) {
+            Path sheet = Path.of(labOrFile);
+            return gradeFile(AnswerSheet.labOf(sheet).map(Labs::of).orElseGet(Labs::flagship), sheet);
+        }
+        Quiz quiz = quiz(labOrFile == null ? Labs.flagship() : Labs.of(labOrFile));
+        return QuizReport.of(quiz, quiz.sheet());
+    }
+
+    /** A plain word is a lab, unless there is a file of that name. */
+    private static boolean namesFile(String argument) {
+        return !argument.matches("[a-z]+") || Files.isRegularFile(Path.of(argument));
+    }
+
+    private QuizReport gradeFile(Lab lab, Path sheet) {
+        AnswerSheet.labOf(sheet).filter(other -> !other.equals(lab.id())).ifPresent(other -> {
+            throw new UsageError("this file has answers to the quiz of the lab " + other + ", not " + lab
+                    + ": leave out the lab, or choose another file");
+        });
+        return QuizReport.of(quiz(lab), sheet);
+    }
+
+    private Quiz quiz(Lab lab) {
+        Quiz quiz = new Quiz(equipment.kit(), lab);
+        if (!quiz.exists()) {
+            throw new UsageError("this kit has no quiz for the lab " + lab + ": there is no " + quiz.page());
+        }
+        return quiz;
     }
 }

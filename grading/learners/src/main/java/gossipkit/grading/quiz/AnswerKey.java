@@ -3,7 +3,6 @@ package gossipkit.grading.quiz;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * Which answers are right, and why each choice is or is not.
  *
- * @param answers one for each question, in their order; in a learners' kit, only to the first questions
+ * @param answers one for each question, in their order; a learners' kit may have only the first ones
  */
 public record AnswerKey(List<Answer> answers) {
 
@@ -44,16 +43,16 @@ public record AnswerKey(List<Answer> answers) {
     }
 
     /**
-     * Reads the key of a kit.
+     * Reads the answers that the kit has to that quiz.
      *
      * @throws GraderFault if it cannot be read, or is not the key to these questions
      */
-    public static AnswerKey read(KitFolder kit, List<Question> questions) {
-        AnswerKey key = new AnswerKey(Stream.of(kit.quizSample(), kit.quizKey())
+    public static AnswerKey read(Quiz quiz, List<Question> questions) {
+        AnswerKey key = new AnswerKey(Stream.of(quiz.learnersKey(), quiz.instructorsKey())
                 .filter(Files::exists)
                 .flatMap(file -> read(file).answers().stream())
                 .toList());
-        boolean complete = !Files.exists(kit.quizKey()) || key.answers.size() == questions.size();
+        boolean complete = !Files.exists(quiz.instructorsKey()) || key.answers.size() == questions.size();
         require(complete, questions.size() + " questions, " + key.answers.size() + " answers");
         for (int i = 0; i < key.answers.size(); i++) {
             require(i < questions.size(), "there are more answers than questions");

@@ -1,6 +1,7 @@
 package gossipkit.grading.quiz;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +20,7 @@ import java.util.regex.Pattern;
 public final class AnswerSheet {
 
     private static final Pattern ANSWER = Pattern.compile("(\\d{1,4})\\s*:\\s*(\\p{Alpha}?)");
+    private static final Pattern COMMAND = Pattern.compile("#.*grading/kit quiz ([a-z]+)");
     private static final int CHARS_SHOWN_MAX = 60;
     private static final long BYTES_MAX = 100_000;
 
@@ -48,6 +51,19 @@ public final class AnswerSheet {
         return sheet.letters;
     }
 
+    /**
+     * The lab that a sheet belongs to, if a comment in it has the command for that lab, as on the blank sheet.
+     *
+     * @throws UsageError if the file cannot be read
+     */
+    public static Optional<String> labOf(Path file) {
+        return lines(file).stream()
+                .map(line -> COMMAND.matcher(line.strip()))
+                .filter(Matcher::matches)
+                .map(command -> command.group(1))
+                .findFirst();
+    }
+
     private static List<String> lines(Path file) {
         try {
             if (!Files.isRegularFile(file)) {
@@ -56,9 +72,10 @@ public final class AnswerSheet {
             if (Files.size(file) > BYTES_MAX) {
                 throw new UsageError(named(file) + " is too long for a file of answers");
             }
-            return Files.readAllLines(file);
+            return TextFile.read(file).lines().toList();
         } catch (IOException e) {
-            throw new UsageError("cannot read " + named(file) + ": it must be text in UTF-8");
+            throw new UsageError(
+                    "cannot read " + named(file) + ": " + e.getClass().getSimpleName());
         }
     }
 

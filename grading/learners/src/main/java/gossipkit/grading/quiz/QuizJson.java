@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
 import java.util.TreeMap;
 
@@ -18,12 +17,12 @@ public final class QuizJson {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("schema", GradeReport.SCHEMA);
         root.put("kit", report.kit());
-        root.put("exercise", Labs.FLAGSHIP);
+        root.put("exercise", report.lab().id());
         root.put("marked", report.isMarked());
         if (report.isMarked()) {
             root.put("score", report.score());
             root.put("maxScore", report.maxScore());
-            root.put("passMark", Labs.flagship().passMark());
+            root.put("passMark", report.lab().passMark());
             root.put("passed", report.passed());
         }
         ArrayNode open = root.putArray("open");

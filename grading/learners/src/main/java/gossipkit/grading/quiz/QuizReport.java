@@ -1,8 +1,7 @@
 package gossipkit.grading.quiz;
 
 import gossipkit.grading.core.base.KitVersion;
-import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.lab.Lab;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +11,10 @@ import java.util.Optional;
  * What somebody has answered, and what it is worth if the key is there.
  *
  * @param kit the kit's version
+ * @param lab the lab whose quiz it is
  * @param entries one for each question, in their order
  */
-public record QuizReport(String kit, List<Entry> entries) {
+public record QuizReport(String kit, Lab lab, List<Entry> entries) {
 
     private static final int PERCENT = 100;
 
@@ -39,17 +39,18 @@ public record QuizReport(String kit, List<Entry> entries) {
     }
 
     /**
-     * Marks the answers in that file to the quiz of that kit; a learners' kit has the key to the first questions only.
+     * Marks the answers in that file to that quiz, as far as the kit has the key.
      *
      * @throws gossipkit.grading.core.base.GraderFault if quiz or key are not as they must be
      * @throws gossipkit.grading.core.base.UsageError if it is not a file of answers
      */
-    public static QuizReport of(KitFolder kit, Path answers) {
-        List<Question> questions = QuizPage.read(kit.quiz());
-        AnswerKey key = AnswerKey.read(kit, questions);
+    public static QuizReport of(Quiz quiz, Path answers) {
+        List<Question> questions = QuizPage.read(quiz.page());
+        AnswerKey key = AnswerKey.read(quiz, questions);
         Map<Integer, String> letters = AnswerSheet.read(answers, questions);
         return new QuizReport(
                 KitVersion.text(),
+                quiz.lab(),
                 questions.stream()
                         .map(question -> new Entry(
                                 question,
@@ -83,6 +84,6 @@ public record QuizReport(String kit, List<Entry> entries) {
 
     /** Whether it is marked and reaches the pass mark, which is that of the exercise. */
     public boolean passed() {
-        return isMarked() && score() * PERCENT >= maxScore() * Labs.flagship().passMark();
+        return isMarked() && score() * PERCENT >= maxScore() * lab.passMark();
     }
 }

@@ -1,6 +1,5 @@
 package gossipkit.grading.quiz;
 
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.report.text.Labelled;
 import gossipkit.grading.report.text.Paint;
 import java.util.ArrayList;
@@ -22,8 +21,12 @@ public final class QuizText {
     /** The whole report. */
     public static String of(QuizReport report, Paint paint) {
         QuizText text = new QuizText(paint);
-        text.lines.add("Gossip Kit " + report.kit() + "  quiz");
+        text.lines.add("Gossip Kit " + report.kit() + "  quiz, lab " + report.lab());
         text.lines.add("");
+        if (report.open().size() == report.maxScore()) {
+            text.lines.add("  Read exercise/%s/QUIZ.md, and write your answers into exercise/%<s/quiz.txt."
+                    .formatted(report.lab()));
+        }
         report.entries().forEach(text::marked);
         if (report.isMarked()) {
             text.score(report);
@@ -73,6 +76,6 @@ public final class QuizText {
         }
         String passed = report.passed() ? paint.good("passed") : paint.bad("not passed");
         lines.add("  score " + report.score() + " of " + report.maxScore() + ", pass mark "
-                + Labs.flagship().passMark() + " %: " + passed);
+                + report.lab().passMark() + " %: " + passed);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.report.text.Paint;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class QuizTest {
 
@@ -48,26 +50,26 @@ class QuizTest {
     @TempDir
     Path root;
 
-    private KitFolder kit;
+    private Quiz quiz;
 
     @BeforeEach
     void prepare() throws IOException {
         Files.createDirectories(root.resolve("exercise/swim"));
         Files.createDirectories(root.resolve("solution"));
-        kit = new KitFolder(root);
-        Files.writeString(kit.quiz(), PAGE);
-        Files.writeString(kit.quizKey(), KEY);
+        quiz = new Quiz(new KitFolder(root), Labs.flagship());
+        Files.writeString(quiz.page(), PAGE);
+        Files.writeString(quiz.instructorsKey(), KEY);
     }
 
     private QuizReport mark(String answers) throws IOException {
-        Files.writeString(kit.quizAnswers(), answers);
-        return QuizReport.of(kit, kit.quizAnswers());
+        Files.writeString(quiz.sheet(), answers);
+        return QuizReport.of(quiz, quiz.sheet());
     }
 
     @Test
     void readsQuestionsWithTheirChoices() {
-        assertThat(QuizPage.read(kit.quiz())).extracting(Question::title).containsExactly("Speed", "Size");
-        assertThat(QuizPage.read(kit.quiz()).get(0).choices())
+        assertThat(QuizPage.read(quiz.page())).extracting(Question::title).containsExactly("Speed", "Size");
+        assertThat(QuizPage.read(quiz.page()).get(0).choices())
                 .isEqualTo(Map.of("a", "As fast as can be.", "b", "*Not* `at` all."));
     }
 
@@ -87,7 +89,7 @@ class QuizTest {
     @Test
     void explainsTheRightAnswerAndTheOneThatWasGivenButNoneBeforeThat() throws IOException {
         assertThat(QuizText.of(mark("1: b\n"), Paint.PLAIN)).endsWith("""
-                  quiz
+                  quiz, lab swim
 
                   1. Speed: b is wrong
                     b         Not at all.
@@ -113,7 +115,7 @@ class QuizTest {
 
     @Test
     void aKitTellsNoAnswersThatItDoesNotHave() throws IOException {
-        Files.delete(kit.quizKey());
+        Files.delete(quiz.instructorsKey());
         QuizReport report = mark("1: b\n");
 
         assertThat(report.isMarked()).isFalse();
@@ -142,13 +144,21 @@ class QuizTest {
     void aLineThatIsNoAnswerIsNamed(String answers, String reason) {
         assertThatExceptionOfType(UsageError.class)
                 .isThrownBy(() -> mark(answers.replace("\\n", "\n")))
-                .withMessage(kit.quizAnswers() + ", " + reason);
+                .withMessage(quiz.sheet() + ", " + reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void readsASheetAsWindowsEditorsSaveIt(String encoding) throws IOException {
+        Files.write(quiz.sheet(), "\ufeff# Zo\u00eb\r\n1: a\r\n2: b\r\n".getBytes(encoding));
+
+        assertThat(QuizReport.of(quiz, quiz.sheet()).score()).isEqualTo(2);
     }
 
     @Test
     void aFileThatIsNotThereIsNamed() {
         assertThatExceptionOfType(UsageError.class)
-                .isThrownBy(() -> QuizReport.of(kit, root.resolve("nobody.txt")))
+                .isThrownBy(() -> QuizReport.of(quiz, root.resolve("nobody.txt")))
                 .withMessageStartingWith("no file " + root.resolve("nobody.txt"));
     }
 
@@ -166,22 +176,22 @@ class QuizTest {
             })
     void aKeyToAnotherQuizIsTheGradersFault(String good, String bad, String reason) throws IOException {
         assertThat(KEY).contains(good);
-        Files.writeString(kit.quizKey(), KEY.replace(good, bad == null ? "" : bad));
+        Files.writeString(quiz.instructorsKey(), KEY.replace(good, bad == null ? "" : bad));
 
         assertThatExceptionOfType(GraderFault.class)
-                .isThrownBy(() -> QuizReport.of(kit, kit.quizAnswers()))
+                .isThrownBy(() -> QuizReport.of(quiz, quiz.sheet()))
                 .withMessage("the key does not fit the quiz: " + reason);
     }
 
     @Test
     void aPageWhoseNumbersOrLettersHaveAGapIsTheGradersFault() throws IOException {
-        Files.writeString(kit.quiz(), PAGE.replace("## 2.", "## 3."));
+        Files.writeString(quiz.page(), PAGE.replace("## 2.", "## 3."));
         assertThatExceptionOfType(GraderFault.class)
-                .isThrownBy(() -> QuizReport.of(kit, kit.quizAnswers()))
+                .isThrownBy(() -> QuizReport.of(quiz, quiz.sheet()))
                 .withMessageContaining("has 3 where 2");
-        Files.writeString(kit.quiz(), PAGE.replace("- b) Big", "- c) Big"));
+        Files.writeString(quiz.page(), PAGE.replace("- b) Big", "- c) Big"));
         assertThatExceptionOfType(GraderFault.class)
-                .isThrownBy(() -> QuizReport.of(kit, kit.quizAnswers()))
+                .isThrownBy(() -> QuizReport.of(quiz, quiz.sheet()))
                 .withMessageContaining("has c where b");
     }
 }

@@ -92,7 +92,8 @@ class CardTest {
         String hours = card().at("/metadata/duration_info").asText();
 
         assertThat(hours).isNotEmpty();
-        for (Path page : List.of(KIT.quiz().resolveSibling("README.md"), KIT.quiz())) {
+        for (String name : List.of("README.md", "QUIZ.md")) {
+            Path page = KIT.root().resolve("exercise/swim").resolve(name);
             assertThat(Files.readString(page).replace('\n', ' ')).contains("plan " + hours);
         }
     }

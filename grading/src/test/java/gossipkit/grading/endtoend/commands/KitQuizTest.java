@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.quiz.AnswerKey;
 import gossipkit.grading.quiz.AnswerSheet;
 import gossipkit.grading.quiz.Question;
+import gossipkit.grading.quiz.Quiz;
 import gossipkit.grading.quiz.QuizPage;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,14 +25,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** The quiz that this kit asks. */
+/** The long quiz of the lab swim. */
 class KitQuizTest {
 
     private static final int QUESTIONS = 15;
     private static final int SAME_LETTER_MAX = 6;
 
-    private final KitFolder kit = KitFolder.find();
-    private final List<Question> questions = QuizPage.read(kit.quiz());
+    private final Quiz quiz = new Quiz(KitFolder.find(), Labs.flagship());
+    private final List<Question> questions = QuizPage.read(quiz.page());
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
@@ -47,8 +49,8 @@ class KitQuizTest {
 
     @Test
     void theSheetIsBlankAndHasALineForEachQuestion() throws IOException {
-        assertThat(AnswerSheet.read(kit.quizAnswers(), questions)).isEmpty();
-        assertThat(Files.readAllLines(kit.quizAnswers()))
+        assertThat(AnswerSheet.read(quiz.sheet(), questions)).isEmpty();
+        assertThat(Files.readAllLines(quiz.sheet()))
                 .containsSubsequence(questions.stream()
                         .map(question -> question.number() + ":")
                         .toList());
@@ -56,9 +58,9 @@ class KitQuizTest {
 
     @Test
     void noLetterIsRightTooOften() {
-        assumeThat(kit.quizKey()).exists();
+        assumeThat(quiz.instructorsKey()).exists();
         // Reading it checks that it fits the questions, and explains every choice.
-        Map<String, Long> letters = AnswerKey.read(kit, questions).answers().stream()
+        Map<String, Long> letters = AnswerKey.read(quiz, questions).answers().stream()
                 .collect(Collectors.groupingBy(AnswerKey.Answer::right, Collectors.counting()));
 
         assertThat(letters).containsOnlyKeys("a", "b", "c", "d");
@@ -67,8 +69,8 @@ class KitQuizTest {
 
     @Test
     void theLongestChoiceIsNotTheRightOneTooOften() {
-        assumeThat(kit.quizKey()).exists();
-        List<AnswerKey.Answer> answers = AnswerKey.read(kit, questions).answers();
+        assumeThat(quiz.instructorsKey()).exists();
+        List<AnswerKey.Answer> answers = AnswerKey.read(quiz, questions).answers();
 
         assertThat(questions)
                 .filteredOn(
@@ -85,7 +87,7 @@ class KitQuizTest {
 
     @Test
     void theFrenchPageAsksAsMuch() {
-        List<Question> french = QuizPage.read(kit.quiz().resolveSibling("QUIZ.fr.md"));
+        List<Question> french = QuizPage.read(quiz.page().resolveSibling("QUIZ.fr.md"));
 
         assertThat(french).hasSameSizeAs(questions);
         assertThat(french)
@@ -94,11 +96,11 @@ class KitQuizTest {
 
     @Test
     void theStatusSaysWhetherItIsPassed() throws IOException {
-        assumeThat(kit.quizKey()).exists();
+        assumeThat(quiz.instructorsKey()).exists();
         Path answers = folder.resolve("answers.txt");
         Files.writeString(
                 answers,
-                AnswerKey.read(kit, questions).answers().stream()
+                AnswerKey.read(quiz, questions).answers().stream()
                         .map(answer -> answer.number() + ": " + answer.right() + "\n")
                         .collect(Collectors.joining()));
 
@@ -115,13 +117,12 @@ class KitQuizTest {
     void inALearnersKitTheStatusSaysWhetherAllIsAnswered() throws IOException {
         Files.createDirectories(folder.resolve("grading"));
         Files.createDirectories(folder.resolve("exercise/swim"));
-        KitFolder learners = new KitFolder(folder);
-        Files.copy(kit.quiz(), learners.quiz());
-        Files.copy(kit.quizAnswers(), learners.quizAnswers());
-        Files.copy(kit.quizSample(), learners.quizSample());
+        Quiz learners = new Quiz(new KitFolder(folder), quiz.lab());
+        Files.copy(quiz.page(), learners.page());
+        Files.copy(quiz.sheet(), learners.sheet());
+        Files.copy(quiz.learnersKey(), learners.learnersKey());
         assertThat(kitIn(folder, "quiz")).isOne();
-        Files.writeString(
-                learners.quizAnswers(), Files.readString(learners.quizAnswers()).replaceAll(":\\n", ": a\n"));
+        Files.writeString(learners.sheet(), Files.readString(learners.sheet()).replaceAll(":\\n", ": a\n"));
         assertThat(kitIn(folder, "quiz")).isZero();
         assertThat(out.toString()).contains("0 of 15 questions answered; open: 1, 2,", "15 of 15 questions answered\n");
         assertThat(out.toString().split("-> ", 2)[0])
@@ -133,12 +134,12 @@ class KitQuizTest {
     }
 
     @Test
-    void aKitWithoutTheLabSwimSaysThatItHasNoQuiz() throws IOException {
+    void aKitWithoutThePageSaysThatItHasNoQuiz() throws IOException {
         Files.createDirectories(folder.resolve("grading"));
         Files.createDirectories(folder.resolve("exercise"));
 
         assertThat(kitIn(folder, "quiz")).isEqualTo(2);
-        assertThat(err.toString()).isEqualTo("kit: this kit has no quiz: it comes with the lab swim\n");
+        assertThat(err.toString()).startsWith("kit: this kit has no quiz for the lab swim: there is no ");
     }
 
     private int kitIn(Path root, String... arguments) {

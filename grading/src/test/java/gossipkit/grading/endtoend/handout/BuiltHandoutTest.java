@@ -177,9 +177,9 @@ class BuiltHandoutTest {
         new Handout(KIT.root(), List.of(Labs.of("rumour")), SECRETS::search).write(rumour);
 
         assertThat(run(rumour, "grading/kit", "-h").out())
-                .contains("  grade  ", "  simulate  ")
-                .doesNotContain("  quiz  ", "  node  ");
-        for (String command : List.of("grade", "replay", "simulate")) {
+                .contains("  grade  ", "  simulate  ", "  quiz  ")
+                .doesNotContain("  experiment  ", "  node  ");
+        for (String command : List.of("grade", "replay", "simulate", "quiz")) {
             assertThat(run(rumour, "grading/kit", command, "-h").out())
                     .contains("Usage: kit " + command)
                     .doesNotContainIgnoringCase("swim")

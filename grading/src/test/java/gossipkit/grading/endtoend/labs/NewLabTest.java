@@ -22,7 +22,7 @@ class NewLabTest {
 
     private static final Path KIT = KitFolder.find().root();
     private static final String TESTS_OF_LABS =
-            "HighestTest,NewsTest,WorkedExamplesTest,KitCatalogueTest,LabsTest,InstructionsTest";
+            "HighestTest,NewsTest,WorkedExamplesTest,KitCatalogueTest,LabsTest,InstructionsTest,DebriefTest,LabQuizzesTest";
 
     @TempDir
     private Path folder;
@@ -45,6 +45,7 @@ class NewLabTest {
         run(maven);
         assertThat(run(kit("grade", "mutants/variants/waters/keeps-all", "--isolation", "none")))
                 .startsWith("passed: 100.0 of 100");
+        assertThat(run(kit("experiment", "solution:waters", "2"))).contains("passed on: 1 of 100");
         assertThat(run(kit("verify", "--lab", "waters", "--seeds", "2")))
                 .startsWith("waters: How high was the water?")
                 .contains("each mutant is killed by the item that it declares: 2 of 2")

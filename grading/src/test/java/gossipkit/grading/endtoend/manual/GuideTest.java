@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
+import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -115,11 +116,7 @@ class GuideTest {
 
     @Test
     void theClassThatTheGuideWritesRefusesNullAndKeepsItsView() throws IOException, Ungradable {
-        copyWhatIsEdited(Swim.LAB);
-        BLOCK.matcher(Files.readString(guide(Swim.LAB)))
-                .results()
-                .filter(block -> block.group(1).equals("diff"))
-                .forEach(this::typed);
+        typeAllEdits(Swim.LAB);
         try (LoadedSubject written = new Subjects(kit).load(edited.toString())) {
             Address home = new Address("node1", 7946);
             MemberId id = new MemberId("node1");
@@ -142,6 +139,34 @@ class GuideTest {
             assertThatNullPointerException().isThrownBy(() -> member.handleMessage(null, new Gossip(List.of(news))));
             assertThat(member.allMembers()).isEqualTo(view);
         }
+    }
+
+    /** The remaining edits are not in the guide, because learners get it. Each replaces a TODO that the guide leaves. */
+    @Test
+    @Tag("exhaustive")
+    void fillingInTheTodosThatTheRumourGuideLeavesGivesAllPointsAndLeadsToTheDebrief() throws IOException {
+        Lab rumour = Labs.of("rumour");
+        typeAllEdits(rumour);
+        copy(KIT.instructions(rumour), kit.instructions(rumour));
+        SourceEdit rest = SourceEdit.read(Resource.text(GuideTest.class, "rumour-after-the-guide.diff"));
+        assertThat(rest.hunks()).allMatch(hunk -> hunk.matches("(?s)- +// TODO .*"));
+        assertThat(run("grading/kit grade rumour")).doesNotContain("DEBRIEF.md");
+
+        edit(rest);
+
+        assertThat(Files.readString(edited)).doesNotContainPattern("TODO [1-7]");
+        assertThat(run("grading/kit grade rumour"))
+                .startsWith("passed: 100.0 of 100")
+                .endsWith(" exercise/rumour/DEBRIEF.md\n");
+        assertThat(run("grading/kit grade rumour --item hear")).doesNotContain("DEBRIEF.md");
+    }
+
+    private void typeAllEdits(Lab lab) throws IOException {
+        copyWhatIsEdited(lab);
+        BLOCK.matcher(Files.readString(guide(lab)))
+                .results()
+                .filter(block -> block.group(1).equals("diff"))
+                .forEach(this::typed);
     }
 
     /** Does what a block says; it then looks as returned. */

@@ -56,7 +56,7 @@ class UpgradeTest {
         copy(Release.FIRST.file("edited"), kit);
         copy(Checkout.KIT.solution(Swim.LAB), new KitFolder(kit).solution(Swim.LAB));
         Files.copy(
-                Checkout.KIT.quizAnswers(),
+                Checkout.KIT.root().resolve("exercise/swim/quiz.txt"),
                 Files.createDirectories(kit.resolve("exercise/swim")).resolve("quiz.txt"));
 
         String shown = KitRun.of("upgrade", kit).ending(0);

@@ -165,28 +165,8 @@ public record KitFolder(Path root) {
         return root.resolve("mutants/drafts");
     }
 
-    /** The page of the quiz. */
-    public Path quiz() {
-        return root.resolve("exercise/swim/QUIZ.md");
-    }
-
     /** The page of what is said of gossip in numbers. */
     public Path numbers() {
         return root.resolve("exercise/swim/NUMBERS.md");
-    }
-
-    /** Where learners write their answers to it. */
-    public Path quizAnswers() {
-        return root.resolve("exercise/swim/quiz.txt");
-    }
-
-    /** The right answers to the first questions, explained: learners have them too. */
-    public Path quizSample() {
-        return root.resolve("exercise/swim/quiz-answers.json");
-    }
-
-    /** Those to the others; a learners' kit has no such file. */
-    public Path quizKey() {
-        return root.resolve("solution/quiz-answers.json");
     }
 }

@@ -1,0 +1,39 @@
+package gossipkit.grading.endtoend.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The pages tell the hours of each lab's card. Where the instructions give a range, the card has its upper end. */
+class HoursTest {
+
+    static List<Lab> labs() {
+        return Labs.all();
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void theInstructionsTellTheHoursOfTheCard(Lab lab) throws IOException {
+        assertThat(Files.readString(Checkout.KIT.instructions(lab).resolve("README.md")))
+                .containsPattern("plan (\\d+ to )?%d hours? to pass, and (\\d+ to )?%d hours? for 100 points"
+                        .formatted(lab.hours().pass(), lab.hours().all()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void theTablesOfLabsTellTheHoursOfTheCard(Lab lab) throws IOException {
+        for (String page : List.of("README.md", "grading/docs/COURSE.md")) {
+            assertThat(Files.readAllLines(Checkout.KIT.root().resolve(page)))
+                    .filteredOn(line -> line.startsWith("| ") && line.contains("[`" + lab + "`]("))
+                    .allMatch(row -> row.contains(
+                            "| " + lab.hours().pass() + " to " + lab.hours().all() + " |"));
+        }
+    }
+}
