@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
 /** {@code kit simulate}. */
 @Command(
         name = "simulate",
-        description = "Simulate a cluster, with faults that you choose, and show what its members believe.",
+        description = "Simulate a cluster, with faults that you choose, and show what happens.",
         sortOptions = false,
         exitCodeListHeading = "Exit status:%n",
         exitCodeList = {

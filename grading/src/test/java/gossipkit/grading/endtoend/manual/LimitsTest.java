@@ -21,7 +21,7 @@ class LimitsTest {
                         + Limits.COMPUTING_OF_GRADE.toSeconds() + " s in all |")
                 .contains("| " + Limits.MEMORY_MEGABYTES + " MB |")
                 .contains("| " + number(Limits.LIST_ELEMENTS) + " elements |")
-                .contains("| " + number(Limits.PRINTED_BYTES) + " bytes are kept |")
+                .contains("| " + number(Limits.PRINTED_BYTES) + " bytes are kept, ")
                 .contains("| " + Limits.SOURCE_FILES + ", of " + number(Limits.SOURCE_FILE_BYTES) + " bytes each and "
                         + number(Limits.SOURCE_BYTES) + " together; compiled within " + Limits.COMPILING.toSeconds()
                         + " s of computing |");
