@@ -34,8 +34,7 @@ public record WithdrawnCheck(String lab, String id, Optional<String> successor, 
             throw new GraderFault(FILE + " needs LAB/ID, SUCCESSOR and REASON, separated by tabs: " + line);
         }
         Optional<String> successor = Optional.of(fields[2]).filter(id -> !id.equals(NO_SUCCESSOR));
-        return new WithdrawnCheck(
-                fields[0], fields[1], successor, fields[3]);
+        return new WithdrawnCheck(fields[0], fields[1], successor, fields[3]);
     }
 
     /** Whether the successor is the same check, so that it gives a token's arguments the same meaning. */
