@@ -9,6 +9,7 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.publish.Card;
 import gossipkit.grading.instructor.publish.CardVerification;
@@ -126,8 +127,10 @@ class OldCommandsTest {
     @MethodSource(Release.EACH)
     void itsCardStillFitsThisKit(Release release) {
         List<Finding> findings = new ArrayList<>();
-        CardVerification verification =
-                new CardVerification(Checkout.KIT, Equipment.ofKit().mutants().get(), null);
+        CardVerification verification = new CardVerification(
+                Checkout.KIT,
+                Equipment.ofKit().mutants().get(),
+                Equipment.ofKit().outcomes(Labs.flagship()));
 
         // The later findings grade every mutant, which takes minutes.
         assertThatThrownBy(() -> verification.run(

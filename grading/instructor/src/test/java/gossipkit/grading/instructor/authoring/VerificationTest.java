@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.authoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -53,10 +54,10 @@ class VerificationTest {
     @Test
     void aMutantThatItsItemKillsOnlyByLuckIsNamedWithASeed() {
         Lab lab = Labs.flagship();
-        // Not the item that it really declares: this one notices it with seed 1, but not with seed 2.
         KnownMutant lucky =
                 new KnownMutant(lab, "an-ack-clears-the-suspicion", "", "", "sheet", "indirect_probe", "", "");
-        Verification verification = new Verification(new Subjects(), List.of(lucky), CheckCatalogue.of(lab), 10);
+        Verification verification =
+                new Verification(new Subjects(), List.of(lucky), Swim.checks(FirstSeedSpecimens.class), 10);
 
         Finding finding = verification.killed(List.of(lucky), "each mutant");
 

@@ -50,8 +50,11 @@ class KillsRefreshTest {
 
         KillsRefresh.Result result = refresh(table);
 
-        assertThat(result.changes()).containsExactly("- zero-gone", "+ " + NEW + " 2");
+        // The count changes with the checks.
+        assertThat(result.changes()).hasSize(2).startsWith("- zero-gone");
+        String line = result.changes().get(1).substring("+ ".length());
+        assertThat(line).matches(NEW + " [1-9]\\d*");
         assertThat(result.refused()).isEmpty();
-        assertThat(Files.readString(table)).isEqualTo(before.replace(NEW + " 1\n", NEW + " 2\n"));
+        assertThat(Files.readString(table)).isEqualTo(before.replace(NEW + " 1\n", line + "\n"));
     }
 }
