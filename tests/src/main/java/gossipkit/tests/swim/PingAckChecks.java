@@ -52,7 +52,11 @@ public class PingAckChecks {
     @Property(tries = 3)
     @Check(rules = "P6")
     void anAckEndsTheProbe(@ForAll @IntRange(min = 1, max = 4) int others, @ForAll boolean afterManyProbes) {
-        Scene.judging(Clause.P6).learns(Peer.numbers(2, others + 1)).answeredTicks(afterManyProbes ? 132 : 2);
+        Scene scene = Scene.judging(Clause.P6).learns(Peer.numbers(2, others + 1));
+        // Otherwise a member that never probes would pass.
+        Pinged first = scene.probe();
+        scene.receive(first.target(), first.ack());
+        scene.answeredTicks(afterManyProbes ? 132 : 2);
     }
 
     @Property(tries = 4)

@@ -24,9 +24,6 @@ import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.TextReport;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -116,7 +113,9 @@ final class GradeCommand implements Callable<Integer> {
         GradeReport local = report.verdict() == Verdict.GRADED
                 ? LastGrades.of(equipment.kit()).remember(subject, report)
                 : report;
-        folder.ifPresent(files -> files(report, local, subject, hintSteps).forEach(files::write));
+        // Files keep their tokens: they are read later and elsewhere, where this grade is not stored.
+        folder.ifPresent(
+                files -> ReportFiles.of(report, subject.atHome(), hintSteps).forEach(files::write));
         show(json ? report : local, subject, hintSteps);
         if (subject instanceof Subject.Starter && item.isEmpty() && !json) {
             spec.commandLine().getOut().print(new Debrief(lab).pointer(equipment.kit(), report));
@@ -127,16 +126,6 @@ final class GradeCommand implements Callable<Integer> {
             spec.commandLine().getOut().flush();
         }
         return ExitStatus.of(report).code();
-    }
-
-    /** The files for programs and platforms keep their tokens, because they are read where this grade is not stored. */
-    private static Map<String, String> files(GradeReport report, GradeReport local, Subject subject, int hintSteps) {
-        Map<String, String> files = new LinkedHashMap<>(ReportFiles.of(report, subject.atHome(), hintSteps));
-        if (!local.equals(report)) {
-            Map<String, String> byName = ReportFiles.of(local, subject.atHome(), hintSteps);
-            List.of("report.txt", "report.html").forEach(file -> files.put(file, byName.get(file)));
-        }
-        return files;
     }
 
     private static Item item(Lab lab, String id) {

@@ -34,7 +34,7 @@ class ReplayLastTest {
         assertThat(command).isEqualTo("replay " + CHECK + " rumour");
         assertThat(report).contains(replayed.substring(0, replayed.indexOf(command)));
         assertThat(folder.run(command + " --seed 2").ending(1)).contains(CHECK + "~2~");
-        assertThat(out.resolve("report.txt")).hasContent(report);
+        assertThat(out.resolve("report.txt")).content().contains("replay " + CHECK + "~5~");
         assertThat(out.resolve("report.json")).content().contains(CHECK + "~5~");
     }
 

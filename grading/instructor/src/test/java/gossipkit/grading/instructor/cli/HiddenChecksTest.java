@@ -204,7 +204,7 @@ class HiddenChecksTest {
 
         assertThat(secrets.resolve("reports/alice.java/report.txt"))
                 .content()
-                .containsPattern("grading/kit replay leave\\S+~\\S+ " + Pattern.quote(submissions + "/alice.java"));
+                .containsPattern("grading/kit replay \\S+~\\S+ " + Pattern.quote(submissions + "/alice.java"));
         String looseFiles = Files.readString(secrets.resolve("reports/bob_7/report.txt"))
                 .replaceFirst("(?s).*kit replay \\S+ \\S+/private/(\\S+).*", "$1");
         assertThat(secrets.resolve(looseFiles).toFile().list()).containsOnly(Swim.FILE, "More.java");
