@@ -3,7 +3,7 @@
 // verdict: GRADED
 // outcome: TIMED_OUT
 // message: took more than \d+ million steps in all
-// item: metadata_propagation
+// item: fanout_limit
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

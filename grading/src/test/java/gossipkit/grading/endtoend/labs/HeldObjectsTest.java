@@ -2,11 +2,13 @@ package gossipkit.grading.endtoend.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,10 +53,14 @@ class HeldObjectsTest {
     @Test
     @Tag("exhaustive")
     void relaysThatAreRememberedBreakP8() throws Ungradable {
-        String forward = "private void forward(Relay relay, Outbox out) {";
-        String field = "private final List<Relay> done = new java.util.ArrayList<>();";
+        String handle = "public List<GossipAction> handleMessage(Address from, GossipMessage message) {";
+        String field = "private final List<GossipMessage> requests = new java.util.ArrayList<>();";
+        String keep = "if (message instanceof GossipMessage.PingReq) { requests.add(message); }";
+        SubjectSources sources = BOTH.referenceBut("swim", handle, handle + keep);
+        TreeMap<String, String> files = new TreeMap<>(sources.files());
+        files.compute(Swim.FILE, (file, text) -> text.substring(0, text.lastIndexOf('}')) + field + "}");
 
-        assertThat(failedChecks(BOTH.referenceBut("swim", forward, field + forward + "done.add(relay);"), "ping_ack"))
+        assertThat(failedChecks(Swim.sources(sources.name(), files), "ping_ack"))
                 .containsExactly("ping_ack.nothing-is-kept-of-pings-that-are-over");
     }
 

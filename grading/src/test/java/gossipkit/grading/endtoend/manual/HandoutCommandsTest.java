@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HandoutCommandsTest {
 
     private static final String CHECK = "hear.news-is-delivered-once";
+    private static final String CHECK_OF_FLAGSHIP = "bootstrap.is-born-knowing-only-itself";
     private static final Map<String, String> PLACEHOLDERS = Map.of(
             "LAB", "rumour",
             "ITEM", "hear",
@@ -99,6 +100,9 @@ class HandoutCommandsTest {
         List<String> typed = new ArrayList<>(words.stream()
                 .map(word -> PLACEHOLDERS.getOrDefault(word, word.replaceAll("^(['\"])(.*)\\1$", "$2")))
                 .toList());
+        if (typed.containsAll(List.of(CHECK, "exercise"))) {
+            typed.set(typed.indexOf(CHECK), CHECK_OF_FLAGSHIP);
+        }
         if (typed.contains("--seeds")) {
             typed.set(typed.indexOf("--seeds") + 1, "1");
         } else if (typed.contains("--compare") || typed.contains("--claims")) {

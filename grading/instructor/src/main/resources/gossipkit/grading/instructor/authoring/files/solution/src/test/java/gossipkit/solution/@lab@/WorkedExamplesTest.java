@@ -2,7 +2,6 @@ package gossipkit.solution.@lab@;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.@lab@.@Lab@;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The examples in the instructions of the lab are what the reference does. */
 class WorkedExamplesTest {
 
-    private static final Path INSTRUCTIONS = Checkout.path("exercise/@lab@/README.md");
+    private static final Path INSTRUCTIONS = Path.of("../exercise/@lab@/README.md");
     private static final Pattern EXAMPLE = Pattern.compile("(?s)```\n(a\\..*?)```");
     private static final Pattern CALL = Pattern.compile("a\\.(hear|highest)\\((\\d*)\\) *(\\w*)");
 
