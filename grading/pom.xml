@@ -248,6 +248,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
+              <forkCount>2</forkCount>
               <!-- The tests make paths with umlauts. -->
               <environmentVariables>
                 <LC_ALL>C.UTF-8</LC_ALL>

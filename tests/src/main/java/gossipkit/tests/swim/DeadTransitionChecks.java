@@ -28,6 +28,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.StringLength;
 
 /** Task 7: a suspicion that nobody refutes ends in death; the dead are remembered for a while. */
 @Checks("dead_transition")
@@ -87,9 +88,10 @@ public class DeadTransitionChecks {
         scene.pass(third.multipliedBy(4));
     }
 
+    /** The name is short, because jqwik needs many seconds to shrink a long one. */
     @Property(tries = 8)
     @Check(rules = "T5")
-    void unknownAndRepeatedTimersDoNothing(@ForAll String unknown) {
+    void unknownAndRepeatedTimersDoNothing(@ForAll @StringLength(max = 8) String unknown) {
         Scene scene = Scene.judging(Clause.T5).learns(Peer.numbers(2, 4)).ticks(2);
         scene.fireStale(unknown)
                 .repeatTimers()

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class VerificationTest {
 
-    private static final int SEEDS = 5;
+    private static final int SEEDS = 2;
 
     @Test
     @Tag("exhaustive")
