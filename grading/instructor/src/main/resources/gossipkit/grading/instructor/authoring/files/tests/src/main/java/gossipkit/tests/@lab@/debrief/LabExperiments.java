@@ -22,7 +22,7 @@ public final class LabExperiments implements Experiments {
     }
 
     private static List<String> passedOn(LongStream levels) {
-        @Lab@ member = Subject.make(@Lab@.class);
+        @Lab@ member = Subject.make(@Lab@.class, "a");
         List<Boolean> answers = levels.mapToObj(member::hear).toList();
         long news = answers.stream().filter(Boolean::booleanValue).count();
         return List.of("passed on: " + news + " of " + answers.size());
