@@ -58,7 +58,9 @@ class PageCommandsTest {
     }
 
     private void assertExists(List<String> words) {
-        assertThat(kit.getSubcommands()).containsKey(words.get(0));
+        if (!words.get(0).startsWith("-")) {
+            assertThat(kit.getSubcommands()).containsKey(words.get(0));
+        }
         CommandLine command = kit;
         for (String word : words) {
             command = command.getSubcommands().getOrDefault(word, command);
