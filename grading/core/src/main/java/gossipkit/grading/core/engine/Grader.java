@@ -67,6 +67,19 @@ public final class Grader {
         return grade(subject, seed, item, progress, () -> suite.run(subject, seed, checks, progress));
     }
 
+    /**
+     * Runs one check alone.
+     *
+     * @throws GraderFault if the check crashed, through no fault of the subject
+     */
+    public Outcome outcomeOf(LoadedSubject subject, long seed, CheckInfo check) {
+        subject.budget().renew();
+        return suite.run(subject, seed, List.of(check), Progress.NONE)
+                .checks()
+                .get(0)
+                .outcome();
+    }
+
     /** From now on {@link #gradeNext} grades another subject: what an earlier one did counts no longer. */
     public void begin() {
         suite.newSubject();

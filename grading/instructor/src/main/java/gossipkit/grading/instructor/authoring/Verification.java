@@ -10,7 +10,6 @@ import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -22,15 +21,12 @@ import gossipkit.grading.instructor.mutation.Samples;
 import gossipkit.grading.report.platform.ReportFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Goes through all that the kit promises, one thing after another. */
@@ -58,8 +54,7 @@ public final class Verification {
     private final Grader outcomes;
     private final Grader explaining;
     private final Map<Subject, GradeReport> explained = new HashMap<>();
-    /** Those that mutants were found to make. */
-    private final Set<ClassicMistake> classic = new HashSet<>();
+    private final MutantKills kills;
 
     private Consumer<String> doing = what -> {};
 
@@ -78,6 +73,7 @@ public final class Verification {
         this.starter = subjects.starter(lab);
         this.outcomes = new Grader(checks, SuiteSettings.outcomesOnly());
         this.explaining = new Grader(checks, SuiteSettings.explaining());
+        this.kills = new MutantKills(checks, SEED, Math.max(1, Math.min(seeds / SEEDS_FOR_ONE_COSTLY, COSTLY_MAX)));
     }
 
     /**
@@ -205,43 +201,17 @@ public final class Verification {
         List<String> wrong = new ArrayList<>();
         for (KnownMutant mutant : some) {
             doing.accept("mutant " + (some.indexOf(mutant) + 1) + " of " + some.size());
-            flawOf(mutant).ifPresent(flaw -> wrong.add(mutant.id() + " (" + flaw + ")"));
+            kills.flawOf(mutant, load(subjects.mutant(mutant)))
+                    .ifPresent(flaw -> wrong.add(mutant.id() + " (" + flaw + ")"));
         }
         String detail = wrong.isEmpty() ? some.size() + " of " + some.size() : "not " + String.join(", ", wrong);
         return new Finding(which + " is killed by the item that it declares", wrong.isEmpty(), detail);
     }
 
-    /**
-     * Only that item is graded, since {@code kit mutants} grades all; but a mistake in the bonus must cost nothing
-     * else.
-     */
-    private Optional<String> flawOf(KnownMutant mutant) {
-        LoadedSubject subject = load(subjects.mutant(mutant));
-        if (mutant.bonus()
-                && !outcomes.grade(new LoadedSubject(subject.name(), lab, subject.instances()), SEED, Optional.empty())
-                        .failures()
-                        .isEmpty()) {
-            return Optional.of("it also fails outside the bonus");
-        }
-        int tried = Math.max(1, Math.min(seeds / SEEDS_FOR_ONE_COSTLY, COSTLY_MAX));
-        return LongStream.range(SEED, SEED + tried)
-                .filter(seed -> !isKilled(subject, mutant.declared(), seed))
-                .mapToObj(seed -> "it passes " + mutant.declared() + " with seed " + seed)
-                .findFirst();
-    }
-
-    private boolean isKilled(LoadedSubject subject, String declared, long seed) {
-        GradeReport report = outcomes.grade(subject, seed, lab.item(declared));
-        classic.addAll(report.classicMistakes());
-        return report.items().stream()
-                .flatMap(item -> item.checks().stream())
-                .anyMatch(check -> check.outcome() == Outcome.FAILED || check.outcome() == Outcome.CRASHED);
-    }
-
     /** The mutants have just been graded: what they are told of is what learners are told of. */
     private Finding classicMistakes() {
         List<String> unmade = lab.classicMistakes().stream()
-                .filter(mistake -> !classic.contains(mistake))
+                .filter(mistake -> !kills.hasNoticed(mistake))
                 .map(ClassicMistake::toString)
                 .toList();
         String detail = unmade.isEmpty()
