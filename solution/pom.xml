@@ -14,8 +14,8 @@
   <description>The reference implementation, to be read after the deadline.</description>
 
   <properties>
-    <!-- The classes that the shared checks are run on here: those of all labs, with commas between them. -->
-    <references>gossipkit.solution.swim.GossipProtocol,gossipkit.solution.swim.AdvancedGossipProtocol,gossipkit.solution.versions.VersionedRegister,gossipkit.solution.sets.ReplicatedSet,gossipkit.solution.repair.MerkleReplica,gossipkit.solution.seal.Gate,gossipkit.solution.broadcast.BroadcastTree,gossipkit.solution.rumour.RumourProtocol</references>
+    <!-- What the checks run on here: for the interface of a lab, the public class below this package that implements it. -->
+    <references>gossipkit.solution.*</references>
     <!-- PIT is to change the code that javac usually makes. -->
     <string.concat>indyWithConstants</string.concat>
   </properties>
@@ -53,6 +53,13 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- The checks of all labs are tests of this module too. -->
+          <dependenciesToScan>
+            <dependency>gossipkit:gossipkit-tests</dependency>
+          </dependenciesToScan>
+          <includes combine.children="append">
+            <include>**/*Checks.java</include>
+          </includes>
           <systemPropertyVariables>
             <gossipkit.subject>${references}</gossipkit.subject>
           </systemPropertyVariables>
@@ -92,7 +99,13 @@
               <targetClasses>
                 <param>gossipkit.solution.${lab}.*</param>
               </targetClasses>
+              <!-- PIT finds no tests in a jar. -->
+              <additionalClasspathElements>
+                <element>${project.basedir}/../tests/target/classes</element>
+              </additionalClasspathElements>
               <targetTests>
+                <param>gossipkit.tests.${lab}.*Checks</param>
+                <!-- A lab may also bind its checks to the reference with subclasses. -->
                 <param>gossipkit.solution.checks.${lab}.*</param>
               </targetTests>
               <mutators>
@@ -131,7 +144,7 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <includes>
+                  <includes combine.self="override">
                     <include>**/EquivalentMutationsCheck.java</include>
                   </includes>
                   <systemPropertyVariables>

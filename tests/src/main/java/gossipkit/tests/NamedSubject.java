@@ -3,21 +3,30 @@ package gossipkit.tests;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.junit.platform.commons.support.ModifierSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** An implementation that is on the class path, found by the names of its classes. */
 final class NamedSubject implements Subject.Maker {
 
+    private static final String WHOLE_PACKAGE = ".*";
+
+    private final String names;
     private final List<Class<?>> classes = new ArrayList<>();
 
-    private NamedSubject() {}
+    private NamedSubject(String names) {
+        this.names = names;
+    }
 
     /**
      * Makes objects of those classes.
      *
-     * @param names their full names, with commas between them; null if none is named
+     * @param names their full names, with commas between them; null if none is named. {@code PACKAGE.*} stands for
+     *     the public classes in and below that package
      * @throws IllegalStateException if one does not exist
      */
     static NamedSubject find(String names) {
@@ -25,16 +34,32 @@ final class NamedSubject implements Subject.Maker {
             throw new IllegalStateException(
                     "no subject is bound: call Subject.bind first, or name a class by -D" + Subject.PROPERTY + "=...");
         }
-        NamedSubject subject = new NamedSubject();
+        NamedSubject subject = new NamedSubject(names);
         for (String name : names.split(",")) {
-            try {
-                subject.classes.add(
-                        Class.forName(name, true, Thread.currentThread().getContextClassLoader()));
-            } catch (ClassNotFoundException e) {
-                throw unusable(name, "exist on the class path", e);
-            }
+            subject.classes.addAll(name.endsWith(WHOLE_PACKAGE) ? publicClassesIn(name) : List.of(load(name)));
         }
         return subject;
+    }
+
+    private static Class<?> load(String name) {
+        try {
+            return Class.forName(name, true, Thread.currentThread().getContextClassLoader());
+        } catch (ClassNotFoundException e) {
+            throw unusable(name, "exist on the class path", e);
+        }
+    }
+
+    /** Those with the fewest methods come first: the class of a bonus implements the lab's interface too, and more. */
+    private static List<Class<?>> publicClassesIn(String pattern) {
+        String packageName = pattern.substring(0, pattern.length() - WHOLE_PACKAGE.length());
+        return ReflectionSupport.streamAllClassesInPackage(packageName, NamedSubject::isUsable, name -> true)
+                .sorted(Comparator.<Class<?>>comparingInt(type -> type.getMethods().length)
+                        .thenComparing(Class::getName))
+                .toList();
+    }
+
+    private static boolean isUsable(Class<?> type) {
+        return ModifierSupport.isPublic(type) && !ModifierSupport.isAbstract(type);
     }
 
     @Override
@@ -42,7 +67,7 @@ final class NamedSubject implements Subject.Maker {
         Class<?> one = classes.stream()
                 .filter(type::isAssignableFrom)
                 .findFirst()
-                .orElseThrow(() -> unusable(classes.get(0).getName(), "implement " + type.getSimpleName(), null));
+                .orElseThrow(() -> unusable(names, "implement " + type.getSimpleName(), null));
         try {
             return constructor(one, arguments.length).newInstance(withOwnStreams(arguments));
         } catch (InvocationTargetException e) {

@@ -14,7 +14,7 @@ public final class Subject {
 
     /**
      * The system property that names the classes of the implementation, with commas between them, for whoever runs the
-     * checks without a grader: an editor, or Maven.
+     * checks without a grader: an editor, or Maven. {@code PACKAGE.*} names all public classes in and below a package.
      */
     public static final String PROPERTY = "gossipkit.subject";
 

@@ -45,6 +45,12 @@ class SubjectTest {
     }
 
     @Test
+    void aPackageStandsForItsPublicClasses() {
+        System.setProperty(Subject.PROPERTY, "gossipkit.exercise.*");
+        assertThat(create().toString()).startsWith("gossipkit.exercise.swim.GossipProtocol@");
+    }
+
+    @Test
     void whatIsBoundComesFirst() {
         System.setProperty(Subject.PROPERTY, Named.class.getName());
         Idle bound = new Idle();

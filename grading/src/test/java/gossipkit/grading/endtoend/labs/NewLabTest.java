@@ -22,7 +22,7 @@ class NewLabTest {
 
     private static final Path KIT = KitFolder.find().root();
     private static final String TESTS_OF_LABS =
-            "HighestTest,NewsTest,WorkedExamplesTest,KitCatalogueTest,LabsTest,InstructionsTest,DebriefTest,LabQuizzesTest";
+            "HighestChecks,NewsChecks,WorkedExamplesTest,KitCatalogueTest,LabsTest,InstructionsTest,DebriefTest,LabQuizzesTest";
 
     @TempDir
     private Path folder;

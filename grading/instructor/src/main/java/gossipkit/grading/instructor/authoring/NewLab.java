@@ -20,9 +20,6 @@ public final class NewLab {
 
     private static final String TEMPLATES = "gossipkit/grading/instructor/authoring/files";
     private static final Pattern NAME = Pattern.compile("[a-z]{2,16}");
-    /** In {@code solution/pom.xml}: the classes that checks are run on. */
-    private static final String REFERENCES_END = "</references>";
-
     private static final Pattern IMPORTS = Pattern.compile("(?m)(^import .*;\\R)+");
 
     private final Path kit;
@@ -67,8 +64,6 @@ public final class NewLab {
                     files.put(named(file.getKey()), named(Files.readString(file.getValue())));
                 }
             });
-            String pom = "solution/pom.xml";
-            files.put(pom, withReference(Files.readString(kit.resolve(pom))));
         } catch (IOException e) {
             throw new GraderFault("the templates of a lab cannot be read: " + e.getMessage(), e);
         }
@@ -87,10 +82,5 @@ public final class NewLab {
 
     private String capitalised() {
         return Character.toUpperCase(name.charAt(0)) + name.substring(1);
-    }
-
-    private String withReference(String pom) {
-        String reference = ",gossipkit.solution." + name + "." + capitalised() + "Member";
-        return pom.replace(REFERENCES_END, reference + REFERENCES_END);
     }
 }

@@ -111,7 +111,7 @@ final class PitXml {
                 .toList();
     }
 
-    /** Under Maven, PIT runs the checks in classes that inherit them: LeaveTest has those of LeaveChecks. */
+    /** PIT may have run the checks in a class that inherits them: LeaveTest has those of LeaveChecks. */
     private static String testName(String type, String method) {
         return type.replaceFirst("(Test|Checks)$", "") + "." + method;
     }

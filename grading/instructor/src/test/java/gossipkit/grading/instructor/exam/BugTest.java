@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.exam;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class BugTest {
 
@@ -39,11 +39,19 @@ class BugTest {
                 .toList();
     }
 
+    /** Those in the plan of the term: a lab that somebody has just begun has fewer bugs. */
+    static List<Lab> labsOfTheCourse() {
+        String plan = TextFile.read(KIT.root().resolve("grading/docs/COURSE.md"));
+        return Labs.all().stream()
+                .filter(lab -> plan.contains("[`" + lab + "`]("))
+                .toList();
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"rumour", "swim", "broadcast", "versions", "sets", "repair", "seal"})
-    void eachLabOfTheCourseHasTwentyDifferentBugsThatFitItsVariant(String lab) {
-        assertThat(KIT.bugs(Labs.of(lab))).exists();
-        assertThat(Bug.all(KIT, Labs.of(lab)))
+    @MethodSource("labsOfTheCourse")
+    void eachLabOfTheCourseHasTwentyDifferentBugsThatFitItsVariant(Lab lab) {
+        assertThat(KIT.bugs(lab)).exists();
+        assertThat(Bug.all(KIT, lab))
                 .extracting(Bug::source)
                 .hasSizeGreaterThanOrEqualTo(20)
                 .doesNotHaveDuplicates();

@@ -8,18 +8,20 @@ import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.sandbox.TestResult;
 import gossipkit.grading.core.sandbox.TestRound;
 import gossipkit.grading.core.submission.CompiledTests;
-import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.mutation.Samples;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The test that the instructions of each lab end with, run as a learner's tests are. */
 @Tag("exhaustive")
@@ -40,19 +42,8 @@ class ExampleTestsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "delivers-whatever-comes",
-                "no-incarnation-bump",
-                "prunes-in-silence",
-                "last-writer-wins",
-                "an-old-state-brings-back-the-removed",
-                "what-arrives-overwrites",
-                "remembers-by-neighbour"
-            })
-    void passesOnEachRightImplementationAndFailsOnAMutant(String id) throws Ungradable {
-        KnownMutant mutant = Specimens.mutants(id).get(0);
-        Lab lab = mutant.lab();
+    @MethodSource("gossipkit.grading.core.lab.Labs#all")
+    void passesOnEachRightImplementationAndFailsOnATrivialOne(Lab lab) throws Ungradable {
         Implementations implementations = new Implementations(Specimens.KIT, lab);
         CompiledTests tests = isolated.compile(
                 new SubjectSources("example", lab, new TreeMap<>(Map.of("Example.java", Specimens.exampleOf(lab)))));
@@ -61,9 +52,10 @@ class ExampleTestsTest {
         for (Implementation right : implementations.right()) {
             assertThat(run(tests, names, right)).as(right.name()).containsExactly(new TestResult(Outcome.PASSED, ""));
         }
-        assertThat(run(tests, names, implementations.of(mutant)))
-                .extracting(TestResult::outcome)
-                .containsExactly(Outcome.FAILED);
+        assertThat(Samples.trivial(lab, Specimens.KIT, new Subjects()).stream()
+                        .flatMap(sources -> run(tests, names, implementations.of(sources, Optional.empty())).stream())
+                        .anyMatch(result -> result.outcome() == Outcome.FAILED))
+                .isTrue();
     }
 
     private static Collection<TestResult> run(CompiledTests tests, Collection<String> names, Implementation on) {

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class VivaTest {
@@ -63,11 +62,16 @@ class VivaTest {
         isolated.close();
     }
 
+    static List<Lab> labsWithAViva() {
+        return Labs.all().stream()
+                .filter(lab -> !Examiner.scenes(lab).isEmpty())
+                .toList();
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"rumour", "swim", "broadcast", "repair"})
+    @MethodSource("labsWithAViva")
     @Tag("exhaustive")
-    void anotherRightImplementationGetsFiveQuestionsWithFourDifferentAnswers(String id) throws Ungradable {
-        Lab lab = Labs.of(id);
+    void anotherRightImplementationGetsFiveQuestionsWithFourDifferentAnswers(Lab lab) throws Ungradable {
         SubjectSources sources =
                 Samples.variants(lab, KitFolder.find(), SUBJECTS).get(0);
 

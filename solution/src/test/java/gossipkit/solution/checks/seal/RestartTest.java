@@ -1,6 +1,0 @@
-package gossipkit.solution.checks.seal;
-
-import gossipkit.tests.seal.RestartChecks;
-
-/** The shared checks, on the reference. */
-class RestartTest extends RestartChecks {}

@@ -1,6 +1,0 @@
-package gossipkit.solution.checks.seal;
-
-import gossipkit.tests.seal.UnpoisonedChecks;
-
-/** The shared checks, on the reference. */
-class UnpoisonedTest extends UnpoisonedChecks {}
