@@ -35,4 +35,22 @@ public final class HeldObjects {
             throw new UndeclaredThrowableException(checked);
         }
     }
+
+    /**
+     * Compares two counts of a member, if there are any.
+     *
+     * @param growthLimit it must have grown by less
+     * @param between what happened between the counts, as the end of a sentence that begins with "as before"
+     * @throws RuleBroken if it has grown by that limit or more
+     */
+    public static void demandBounded(
+            String rule, String member, OptionalLong before, OptionalLong after, long growthLimit, String between) {
+        if (before.isPresent() && after.isPresent()) {
+            Demands.demand(
+                    rule,
+                    after.getAsLong() - before.getAsLong() < growthLimit,
+                    "about " + before.getAsLong() + " objects in " + member + ", as before " + between,
+                    after.getAsLong());
+        }
+    }
 }

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Gets what a lab's model finds in one run, and decides whether the check fails. The model watches all rules, and says
@@ -100,6 +102,21 @@ public final class Referee {
     public void stopUnlessEqual(int task, String rule, String what, Object expected, Object found) {
         if (!expected.equals(found)) {
             stop(task, Contrast.broken(rule, what, expected, found));
+        }
+    }
+
+    /**
+     * As {@link #stop} for the current task, unless the condition holds. Use it where several rules demand one thing.
+     *
+     * @param expected the end of a sentence that begins with "expected"
+     * @param demanding the rules that demand it. The first one is blamed; by {@link #ofRules}, the first that counts.
+     */
+    public void demand(boolean holds, Supplier<String> expected, Object found, String... demanding) {
+        if (!holds) {
+            Stream.of(demanding)
+                    .filter(rule -> endsRuns() || isFor(rule))
+                    .findFirst()
+                    .ifPresent(rule -> stop(playing, new RuleBroken(rule, expected.get(), String.valueOf(found))));
         }
     }
 

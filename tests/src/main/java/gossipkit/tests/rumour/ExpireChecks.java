@@ -1,6 +1,5 @@
 package gossipkit.tests.rumour;
 
-import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.rumour.harness.Demands.demandDelivered;
 import static gossipkit.tests.rumour.harness.Values.BOB;
@@ -14,6 +13,7 @@ import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.HeldObjects;
 import gossipkit.tests.rumour.harness.Conversation;
 import gossipkit.tests.rumour.harness.Member;
 import gossipkit.tests.rumour.harness.Step;
@@ -99,14 +99,8 @@ public class ExpireChecks {
         Member ann = Member.start(RumourSettings.defaults().withCoolAfter(2));
         OptionalLong few = heldAfter(ann, 0, FEW_ROUNDS);
         OptionalLong many = heldAfter(ann, FEW_ROUNDS * ROUND_TICKS + TICKS_TO_TIDY_UP, 9 * FEW_ROUNDS);
-        if (few.isPresent() && many.isPresent()) {
-            int more = 9 * FEW_ROUNDS * RUMOURS_OF_A_ROUND;
-            demand(
-                    "E2",
-                    many.getAsLong() - few.getAsLong() < 9 * FEW_ROUNDS,
-                    "about " + few.getAsLong() + " objects in ann, as before " + more + " more rumours came and ended",
-                    many.getAsLong());
-        }
+        int more = 9 * FEW_ROUNDS * RUMOURS_OF_A_ROUND;
+        HeldObjects.demandBounded("E2", "ann", few, many, 9 * FEW_ROUNDS, more + " more rumours came and ended");
     }
 
     /** In each round rumours come in every way, some cool, all end, and others still speak of them. */

@@ -3,6 +3,8 @@ package gossipkit.tests.simulation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,7 +15,19 @@ public final class Settings {
 
     /** {@code fanout 3, pullEvery 3}. */
     public static String text(Record settings) {
+        return text(settings, part -> true);
+    }
+
+    /** The same for the parts that differ from the defaults, or {@code default settings}. */
+    public static <S extends Record> String differences(S settings, S defaults) {
+        return settings.equals(defaults)
+                ? "default settings"
+                : text(settings, part -> !Objects.equals(valueOf(part, settings), valueOf(part, defaults)));
+    }
+
+    private static String text(Record settings, Predicate<RecordComponent> shown) {
         return Stream.of(settings.getClass().getRecordComponents())
+                .filter(shown)
                 .map(part -> part.getName() + " " + text(valueOf(part, settings)))
                 .collect(Collectors.joining(", "));
     }

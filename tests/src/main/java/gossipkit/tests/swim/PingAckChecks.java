@@ -10,6 +10,7 @@ import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.HeldObjects;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Invariants;
@@ -89,15 +90,8 @@ public class PingAckChecks {
         OptionalLong few = member.heldObjects();
         int more = 9 * FEW_PERIODS;
         relayFor(scene, FEW_PERIODS, more);
-        OptionalLong many = member.heldObjects();
-        if (few.isPresent() && many.isPresent()) {
-            demand(
-                    "P8",
-                    many.getAsLong() - few.getAsLong() < more,
-                    "about " + few.getAsLong() + " objects in node1, as before " + more
-                            + " more periods of probes and relays",
-                    many.getAsLong());
-        }
+        HeldObjects.demandBounded(
+                "P8", "node1", few, member.heldObjects(), more, more + " more periods of probes and relays");
     }
 
     /** In each period the member probes once and relays several Pings, of which half are answered. */

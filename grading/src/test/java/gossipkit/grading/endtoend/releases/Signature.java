@@ -29,7 +29,7 @@ record Signature(SortedMap<String, byte[]> classes) {
 
     /** The module exercise without the starters, and what every lab is built from. */
     private static final String ALWAYS_OFFERED =
-            "gossipkit/(?!exercise/|tests/).*|gossipkit/tests/((simulation|story|viva)/)?\\w+";
+            "gossipkit/(?!exercise/|tests/).*|gossipkit/tests/((protocol|simulation|story|viva)/)?\\w+";
 
     /** Of a harness, the models are internal. */
     private static final String OFFERED_IF_USED = "gossipkit/tests/(\\w+/)?harness/(?!Expected)\\w+";

@@ -10,12 +10,11 @@ import gossipkit.broadcast.BroadcastProtocol;
 import gossipkit.net.Address;
 import gossipkit.sim.Cluster;
 import gossipkit.sim.Step;
+import gossipkit.tests.protocol.ActionList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param all what it sends and delivers
  */
-public record Actions(List<BroadcastAction> all) {
+public record Actions(List<BroadcastAction> all) implements ActionList {
 
     /** Nothing happens. */
     public static final Actions NONE = new Actions(List.of());
@@ -64,34 +63,16 @@ public record Actions(List<BroadcastAction> all) {
 
     /** What was delivered. */
     public List<Deliver> delivered() {
-        return all.stream()
-                .filter(Deliver.class::isInstance)
-                .map(Deliver.class::cast)
-                .toList();
+        return ofType(Deliver.class);
     }
 
     /** What was sent of that kind. */
     public List<Send> sent(Class<? extends BroadcastMessage> kind) {
-        return all.stream()
-                .filter(Send.class::isInstance)
-                .map(Send.class::cast)
-                .filter(send -> kind.isInstance(send.message()))
-                .toList();
+        return sending(Send.class, kind);
     }
 
     /** Only some of them. */
     Actions only(Predicate<BroadcastAction> which) {
         return new Actions(all.stream().filter(which).toList());
-    }
-
-    /** Whether both are the same, whatever their order. */
-    public boolean isSameAs(Actions other) {
-        return all.equals(other.all) || counts().equals(other.counts());
-    }
-
-    private Map<BroadcastAction, Integer> counts() {
-        Map<BroadcastAction, Integer> counts = new HashMap<>();
-        all.forEach(action -> counts.merge(action, 1, Integer::sum));
-        return counts;
     }
 }

@@ -5,18 +5,20 @@ import static gossipkit.tests.Demands.demandEqual;
 
 import gossipkit.broadcast.BroadcastProtocol;
 import gossipkit.broadcast.BroadcastSettings;
-import gossipkit.sim.BudgetExhausted;
 import gossipkit.sim.Cluster;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import gossipkit.tests.broadcast.harness.Traffic.Cost;
+import gossipkit.tests.protocol.Roles;
+import gossipkit.tests.protocol.SimulatedGroup;
 import gossipkit.tests.story.Names;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -29,14 +31,15 @@ public final class BroadcastCluster {
     /** Longer than any chain of members that wait for each other, each behind several dead ones. */
     private static final Duration REST = Duration.ofSeconds(20);
 
+    private static final String AT_REST = "a cluster that comes to rest";
     private static final long MESSAGES_MAX = 20_000;
 
     /** Far more than the messages: timers that do nothing are free, also one that sets itself again for ever. */
     private static final long EVENTS_MAX = 200_000;
 
-    private final String endless;
     private final Duration longestSilence;
-    private final Traffic traffic;
+    private final Traffic traffic = new Traffic();
+    private final SimulatedGroup<BroadcastProtocol> group;
     private final Cluster<BroadcastProtocol> cluster;
     private final Links links;
     private final List<Said> said = new ArrayList<>();
@@ -57,8 +60,6 @@ public final class BroadcastCluster {
      * @param config the settings of the members
      */
     public BroadcastCluster(String endless, Graph graph, BroadcastSettings config) {
-        this.endless = endless;
-        this.traffic = new Traffic(endless, MESSAGES_MAX);
         int slowest = graph.slowMillis().stream().max(Integer::compare).orElse(0);
         this.longestSilence = config.announceDelay()
                 .plus(config.graftTimeout())
@@ -67,8 +68,12 @@ public final class BroadcastCluster {
         SimulationSettings settings = SimulationSettings.of(graph.members(), Subject.seedFor("broadcast cluster"))
                 .withLatency(LATENCY, LATENCY)
                 .withEventBudget(EVENTS_MAX);
-        BroadcastAdapter adapter = new BroadcastAdapter(Members::make, config);
-        cluster = new Cluster<>(adapter, settings, List.of(traffic));
+        group = BroadcastAdapter.group(config, settings, Roles.honest(), UnaryOperator.identity())
+                .blameEndlessRunOn(endless, AT_REST)
+                .watch(traffic::count);
+        group.watch(step ->
+                demand(endless, group.messages() <= MESSAGES_MAX, AT_REST, "more than " + MESSAGES_MAX + " messages"));
+        cluster = group.cluster();
         Subject.began(new BroadcastWords(cluster).run());
         links = new Links(cluster);
         graph.links().forEach(links::add);
@@ -100,20 +105,7 @@ public final class BroadcastCluster {
 
     /** Time passes until nobody has anything left to do: nothing was sent for longer than all waits together. */
     public void rest() {
-        long end = cluster.nowMillis() + REST.toMillis();
-        long before;
-        do {
-            before = traffic.messages();
-            pass(longestSilence);
-        } while (traffic.messages() > before && cluster.nowMillis() < end);
-    }
-
-    private void pass(Duration howLong) {
-        try {
-            cluster.runFor(howLong);
-        } catch (BudgetExhausted flood) {
-            throw new RuleBroken(endless, "a cluster that comes to rest", flood.getMessage());
-        }
+        group.runUntilQuiet(longestSilence, REST);
     }
 
     /** A member dies, and nobody is told. */
@@ -137,7 +129,7 @@ public final class BroadcastCluster {
                 default -> throw new IllegalArgumentException("no such incident: " + incident.kind());
             }
         }
-        pass(Duration.ofMillis(incident.millis()));
+        group.runFor(Duration.ofMillis(incident.millis()));
     }
 
     private boolean isThere(int node) {

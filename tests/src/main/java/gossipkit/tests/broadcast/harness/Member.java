@@ -1,29 +1,28 @@
 package gossipkit.tests.broadcast.harness;
 
-import static gossipkit.tests.Demands.demand;
-
 import gossipkit.broadcast.BroadcastMessage;
 import gossipkit.broadcast.BroadcastProtocol;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
 import gossipkit.sim.Cluster;
-import gossipkit.sim.Invariant;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.sim.Step;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
+import gossipkit.tests.protocol.Roles;
+import gossipkit.tests.protocol.SimulatedGroup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * One member of the subject, node1, among silent peers, node2 to node5: they say what the check has them say. Time is
@@ -37,9 +36,9 @@ public final class Member {
     private static final int NODES = 5;
     private static final long EVENTS_MAX = 50_000;
 
+    private final SimulatedGroup<BroadcastProtocol> group;
     private final Cluster<BroadcastProtocol> cluster;
     private final BroadcastWords words;
-    private final List<Step<BroadcastProtocol>> steps = new ArrayList<>();
     private final List<List<?>> returned = new ArrayList<>();
 
     /** With the default settings, and those peers. */
@@ -58,11 +57,10 @@ public final class Member {
         SimulationSettings calm = SimulationSettings.of(nodes, Subject.seedFor("one member"))
                 .withLatency(Duration.ZERO, Duration.ZERO)
                 .withEventBudget(EVENTS_MAX);
-        BroadcastAdapter adapter = new BroadcastAdapter(
-                (self, same, random) ->
-                        self.equals(address(SELF)) ? host.apply(Members.make(self, same, random)) : new SilentPeer(),
-                settings);
-        cluster = new Cluster<>(adapter, calm, List.of(new Recorder()));
+        Roles roles =
+                Roles.honest().played(IntStream.rangeClosed(SELF + 1, nodes).toArray());
+        group = BroadcastAdapter.group(settings, calm, roles, host).watch(step -> returned.add(step.actions()));
+        cluster = group.cluster();
         words = new BroadcastWords(cluster);
         Subject.began(words.run());
         Holdings.offer(this::holdings);
@@ -112,20 +110,14 @@ public final class Member {
 
     /** Time passes: what each timer leads to, in their order. */
     List<Step<BroadcastProtocol>> timersIn(Duration howLong) {
-        return record(() -> cluster.runFor(howLong));
+        return group.record(running -> running.runFor(howLong));
     }
 
     private Actions act(Runnable call) {
-        return Actions.of(record(() -> {
+        return Actions.of(group.record(running -> {
             call.run();
-            cluster.runFor(Duration.ZERO);
+            running.runFor(Duration.ZERO);
         }));
-    }
-
-    private List<Step<BroadcastProtocol>> record(Runnable part) {
-        steps.clear();
-        part.run();
-        return List.copyOf(steps);
     }
 
     /** Virtual milliseconds since the beginning. */
@@ -199,37 +191,6 @@ public final class Member {
      * @param text the call, as a learner would write it
      */
     public void demandRefused(String text, Consumer<BroadcastProtocol> call) {
-        List<Boolean> refused = new ArrayList<>();
-        cluster.call(SELF, text, member -> {
-            refused.add(refuses(() -> call.accept(member)));
-            return List.of();
-        });
-        demand("R1", refused.get(0), text + " to throw a NullPointerException", "no exception");
-    }
-
-    private static boolean refuses(Runnable call) {
-        try {
-            call.run();
-            return false;
-        } catch (NullPointerException refused) {
-            return true;
-        }
-    }
-
-    private final class Recorder implements Invariant<BroadcastProtocol> {
-
-        @Override
-        public String name() {
-            return "what node1 does";
-        }
-
-        @Override
-        public Optional<String> brokenBy(Step<BroadcastProtocol> step) {
-            if (step.member().equals(cluster.name(SELF))) {
-                steps.add(step);
-                returned.add(step.actions());
-            }
-            return Optional.empty();
-        }
+        group.demandRefused(SELF, text, call);
     }
 }

@@ -9,32 +9,20 @@ import gossipkit.broadcast.BroadcastMessage.IHave;
 import gossipkit.broadcast.BroadcastMessage.Prune;
 import gossipkit.broadcast.BroadcastProtocol;
 import gossipkit.net.Bytes;
-import gossipkit.sim.Invariant;
 import gossipkit.sim.Step;
-import gossipkit.tests.RuleBroken;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Counts what the members of a cluster send, and who delivers what. */
-final class Traffic implements Invariant<BroadcastProtocol> {
+final class Traffic {
 
     private final List<BroadcastMessage> sent = new ArrayList<>();
     private final Map<Bytes, List<String>> deliverers = new HashMap<>();
-    private final String endless;
-    private final long messagesMax;
-    private long messages;
-
-    /** @param endless the rule that is broken if the members send more than so many messages */
-    Traffic(String endless, long messagesMax) {
-        this.endless = endless;
-        this.messagesMax = messagesMax;
-    }
 
     /**
      * What was sent.
@@ -51,32 +39,16 @@ final class Traffic implements Invariant<BroadcastProtocol> {
         }
     }
 
-    @Override
-    public String name() {
-        return "what members send and deliver";
-    }
-
-    @Override
-    public Optional<String> brokenBy(Step<BroadcastProtocol> step) {
+    void count(Step<BroadcastProtocol> step) {
         for (Object action : step.actions()) {
             if (action instanceof Send send) {
                 sent.add(send.message());
-                messages++;
             } else if (action instanceof Deliver deliver) {
                 deliverers
                         .computeIfAbsent(deliver.payload(), payload -> new ArrayList<>())
                         .add(step.member());
             }
         }
-        if (messages > messagesMax) {
-            throw new RuleBroken(endless, "a cluster that comes to rest", "more than " + messagesMax + " messages");
-        }
-        return Optional.empty();
-    }
-
-    /** How many messages were sent in the whole run. */
-    long messages() {
-        return messages;
     }
 
     void countAnew() {

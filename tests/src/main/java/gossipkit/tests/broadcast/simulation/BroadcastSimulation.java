@@ -82,8 +82,8 @@ public final class BroadcastSimulation implements SimulatedLab<BroadcastProtocol
 
     @Override
     public ProtocolAdapter<BroadcastProtocol> adapter(Record settings, int members, Maker maker) {
-        return new BroadcastAdapter(
-                (self, own, random) -> maker.make(BroadcastProtocol.class, self, own, random),
+        return BroadcastAdapter.of(
+                (self, random, clock) -> maker.make(BroadcastProtocol.class, self, settings, random),
                 (BroadcastSettings) settings);
     }
 

@@ -14,11 +14,13 @@ import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Run;
 import gossipkit.tests.Subject;
+import gossipkit.tests.protocol.StepLog;
 import gossipkit.tests.story.Story;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -34,14 +36,14 @@ public final class Replicas implements Run {
     private final Referee referee;
     private final Consumer<Letter> listener;
     private final Map<String, Replica> replicas = new TreeMap<>();
-    private final Diary diary;
+    private final StepLog log;
     private boolean holdsSomething;
 
     private Replicas(RepairConfig config, Referee referee, Consumer<Letter> listener) {
         this.config = config;
         this.referee = referee;
         this.listener = listener;
-        this.diary = new Diary("depth " + config.depth() + ", maxBranches " + config.maxBranches());
+        this.log = new StepLog("depth " + config.depth() + ", maxBranches " + config.maxBranches());
     }
 
     /**
@@ -56,7 +58,7 @@ public final class Replicas implements Run {
     /** @param listener sees each letter that a replica sends */
     static Replicas begin(RepairConfig config, Referee referee, Consumer<Letter> listener) {
         Replicas replicas = new Replicas(config, referee, listener);
-        Subject.began(replicas);
+        Subject.began(replicas.log);
         return replicas;
     }
 
@@ -72,7 +74,7 @@ public final class Replicas implements Run {
 
     /** Writes many. */
     public void putAll(String name, Map<String, Entry> entries) {
-        diary.called(name, "put " + Words.of(new TreeMap<>(entries)));
+        log.called(name, "put " + Words.of(new TreeMap<>(entries)));
         entries.forEach(replica(name)::put);
         // Two replicas that hold nothing would agree on everything.
         boolean anyValue =
@@ -102,14 +104,14 @@ public final class Replicas implements Run {
     /** The hash of a replica's tree. */
     public Bytes root(String name) {
         Bytes root = returned("root()", replica(name).root());
-        diary.called(name, "root() -> " + root);
+        log.called(name, "root() -> " + root);
         return root;
     }
 
     /** One replica begins a sync with another one. What it sends is not delivered yet. */
     public List<Letter> sync(String from, String to) {
         Holdings.offer(() -> Holdings.of(from, texts(entries(from))));
-        diary.called(from, "sync(" + to + ")");
+        log.called(from, "sync(" + to + ")");
         List<RepairAction> actions = returned("sync(...)", replica(from).sync(address(to)));
         return sent(from, actions, entries(from));
     }
@@ -118,9 +120,14 @@ public final class Replicas implements Run {
         List<Letter> letters = new ArrayList<>();
         for (RepairAction action : actions) {
             Send send = (Send) returned("an element of a list", action);
-            letters.add(diary.sent(from, nameOf(send.to()), send.message(), held));
+            letters.add(letter(from, nameOf(send.to()), send.message(), held));
         }
         return letters;
+    }
+
+    private Letter letter(String from, String to, RepairMessage message, Map<String, Entry> held) {
+        return new Letter(
+                log.sent(from, Optional.of(to), () -> Words.arrow(message)), log.now(), from, to, message, held);
     }
 
     /**
@@ -131,12 +138,12 @@ public final class Replicas implements Run {
      */
     public List<Letter> deliver(Letter letter) {
         String name = letter.to();
-        diary.arrives(letter);
+        log.arrives(letter.number(), letter.at());
         Map<String, Entry> before = entries(name);
         List<RepairAction> actions =
                 returned("handleMessage(...)", replica(name).handleMessage(address(letter.from()), letter.message()));
         Map<String, Entry> after = entries(name);
-        diary.changed(name, before, after);
+        Words.changes(log.now(), name, before, after).forEach(log::add);
         List<Letter> answer = sent(name, actions, after);
         show(name, () -> Tree.merged(before, letter.entries()));
         new ExpectedAnswer(config, referee, letter, before).demand(after, answer);
@@ -151,17 +158,17 @@ public final class Replicas implements Run {
 
     /** The same from a replica that holds those entries. */
     List<Letter> tell(String from, String to, RepairMessage message, Map<String, Entry> held) {
-        return deliver(diary.sent(from, to, message, held));
+        return deliver(letter(from, to, message, held));
     }
 
     /** The network delivers a message, and will deliver it once more. */
     public List<Letter> deliverCopy(Letter letter) {
-        return deliver(diary.sent(letter.from(), letter.to(), letter.message(), letter.held()));
+        return deliver(letter(letter.from(), letter.to(), letter.message(), letter.held()));
     }
 
     /** The network loses a message. */
     public void lose(Letter letter) {
-        diary.lost(letter);
+        log.lost(letter.number());
     }
 
     /** How many undisturbed syncs repair those two (C1). */
@@ -234,6 +241,6 @@ public final class Replicas implements Run {
 
     @Override
     public Story story() {
-        return diary.story();
+        return log.story();
     }
 }

@@ -6,14 +6,19 @@ import gossipkit.repair.RepairMessage;
 import gossipkit.repair.RepairMessage.Buckets;
 import gossipkit.repair.RepairMessage.Entries;
 import gossipkit.repair.RepairMessage.Hashes;
+import gossipkit.tests.story.Event;
+import gossipkit.tests.story.Message;
+import gossipkit.tests.story.Message.Claim;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Messages in words, without the hashes: what counts is whose they are. */
 public final class Words {
@@ -33,6 +38,22 @@ public final class Words {
         return messages.isEmpty()
                 ? "no message"
                 : messages.stream().map(Words::of).collect(Collectors.joining("\n"));
+    }
+
+    /** How a diagram shows a message. */
+    static Message arrow(RepairMessage message) {
+        List<Claim> content = List.of(new Claim("", content(message), false));
+        return new Message(kind(message), kind(message), content, List.of(), true, false);
+    }
+
+    /** How a diagram shows that a replica holds something else than before. */
+    static Stream<Event> changes(long step, String replica, Map<String, Entry> before, Map<String, Entry> after) {
+        return Tree.keysThatDiffer(before, after).stream()
+                .map(key -> new Event.Changed(step, replica, key, entry(before, key) + " -> " + entry(after, key)));
+    }
+
+    private static String entry(Map<String, Entry> entries, String key) {
+        return Objects.toString(entries.get(key), "nothing");
     }
 
     static String kind(RepairMessage message) {

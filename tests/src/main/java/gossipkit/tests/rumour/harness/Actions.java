@@ -1,23 +1,22 @@
 package gossipkit.tests.rumour.harness;
 
-import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourAction.Deliver;
 import gossipkit.rumour.RumourAction.Send;
 import gossipkit.rumour.RumourMessage;
 import gossipkit.rumour.RumourMessage.Push;
+import gossipkit.tests.protocol.ActionList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What a call returned. A check asks what is in it, never in which order.
  *
  * @param all the actions
  */
-public record Actions(List<?> all) {
+public record Actions(List<?> all) implements ActionList {
 
     /** Copies the list. */
     public Actions {
@@ -26,27 +25,17 @@ public record Actions(List<?> all) {
 
     /** What the application was told. */
     public List<Rumour> delivered() {
-        return only(Deliver.class).map(Deliver::rumour).toList();
+        return ofType(Deliver.class).stream().map(Deliver::rumour).toList();
     }
 
     /** All that was sent. */
     public List<Send> sends() {
-        return only(Send.class).toList();
+        return ofType(Send.class);
     }
 
     /** What was sent of that kind of message. */
     public List<Send> sends(Class<? extends RumourMessage> kind) {
-        return only(Send.class).filter(send -> kind.isInstance(send.message())).toList();
-    }
-
-    /** The messages of that kind. */
-    public <M extends RumourMessage> List<M> messages(Class<M> kind) {
-        return sends(kind).stream().map(Send::message).map(kind::cast).toList();
-    }
-
-    /** Who was sent that kind of message, one entry for each message. */
-    public List<Address> receivers(Class<? extends RumourMessage> kind) {
-        return sends(kind).stream().map(Send::to).toList();
+        return sending(Send.class, kind);
     }
 
     /** Whether a Push tells that rumour. */
@@ -61,10 +50,6 @@ public record Actions(List<?> all) {
         Set<String> ids = new HashSet<>();
         sends().forEach(send -> ids.addAll(RumourWords.idsIn(send.message())));
         return ids;
-    }
-
-    private <A> Stream<A> only(Class<A> kind) {
-        return all.stream().filter(kind::isInstance).map(kind::cast);
     }
 
     /** {@code [Deliver(soup), Known[cake] to bob]}. */

@@ -10,6 +10,7 @@ import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
+import gossipkit.tests.Referee;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
 final class ExpectedMember {
 
     private final RumourSettings settings;
-    private final AskedRules rules;
+    private final Referee rules;
     private final Rhythm rhythm;
     private final Map<String, Rumour> held = new TreeMap<>();
     /** Of each hot rumour, how often others knew it. */
@@ -39,7 +40,7 @@ final class ExpectedMember {
     /** When each rumour that it has heard expires, for a report. */
     private final Map<String, Instant> ends = new HashMap<>();
 
-    ExpectedMember(RumourSettings settings, AskedRules rules) {
+    ExpectedMember(RumourSettings settings, Referee rules) {
         this.settings = settings;
         this.rules = rules;
         this.rhythm = new Rhythm(settings.pullEvery());

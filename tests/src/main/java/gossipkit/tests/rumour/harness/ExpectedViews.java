@@ -3,6 +3,7 @@ package gossipkit.tests.rumour.harness;
 import gossipkit.rumour.Rumour;
 import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
+import gossipkit.tests.Referee;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -15,8 +16,7 @@ import java.util.Set;
  * @param timesKnown has the hot ones as its keys
  * @param justCooled what the last call has cooled
  */
-record ExpectedViews(
-        AskedRules rules, Map<String, Rumour> held, Map<String, Integer> timesKnown, Set<String> justCooled) {
+record ExpectedViews(Referee rules, Map<String, Rumour> held, Map<String, Integer> timesKnown, Set<String> justCooled) {
 
     void compare(Set<String> heldNow, Set<String> hotNow, Instant now) {
         for (Rumour rumour : held.values()) {

@@ -5,27 +5,22 @@ import gossipkit.rumour.RumourAction.Deliver;
 import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.rumour.Rumours;
-import gossipkit.sim.BudgetExhausted;
 import gossipkit.sim.Cluster;
-import gossipkit.sim.Invariant;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.sim.Step;
 import gossipkit.sim.TraceEvent;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
-import gossipkit.tests.Subject;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.SplittableRandom;
+import gossipkit.tests.protocol.Roles;
+import gossipkit.tests.protocol.SimulatedGroup;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 
 /** A simulated group of members under test. */
 public final class Group {
 
     private static final long EVENTS_MAX = 100_000;
 
+    private final SimulatedGroup<Rumours> group;
     private final Cluster<Rumours> cluster;
 
     /**
@@ -34,56 +29,36 @@ public final class Group {
      * @param rules what to look at in each step; none if nothing
      */
     public Group(SimulationSettings network, RumourSettings settings, String... rules) {
-        AskedRules asked = new AskedRules(Set.of(rules));
-        RumourAdapter.Maker members = (same, random, clock) ->
-                new WatchedMember(Subject.make(Rumours.class, same, apart(random), clock), same, clock, asked);
-        List<Invariant<Rumours>> invariants = rules.length == 0 ? List.of() : List.of(new Judge());
-        this.cluster = new Cluster<>(
-                new RumourAdapter(members, settings, network.members(), false),
-                network.withEventBudget(EVENTS_MAX),
-                invariants);
-        Subject.began(RumourWords.run(cluster.trace()));
+        this.group = new SimulatedGroup<>(
+                        WatchedMember.protocol(settings, network.members(), rules),
+                        network.withEventBudget(EVENTS_MAX),
+                        Roles.honest())
+                .blameEndlessRunOn("H3", "a run of at most " + EVENTS_MAX + " events");
+        this.cluster = group.cluster();
+        if (rules.length > 0) {
+            group.watch(Group::judge);
+        }
     }
 
     /** A network without faults, with a seed out of the grade's and the sample's. */
     public static SimulationSettings calm(int members, long sampleSeed) {
-        return SimulationSettings.of(members, Subject.seedFor("group " + sampleSeed));
+        return SimulatedGroup.calm(members, sampleSeed);
     }
 
-    /** From the simulation's own stream, a member could compute which messages will be lost. */
-    private static RandomGenerator apart(RandomGenerator random) {
-        return new SplittableRandom(Subject.seedFor("member of a group " + random.nextLong()));
-    }
-
-    /** Whether each step is as the rules want it. */
-    private static final class Judge implements Invariant<Rumours> {
-
-        @Override
-        public String name() {
-            return "rules";
-        }
-
-        /** Throws what the model finds: that says which rule is broken. */
-        @Override
-        public Optional<String> brokenBy(Step<Rumours> step) {
-            try {
-                ((WatchedMember) step.protocol()).judge(step.member(), new Actions(step.actions()));
-                return Optional.empty();
-            } catch (RuleBroken broken) {
-                Holdings.offer(() -> ((WatchedMember) step.protocol()).holdings(step.member()));
-                throw new RuleBroken(broken.rule(), broken.expected(), broken.found() + ", at " + step.member());
-            }
+    private static void judge(Step<Rumours> step) {
+        WatchedMember member = (WatchedMember) step.protocol();
+        try {
+            member.judge(step.member(), new Actions(step.actions()));
+        } catch (RuleBroken broken) {
+            Holdings.offer(() -> member.holdings(step.member()));
+            throw new RuleBroken(broken.rule(), broken.expected(), broken.found() + ", at " + step.member());
         }
     }
 
     /** Verbs on the cluster, now. */
     public Group act(Consumer<Cluster<Rumours>> verbs) {
-        try {
-            verbs.accept(cluster);
-            return this;
-        } catch (BudgetExhausted endless) {
-            throw new RuleBroken("H3", "a run of at most " + EVENTS_MAX + " events", endless.getMessage());
-        }
+        group.act(verbs);
+        return this;
     }
 
     /** The application of a member has news, now. */
@@ -99,7 +74,7 @@ public final class Group {
     /** Whether a member holds a rumour. */
     public boolean holds(int member, Rumour rumour) {
         Holdings.offer(() -> ((WatchedMember) cluster.node(member)).holdings(cluster.name(member)));
-        return Guard.ids(cluster.name(member), "held()", cluster.node(member)::held)
+        return WatchedMember.ids(cluster.name(member), "held()", cluster.node(member)::held)
                 .contains(rumour.id());
     }
 

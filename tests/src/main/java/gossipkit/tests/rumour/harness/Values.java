@@ -14,6 +14,8 @@ public final class Values {
     /** When each run begins. */
     public static final Instant START = Instant.EPOCH;
 
+    static final Address ANN = peer("ann");
+
     public static final Address BOB = peer("bob");
     public static final Address CAT = peer("cat");
     public static final Address DAN = peer("dan");

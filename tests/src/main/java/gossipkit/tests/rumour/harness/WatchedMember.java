@@ -11,13 +11,20 @@ import gossipkit.rumour.RumourSettings;
 import gossipkit.rumour.Rumours;
 import gossipkit.tests.HeldObjects;
 import gossipkit.tests.Holdings;
+import gossipkit.tests.Referee;
+import gossipkit.tests.Subject;
+import gossipkit.tests.protocol.Guard;
+import gossipkit.tests.protocol.Protocol;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /**
  * A member under test with a model beside it. Once its host has carried out what a call returned, and so the run can
@@ -31,12 +38,23 @@ final class WatchedMember implements Rumours {
     private final RumourSettings settings;
     private final List<BiConsumer<ExpectedMember, Actions>> calls = new ArrayList<>();
 
-    /** @param rules what to look at */
-    WatchedMember(Rumours member, RumourSettings settings, InstantSource clock, AskedRules rules) {
-        this.member = member;
+    private WatchedMember(RumourSettings settings, RandomGenerator random, InstantSource clock, Referee rules) {
+        this.member = Subject.make(Rumours.class, settings, random, clock);
         this.expected = new ExpectedMember(settings, rules);
         this.clock = clock;
         this.settings = settings;
+    }
+
+    /** So many members, whose models look at those rules. */
+    static Protocol<Rumours> protocol(RumourSettings settings, int members, String... rules) {
+        Referee referee = Referee.ofRules(rules);
+        return RumourAdapter.of(
+                (self, random, clock) -> new WatchedMember(settings, random, clock, referee), settings, members, false);
+    }
+
+    /** The ids that a view of that member returns, in order. */
+    static Set<String> ids(String name, String text, Supplier<Set<String>> view) {
+        return Guard.call(name, text, () -> new TreeSet<>(Guard.call(name, text, view)));
     }
 
     /**
@@ -46,7 +64,7 @@ final class WatchedMember implements Rumours {
      */
     void judge(String name, Actions actions) {
         judgeActions(actions);
-        expected.shows(Guard.ids(name, "held()", member::held), Guard.ids(name, "hot()", member::hot), clock.instant());
+        expected.shows(ids(name, "held()", member::held), ids(name, "hot()", member::hot), clock.instant());
     }
 
     OptionalLong heldObjects() {
@@ -60,7 +78,7 @@ final class WatchedMember implements Rumours {
 
     /** What it holds beside what it should. A new model hears all calls: the judging one may have stopped, or be idle. */
     Holdings holdings(String name) {
-        ExpectedMember model = new ExpectedMember(settings, new AskedRules(Set.of()));
+        ExpectedMember model = new ExpectedMember(settings, Referee.ofRules());
         calls.forEach(call -> call.accept(model, new Actions(List.of())));
         return model.holdings(name, member.held(), member.hot(), clock.instant());
     }

@@ -86,8 +86,8 @@ public final class RumourSimulation implements SimulatedLab<Rumours> {
 
     @Override
     public ProtocolAdapter<Rumours> adapter(Record settings, int members, Maker maker) {
-        return new RumourAdapter(
-                (own, random, clock) -> maker.make(Rumours.class, own, random, clock),
+        return RumourAdapter.of(
+                (self, random, clock) -> maker.make(Rumours.class, settings, random, clock),
                 (RumourSettings) settings,
                 members,
                 inStep);

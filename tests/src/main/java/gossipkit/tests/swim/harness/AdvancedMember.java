@@ -8,6 +8,7 @@ import gossipkit.swim.AdvancedMembershipProtocol;
 import gossipkit.swim.ConvergenceStats;
 import gossipkit.swim.GossipConfig;
 import gossipkit.tests.Subject;
+import gossipkit.tests.protocol.PendingTimers;
 import java.time.Duration;
 import java.util.function.Function;
 

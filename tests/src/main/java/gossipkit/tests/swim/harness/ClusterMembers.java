@@ -5,13 +5,10 @@ import gossipkit.sim.ProtocolFactory;
 import gossipkit.swim.AdvancedMembershipProtocol;
 import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.Subject;
-import java.util.SplittableRandom;
+import gossipkit.tests.protocol.SimulatedGroup;
 import java.util.random.RandomGenerator;
 
-/**
- * Makes the subject's members for a simulation. Each gets a random stream that leads to no other: from the simulation's
- * own, a member could compute which messages will be lost, and what the others will choose.
- */
+/** Makes the subject's members for a simulation, each with a random stream of its own. */
 final class ClusterMembers {
 
     private ClusterMembers() {}
@@ -27,6 +24,6 @@ final class ClusterMembers {
     }
 
     private static RandomGenerator apart(RandomGenerator random) {
-        return new SplittableRandom(Subject.seedFor("member of a cluster " + random.nextLong()));
+        return SimulatedGroup.ownStream("cluster", random);
     }
 }

@@ -3,6 +3,7 @@ package gossipkit.tests.swim.harness;
 import gossipkit.net.Address;
 import gossipkit.sim.ProtocolCrash;
 import gossipkit.sim.ProtocolFactory;
+import gossipkit.sim.SettingsText;
 import gossipkit.swim.GossipAction;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
@@ -14,6 +15,8 @@ import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.HeldObjects;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Subject;
+import gossipkit.tests.protocol.LoneTrace;
+import gossipkit.tests.protocol.PendingTimers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -42,7 +45,7 @@ public final class SoloMember {
     private final Peer self;
     private final GossipConfig config;
     private final PendingTimers timers = new PendingTimers();
-    private final SoloTrace trace;
+    private final LoneTrace trace;
     private final MembershipProtocol protocol;
     private Supplier<Holdings> holdings = () -> ViewText.of(self().id(), allMembers());
     private Duration now = Duration.ZERO;
@@ -55,7 +58,12 @@ public final class SoloMember {
     SoloMember(ProtocolFactory factory, String constructor, Peer self, GossipConfig config, long stream) {
         this.self = self;
         this.config = config;
-        this.trace = SoloTrace.begin(self.id(), config, stream);
+        this.trace = new LoneTrace(
+                self.id().value(),
+                stream,
+                SettingsText.of(config),
+                new SwimWords(),
+                address -> Peer.at(address).map(peer -> peer.id().value()));
         SplittableRandom random = new SplittableRandom(Subject.seedFor("member " + stream));
         this.protocol = guarded(
                 constructor, () -> factory.create(self.id(), self.address(), config, random, () -> BIRTH.plus(now)));
@@ -103,7 +111,7 @@ public final class SoloMember {
 
     /** A message from that address arrives, now. */
     public Actions receive(Address from, GossipMessage message) {
-        trace.arrives(now, from, self.id(), message);
+        trace.arrives(now, from, message);
         return call(
                 "handleMessage(" + Wording.nameOf(message) + ")", false, () -> protocol.handleMessage(from, message));
     }
@@ -295,7 +303,7 @@ public final class SoloMember {
 
     /** Whether a call throws a NullPointerException. */
     public boolean refuses(String text, Consumer<MembershipProtocol> call) {
-        trace.called(now, self.id(), text);
+        trace.called(now, text);
         return guarded(text, () -> {
             try {
                 call.accept(protocol);
@@ -312,11 +320,11 @@ public final class SoloMember {
 
     private Actions call(String text, boolean traced, Supplier<List<GossipAction>> call) {
         if (traced) {
-            trace.called(now, self.id(), text);
+            trace.called(now, text);
         }
         Actions actions = guarded(text, () -> new Actions(present(call.get())));
-        timers.add(now, actions);
-        trace.returned(now, self.id(), actions);
+        timers.add(now, actions.all());
+        trace.returned(now, actions.all());
         return actions;
     }
 

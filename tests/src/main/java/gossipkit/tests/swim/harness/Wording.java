@@ -11,6 +11,7 @@ import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.protocol.PendingTimers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;

@@ -3,7 +3,7 @@ package gossipkit.tests.swim.model;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.Member;
 import gossipkit.tests.Holdings;
-import gossipkit.tests.swim.harness.PendingTimers;
+import gossipkit.tests.protocol.PendingTimers;
 import gossipkit.tests.swim.harness.ViewText;
 import java.util.HashMap;
 import java.util.List;

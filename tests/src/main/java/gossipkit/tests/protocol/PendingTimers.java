@@ -1,33 +1,35 @@
-package gossipkit.tests.swim.harness;
+package gossipkit.tests.protocol;
 
-import gossipkit.swim.GossipAction.ScheduleTimer;
+import gossipkit.net.TimerRequest;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 
-/** The timers that a member has asked for and that have not run yet. */
+/** The timers that a member has asked for and that have not run yet. Times count from the start of the run. */
 public final class PendingTimers {
 
     /** Longer than any check waits. */
     public static final Duration FOR_EVER = Duration.ofDays(100_000);
 
-    /** @param number tells the order of timers that are due at the same instant */
+    /** @param number orders timers that are due at the same instant */
     public record Timer(Duration due, long number, String name) {}
 
     private final PriorityQueue<Timer> pending =
             new PriorityQueue<>(Comparator.comparing(Timer::due).thenComparing(Timer::number));
     private long numbers;
 
-    void add(Duration now, Actions actions) {
-        for (var action : actions.all()) {
-            if (action instanceof ScheduleTimer timer) {
+    /** Adds the timers among those actions. */
+    public void add(Duration now, List<?> actions) {
+        for (Object action : actions) {
+            if (action instanceof TimerRequest timer) {
                 pending.add(new Timer(now.plus(bounded(timer.delay())), numbers++, timer.name()));
             }
         }
     }
 
-    /** No check waits for so long; without a bound, the sum may be more than a Duration holds. */
+    /** Without a bound, the sum may be more than a Duration holds. */
     private static Duration bounded(Duration delay) {
         return delay.compareTo(FOR_EVER) > 0 ? FOR_EVER : delay;
     }

@@ -1,0 +1,51 @@
+package gossipkit.tests.protocol;
+
+import gossipkit.net.Address;
+import gossipkit.net.Outgoing;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Queries on what a member returned. They ask what is in the list, because the order of actions is free. */
+public interface ActionList {
+
+    /** The actions. */
+    List<?> all();
+
+    /** The actions of that type. */
+    default <A> List<A> ofType(Class<A> type) {
+        return all().stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    /** The actions of that type that send that kind of message. */
+    default <S extends Outgoing> List<S> sending(Class<S> type, Class<?> kind) {
+        return all().stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .filter(send -> kind.isInstance(send.message()))
+                .toList();
+    }
+
+    /** The messages of that kind that are sent. */
+    default <M> List<M> messages(Class<M> kind) {
+        return sending(Outgoing.class, kind).stream()
+                .map(send -> kind.cast(send.message()))
+                .toList();
+    }
+
+    /** Who is sent that kind of message, one entry for each message. */
+    default List<Address> receivers(Class<?> kind) {
+        return sending(Outgoing.class, kind).stream().map(Outgoing::to).toList();
+    }
+
+    /** Whether both have the same actions equally often, in any order. */
+    default boolean isSameAs(ActionList other) {
+        return all().equals(other.all()) || counts(all()).equals(counts(other.all()));
+    }
+
+    private static Map<Object, Integer> counts(List<?> actions) {
+        Map<Object, Integer> counts = new HashMap<>();
+        actions.forEach(action -> counts.merge(action, 1, Integer::sum));
+        return counts;
+    }
+}

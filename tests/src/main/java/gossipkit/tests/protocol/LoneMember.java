@@ -1,0 +1,162 @@
+package gossipkit.tests.protocol;
+
+import gossipkit.net.Address;
+import gossipkit.sim.ProtocolCrash;
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Subject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * One member under test, among peers that the check plays. Its clock starts at the epoch, and time passes only when the
+ * check says so. Every method that calls the member throws {@link ProtocolCrash} if the member throws or returns null.
+ *
+ * @param <P> the interface of a member
+ */
+public final class LoneMember<P> {
+
+    private static final int TIMERS_MAX = 50_000;
+
+    private final Protocol<P> protocol;
+    private final String name;
+    private final ActionText actionText;
+    private final LoneTrace trace;
+    private final PendingTimers timers = new PendingTimers();
+    private Duration now = Duration.ZERO;
+    private final OwnClock clock = new OwnClock(() -> Instant.EPOCH.plus(now));
+    private final P member;
+
+    /** The member node1. Its peers are at the addresses of {@link Nodes}. */
+    public LoneMember(Protocol<P> protocol) {
+        this(protocol, Nodes.address(1), Nodes::name, "the constructor", 0);
+    }
+
+    /**
+     * @param names what a report calls the member at an address
+     * @param constructor what a report calls the constructor
+     * @param stream with another number, the member makes other random choices
+     */
+    public LoneMember(
+            Protocol<P> protocol, Address self, Function<Address, String> names, String constructor, long stream) {
+        this.protocol = protocol;
+        this.name = names.apply(self);
+        this.actionText = new ActionText(name, protocol.words(), names);
+        this.trace = new LoneTrace(name, stream, protocol.settings(), protocol.words(), names.andThen(Optional::of));
+        RandomGenerator random = new SplittableRandom(Subject.seedFor("member " + stream));
+        this.member = Guard.call(name, constructor, () -> protocol.create(name, self, random, clock));
+    }
+
+    /**
+     * Its application calls it.
+     *
+     * @param text the call as a diagram shows it, such as {@code publish(cake)}
+     */
+    public Actions call(String text, Function<P, List<?>> call) {
+        trace.called(now, text);
+        return carryOut(text, call);
+    }
+
+    /** The same for a method that returns nothing. */
+    public void run(String text, Consumer<P> call) {
+        call(text, called -> {
+            call.accept(called);
+            return List.of();
+        });
+    }
+
+    /** A message arrives. */
+    public Actions receive(Address from, Object message) {
+        trace.arrives(now, from, message);
+        return carryOut("handleMessage(" + message + ")", called -> protocol.handleMessage(called, from, message));
+    }
+
+    private Actions carryOut(String text, Function<P, List<?>> call) {
+        Actions actions = ask(text, called -> new Actions(Guard.present(call.apply(called))));
+        timers.add(now, actions.all());
+        trace.returned(now, actions.all());
+        trace.lasts(now);
+        return actions;
+    }
+
+    /** Time passes, and the timers that are due run in order. Returns the actions of all of them. */
+    public Actions pass(Duration howLong) {
+        Duration end = now.plus(howLong);
+        List<Object> actions = new ArrayList<>();
+        int count = 0;
+        for (Optional<PendingTimers.Timer> due = timers.takeDue(end); due.isPresent(); due = timers.takeDue(end)) {
+            String timer = due.get().name();
+            String text = "handleTimer(\"" + timer + "\")";
+            if (++count > TIMERS_MAX) {
+                throw ProtocolCrash.returned(name, text, "a new timer again and again: " + TIMERS_MAX + " have run");
+            }
+            now = due.get().due().compareTo(now) > 0 ? due.get().due() : now;
+            actions.addAll(
+                    call(text, called -> protocol.handleTimer(called, timer)).all());
+        }
+        now = end;
+        trace.lasts(now);
+        return new Actions(actions);
+    }
+
+    /** The next call comes so long after the start of the run. Timers that are due wait for {@link #pass}. */
+    public void skipTo(Duration sinceStart) {
+        now = sinceStart;
+    }
+
+    /**
+     * Sets its clock forward, to any instant. The time of the run and the timers stay as they are.
+     *
+     * @throws IllegalArgumentException if the clock shows a later time
+     */
+    public void setClock(Instant time) {
+        trace.note(now, clock.set(time));
+    }
+
+    /** The clock that it reads. */
+    public InstantSource clock() {
+        return clock;
+    }
+
+    /** What a query returns. The diagram does not show the call. */
+    public <T> T ask(String text, Function<P, T> query) {
+        return Guard.call(name, text, () -> query.apply(member));
+    }
+
+    /** The object that the protocol's maker returned. */
+    public P member() {
+        return member;
+    }
+
+    /** Those actions in a few words: {@code Echo x to node1..node4}. */
+    public String text(ActionList actions) {
+        return actionText.of(actions);
+    }
+
+    /**
+     * A call should have returned those actions, in any order, and besides them only timers.
+     *
+     * @throws RuleBroken if it did not
+     */
+    public void demandActions(String rule, List<?> expected, ActionList found) {
+        actionText.demand(rule, expected, found);
+    }
+
+    /**
+     * Rule R1 of most labs, for a call with null.
+     *
+     * @throws RuleBroken if it throws no {@link NullPointerException}
+     */
+    public void demandRefused(String text, Consumer<P> call) {
+        if (!ask(text, called -> Guard.refuses(() -> call.accept(called)))) {
+            throw Guard.notRefused(text);
+        }
+    }
+}

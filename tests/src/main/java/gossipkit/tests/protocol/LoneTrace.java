@@ -1,0 +1,79 @@
+package gossipkit.tests.protocol;
+
+import gossipkit.net.Address;
+import gossipkit.net.Outgoing;
+import gossipkit.net.TimerRequest;
+import gossipkit.sim.Trace;
+import gossipkit.sim.TraceEvent;
+import gossipkit.tests.Subject;
+import gossipkit.tests.TracedRun;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Records the run of one member among played peers. Messages take no time. Times count from the start of the run. */
+public final class LoneTrace {
+
+    private final String member;
+    private final Function<Address, Optional<String>> peers;
+    private final Trace trace;
+    private long messages;
+
+    /**
+     * Begins the run that a report will show.
+     *
+     * @param stream the number of the member's random stream
+     * @param peers the name of the peer at an address; empty if there is none
+     */
+    public LoneTrace(
+            String member,
+            long stream,
+            String settings,
+            TracedRun.Words words,
+            Function<Address, Optional<String>> peers) {
+        String seed = "seed " + Subject.seed() + (stream == 0 ? "" : ", random stream " + stream);
+        this.member = member;
+        this.peers = peers;
+        this.trace = new Trace(member + " alone, " + seed + ", " + settings);
+        Subject.began(new TracedRun(trace, words));
+    }
+
+    /** The host calls the member. */
+    public void called(Duration now, String call) {
+        trace.add(new TraceEvent.Called(now.toMillis(), member, call));
+    }
+
+    /** A message arrives at the member. */
+    public void arrives(Duration now, Address from, Object message) {
+        sent(now, peers.apply(from).orElseGet(from::toString), Optional.of(member), message);
+    }
+
+    /** A call has returned those actions. */
+    public void returned(Duration now, List<?> actions) {
+        for (Object action : actions) {
+            if (action instanceof Outgoing send) {
+                sent(now, member, peers.apply(send.to()), send.message());
+            } else if (!(action instanceof TimerRequest)) {
+                trace.add(new TraceEvent.Told(now.toMillis(), member, action));
+            }
+        }
+    }
+
+    /** The run has lasted until then. */
+    public void lasts(Duration until) {
+        trace.lasts(until.toMillis());
+    }
+
+    void note(Duration now, String what) {
+        trace.add(new TraceEvent.Noted(now.toMillis(), Optional.of(member), what));
+    }
+
+    private void sent(Duration now, String from, Optional<String> to, Object message) {
+        messages++;
+        trace.add(new TraceEvent.Sent(now.toMillis(), messages, from, to, message));
+        if (to.isPresent()) {
+            trace.add(new TraceEvent.Arrived(now.toMillis(), messages));
+        }
+    }
+}

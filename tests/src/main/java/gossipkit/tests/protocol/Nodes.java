@@ -1,0 +1,38 @@
+package gossipkit.tests.protocol;
+
+import gossipkit.net.Address;
+import gossipkit.sim.Cluster;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+
+/** The numbers, names and addresses of members. They are the same as in a simulated {@link Cluster}. */
+public final class Nodes {
+
+    private static final int NAMED_MAX = 255;
+    private static final String NAME_PREFIX = "node";
+
+    private Nodes() {}
+
+    /** Where the member with that number receives messages. The first has the number 1. */
+    public static Address address(int node) {
+        return Cluster.addressOf(node);
+    }
+
+    /** {@code node3}. */
+    public static String name(int node) {
+        return NAME_PREFIX + node;
+    }
+
+    /** {@code node3}, or the address itself if none of the first 255 members has it. */
+    public static String name(Address address) {
+        OptionalInt node = IntStream.rangeClosed(1, NAMED_MAX)
+                .filter(number -> address(number).equals(address))
+                .findFirst();
+        return node.isPresent() ? name(node.getAsInt()) : address.toString();
+    }
+
+    /** The number of the member with that name. */
+    public static int number(String name) {
+        return Integer.parseInt(name.substring(NAME_PREFIX.length()));
+    }
+}

@@ -1,0 +1,113 @@
+package gossipkit.tests.protocol;
+
+import gossipkit.net.Address;
+import gossipkit.net.Outgoing;
+import gossipkit.sim.Cluster;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** Which members of a group are played by the check, lie, or have a clock that is off. Members are numbered from 1. */
+public final class Roles {
+
+    private final Set<Address> played = new HashSet<>();
+    private final Map<Address, Liar> liars = new HashMap<>();
+    private final Map<Address, Duration> offsets = new HashMap<>();
+
+    private Roles() {}
+
+    /** All members are honest, and their clocks agree. The other methods change this object, and return it. */
+    public static Roles honest() {
+        return new Roles();
+    }
+
+    /** No code runs at these members: they send only what the check has them send. Use them as peers, liars or strangers. */
+    public Roles played(int... nodes) {
+        for (int node : nodes) {
+            played.add(Cluster.addressOf(node));
+        }
+        return this;
+    }
+
+    /** That member runs the protocol, but the liar changes what it sends. */
+    public Roles lying(int node, Liar liar) {
+        liars.merge(Cluster.addressOf(node), liar, Liar::andThen);
+        return this;
+    }
+
+    /** The clock of that member is ahead by so much; behind, if it is negative. */
+    public Roles clockAhead(int node, Duration offset) {
+        offsets.put(Cluster.addressOf(node), offset);
+        return this;
+    }
+
+    /** Whether that member is neither played nor a liar. */
+    public boolean isHonest(int node) {
+        return !isPlayed(node) && !liars.containsKey(Cluster.addressOf(node));
+    }
+
+    boolean isPlayed(int node) {
+        return played.contains(Cluster.addressOf(node));
+    }
+
+    /** The same protocol with members in these roles. A simulation can run it, too. */
+    public <P> Protocol<P> applyTo(Protocol<P> protocol) {
+        return protocol.withMaker((self, random, clock) -> make(protocol, self, random, clockAt(self, clock)));
+    }
+
+    <P> P make(Protocol<P> protocol, Address self, RandomGenerator random, InstantSource ownClock) {
+        if (played.contains(self)) {
+            return silent(protocol.type());
+        }
+        P member = protocol.maker().make(self, random, ownClock);
+        return liars.containsKey(self) ? lyingMember(protocol.type(), member, liars.get(self)) : member;
+    }
+
+    InstantSource clockAt(Address member, InstantSource common) {
+        return offsets.containsKey(member) ? InstantSource.offset(common, offsets.get(member)) : common;
+    }
+
+    private static <P> P silent(Class<P> type) {
+        Object identity = new Object();
+        return proxy(type, (proxy, method, arguments) -> {
+            if (method.getDeclaringClass() == Object.class) {
+                return method.getName().equals("equals") ? proxy == arguments[0] : method.invoke(identity);
+            }
+            if (method.getReturnType() != List.class && method.getReturnType() != void.class) {
+                throw new IllegalStateException("a played member has no " + method.getName() + "()");
+            }
+            return List.of();
+        });
+    }
+
+    private static <P> P lyingMember(Class<P> type, P member, Liar liar) {
+        return proxy(type, (proxy, method, arguments) -> {
+            try {
+                Object result = method.invoke(member, arguments);
+                return result instanceof List<?> actions ? falsified(actions, liar) : result;
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        });
+    }
+
+    private static List<Object> falsified(List<?> actions, Liar liar) {
+        return actions.stream()
+                .<Object>flatMap(
+                        action -> action instanceof Outgoing send ? liar.instead(send).stream() : Stream.of(action))
+                .toList();
+    }
+
+    private static <P> P proxy(Class<P> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+}

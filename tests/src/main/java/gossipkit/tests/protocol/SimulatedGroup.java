@@ -1,0 +1,164 @@
+package gossipkit.tests.protocol;
+
+import gossipkit.net.Outgoing;
+import gossipkit.sim.BudgetExhausted;
+import gossipkit.sim.Cluster;
+import gossipkit.sim.Invariant;
+import gossipkit.sim.SimulationSettings;
+import gossipkit.sim.Step;
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Subject;
+import gossipkit.tests.TracedRun;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * Members in a simulated {@link Cluster}, with virtual time, ticks, timers, and a network with faults.
+ *
+ * @param <P> the interface of a member
+ */
+public final class SimulatedGroup<P> {
+
+    private final Roles roles;
+    private final Cluster<P> cluster;
+    private final List<Consumer<Step<P>>> watchers = new ArrayList<>();
+    private Function<BudgetExhausted, Optional<RuleBroken>> endless = exhausted -> Optional.empty();
+    private long messages;
+
+    /** @param network the size of the group, the faults of the network, and the budget of events */
+    public SimulatedGroup(Protocol<P> protocol, SimulationSettings network, Roles roles) {
+        this("group", protocol, network, roles);
+    }
+
+    /** @param streams the name of the members' random streams, see {@link #ownStream} */
+    public SimulatedGroup(String streams, Protocol<P> protocol, SimulationSettings network, Roles roles) {
+        Protocol<P> members = protocol.withMaker(
+                (self, random, clock) -> protocol.maker().make(self, ownStream(streams, random), clock));
+        this.roles = roles;
+        this.cluster = new Cluster<>(roles.applyTo(members), network, List.of(new Observer()));
+        Subject.began(new TracedRun(cluster.trace(), protocol.words()));
+    }
+
+    /** A network without faults. Its seed depends on the grade's seed and on the sample. */
+    public static SimulationSettings calm(int members, long sample) {
+        return SimulationSettings.of(members, Subject.seedFor("group " + sample));
+    }
+
+    /**
+     * A random stream for a member. From the simulation's own stream, it could compute which messages will be lost, and
+     * what the others will choose.
+     */
+    public static RandomGenerator ownStream(String streams, RandomGenerator random) {
+        return new SplittableRandom(Subject.seedFor("member of a " + streams + " " + random.nextLong()));
+    }
+
+    /** The watcher sees each call of an honest member from now on. It may throw {@link RuleBroken}. */
+    public SimulatedGroup<P> watch(Consumer<Step<P>> watcher) {
+        watchers.add(watcher);
+        return this;
+    }
+
+    /**
+     * A run that exceeds its budget of events breaks that rule.
+     *
+     * @param expected the end of a sentence that begins with "expected"
+     */
+    public SimulatedGroup<P> blameEndlessRunOn(String rule, String expected) {
+        endless = exhausted -> Optional.of(new RuleBroken(rule, expected, exhausted.getMessage()));
+        return this;
+    }
+
+    /** The cluster, for faults, calls and forged messages. To let time pass, use the methods of this class. */
+    public Cluster<P> cluster() {
+        return cluster;
+    }
+
+    /** Does anything to the cluster. */
+    public SimulatedGroup<P> act(Consumer<Cluster<P>> action) {
+        try {
+            action.accept(cluster);
+            return this;
+        } catch (BudgetExhausted exhausted) {
+            throw endless.apply(exhausted).orElseThrow(() -> exhausted);
+        }
+    }
+
+    /** The same. Returns the calls of honest members that it led to, in order. */
+    public List<Step<P>> record(Consumer<Cluster<P>> action) {
+        List<Step<P>> steps = new ArrayList<>();
+        Consumer<Step<P>> recorder = steps::add;
+        watchers.add(recorder);
+        try {
+            act(action);
+        } finally {
+            watchers.remove(recorder);
+        }
+        return steps;
+    }
+
+    /** Virtual time passes. */
+    public SimulatedGroup<P> runFor(Duration howLong) {
+        return act(running -> running.runFor(howLong));
+    }
+
+    /**
+     * Time passes until nothing was sent for as long as {@code silence}, but not much longer than {@code limit}.
+     *
+     * @return whether the group came to rest
+     */
+    public boolean runUntilQuiet(Duration silence, Duration limit) {
+        long end = cluster.nowMillis() + limit.toMillis();
+        long before;
+        do {
+            before = messages;
+            runFor(silence);
+        } while (messages > before && cluster.nowMillis() < end);
+        return messages == before;
+    }
+
+    /** How many messages the members have sent. */
+    public long messages() {
+        return messages;
+    }
+
+    /**
+     * Rule R1 of most labs, for a call with null.
+     *
+     * @throws RuleBroken if it throws no {@link NullPointerException}
+     */
+    public void demandRefused(int node, String text, Consumer<P> call) {
+        List<Boolean> refused = new ArrayList<>();
+        cluster.call(node, text, member -> {
+            refused.add(Guard.refuses(() -> call.accept(member)));
+            return List.of();
+        });
+        if (refused.contains(false)) {
+            throw Guard.notRefused(text);
+        }
+    }
+
+    private final class Observer implements Invariant<P> {
+
+        @Override
+        public String name() {
+            return "rules";
+        }
+
+        @Override
+        public Optional<String> brokenBy(Step<P> step) {
+            for (Object action : step.actions()) {
+                messages += action instanceof Outgoing ? 1 : 0;
+            }
+            if (!watchers.isEmpty() && roles.isHonest(Nodes.number(step.member()))) {
+                watchers.forEach(watcher -> watcher.accept(step));
+            }
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package gossipkit.tests.protocol;
+
+import gossipkit.tests.Run;
+import gossipkit.tests.story.Event;
+import gossipkit.tests.story.Message;
+import gossipkit.tests.story.Moment;
+import gossipkit.tests.story.Story;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Records a run in which the check delivers each message itself. Its diagram counts steps instead of milliseconds. */
+public final class StepLog implements Run {
+
+    private final String header;
+    /** Most runs pass, and nobody reads their messages. */
+    private final List<Supplier<Event>> events = new ArrayList<>();
+
+    private long now;
+    private long messages;
+
+    /** @param header the settings of the run */
+    public StepLog(String header) {
+        this.header = header;
+    }
+
+    /** The number of the current step. */
+    public long now() {
+        return now;
+    }
+
+    /** The check calls a member. That begins a step. */
+    public void called(String member, String call) {
+        now++;
+        add(new Event.Called(now, member, call, false));
+    }
+
+    /**
+     * @param to empty if nobody has the address
+     * @return the number of the message
+     */
+    public long sent(String from, Optional<String> to, Supplier<Message> message) {
+        long at = now;
+        long number = ++messages;
+        events.add(() -> new Event.Sent(at, number, from, to, message.get()));
+        return number;
+    }
+
+    /** A message that arrives in the step in which it was sent takes no time. The answer begins a new step. */
+    public void arrives(long number, long sentAt) {
+        now = sentAt == now ? now : now + 1;
+        add(new Event.Arrived(now, number));
+        now++;
+    }
+
+    /** The network drops the message with that number. */
+    public void lost(long number) {
+        add(new Event.Lost(now, number, "the network drops it"));
+    }
+
+    /** Adds any other event. */
+    public void add(Event event) {
+        events.add(() -> event);
+    }
+
+    @Override
+    public Story story() {
+        return new Story(header, "step", events.stream().map(Supplier::get).toList(), 0, now, Story.Prelude.NONE);
+    }
+
+    @Override
+    public Supplier<Moment> bookmark() {
+        Moment moment = new Moment(events.size(), now);
+        return () -> moment;
+    }
+}
