@@ -17,4 +17,7 @@ public interface Board {
 
     /** A member stands to another one in another way now. */
     void link(long atMillis, int from, int to, int look);
+
+    /** One of a member's {@link SimulatedLab#tallies} has that count now. All counts begin at 0. */
+    default void tally(long atMillis, int member, int tally, int count) {}
 }

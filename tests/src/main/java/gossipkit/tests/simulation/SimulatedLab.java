@@ -39,6 +39,21 @@ public interface SimulatedLab<P> {
         return Settings.with(settings, part, value);
     }
 
+    /**
+     * Those settings for a cluster of that size. Override it if a setting is limited by the size, as a number of liars
+     * is, or if its default depends on the size.
+     *
+     * @throws IllegalArgumentException if they do not fit; its message tells the user which option to change
+     */
+    default Record fitted(Record settings, int members) {
+        return settings;
+    }
+
+    /** The length of a run, unless a user says otherwise. */
+    default Duration length(Duration usual) {
+        return usual;
+    }
+
     /** Sizes, latency and faults of the network, as they are unless a user says otherwise. */
     default SimulationSettings network(SimulationSettings usual) {
         return usual;
@@ -81,6 +96,11 @@ public interface SimulatedLab<P> {
 
     /** How a page shows all this. */
     Picture picture();
+
+    /** What a page counts at each member. The watcher reports the counts with {@link Board#tally}. */
+    default List<Tally> tallies() {
+        return List.of();
+    }
 
     /**
      * Follows a run.

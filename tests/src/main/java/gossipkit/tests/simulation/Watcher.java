@@ -2,6 +2,7 @@ package gossipkit.tests.simulation;
 
 import gossipkit.sim.Step;
 import gossipkit.sim.TraceEvent;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
@@ -36,4 +37,9 @@ public interface Watcher<P> extends Consumer<TraceEvent> {
 
     /** How many of them know what they should. */
     int informed();
+
+    /** Sentences about the end of the run, for what the common figures do not show. */
+    default List<String> outcome() {
+        return List.of();
+    }
 }

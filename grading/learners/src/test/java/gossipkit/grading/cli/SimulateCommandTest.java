@@ -256,7 +256,10 @@ class SimulateCommandTest {
         assertMisuse("kit: --compare: loss: '5' is not a percentage", "--compare", "loss=1%,5");
         assertMisuse("kit: --write: the page tells the claims about all labs", "--claims", "--write");
         assertMisuse("kit: cannot read the scenario nowhere.yaml", "--scenario", "nowhere.yaml");
-        assertMisuse("kit: --cool-after: the members of this lab have no such setting", "--cool-after", "2");
+        assertMisuse(
+                "kit: --cool-after: the members of this lab have no such setting; it is for the lab rumour",
+                "--cool-after",
+                "2");
         assertMisuse("kit: --stack: name two labs, such as swim+broadcast, and not swim", "--stack", "swim");
         assertMisuse(
                 "kit: --stack: rumour does not go over swim; choose from swim+broadcast", "--stack", "swim+rumour");

@@ -10,14 +10,21 @@ import java.util.Optional;
  * @param agreements after each thing that happened
  * @param spread of the last news
  * @param swim what only SWIM members do
+ * @param outcome what the lab says of the end of the run, in sentences
  */
 public record Counts(
-        List<Round> rounds, List<Agreement> agreements, Spread spread, Traffic traffic, Optional<SwimCounts> swim) {
+        List<Round> rounds,
+        List<Agreement> agreements,
+        Spread spread,
+        Traffic traffic,
+        Optional<SwimCounts> swim,
+        List<String> outcome) {
 
     /** Copies the lists. */
     public Counts {
         rounds = List.copyOf(rounds);
         agreements = List.copyOf(agreements);
+        outcome = List.copyOf(outcome);
     }
 
     /** How the crashes of SWIM members were detected; empty for others, which do not watch each other. */

@@ -6,6 +6,7 @@ import gossipkit.sim.TraceEvent.Crashed;
 import gossipkit.sim.TraceEvent.Lost;
 import gossipkit.sim.TraceEvent.Noted;
 import gossipkit.sim.TraceEvent.Sent;
+import gossipkit.tests.TracedRun;
 import gossipkit.tests.simulation.Watcher;
 import gossipkit.tests.swim.simulation.ClusterState;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ public final class RunCount implements Consumer<TraceEvent> {
 
     private final Watcher<?> census;
     private final Optional<SwimCount> swim;
-    private final Traffic traffic = new Traffic();
+    private final Traffic traffic;
     private final Spread spread = new Spread();
     private final Rounds rounds;
     private final List<Agreement> agreements = new ArrayList<>();
@@ -28,9 +29,11 @@ public final class RunCount implements Consumer<TraceEvent> {
     /**
      * @param census knows how many members are up and informed; it is told all that this is told
      * @param periodMillis one round
+     * @param words name the kinds of messages
      */
-    public RunCount(Watcher<?> census, long periodMillis) {
+    public RunCount(Watcher<?> census, long periodMillis, TracedRun.Words words) {
         this.census = census;
+        traffic = new Traffic(words);
         swim = Optional.of(census)
                 .filter(ClusterState.class::isInstance)
                 .map(state -> new SwimCount((ClusterState) state));
@@ -69,7 +72,8 @@ public final class RunCount implements Consumer<TraceEvent> {
 
     /** All that was counted, once the run is over. */
     public Counts end(long endMillis) {
-        return new Counts(rounds.end(endMillis), agreements, spread, traffic, swim.map(SwimCount::end));
+        return new Counts(
+                rounds.end(endMillis), agreements, spread, traffic, swim.map(SwimCount::end), census.outcome());
     }
 
     private void note(Noted noted) {

@@ -2,6 +2,7 @@ package gossipkit.grading.cluster.metrics;
 
 import gossipkit.grading.remote.host.Codec;
 import gossipkit.grading.remote.host.Encoder;
+import gossipkit.tests.TracedRun;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,21 +31,37 @@ public final class Traffic {
     /** All kinds of the vocabularies, in their order. */
     private final Map<Class<?>, Sum> sent = new LinkedHashMap<>();
 
+    /** Messages that are no members of a sealed interface, by the names that the lab gives their kinds. */
+    private final Map<String, Sum> sentPlain = new LinkedHashMap<>();
+
+    private final TracedRun.Words words;
     private final Map<String, Long> lost = new TreeMap<>();
     private final Encoder encoder = new Encoder(BYTES_MAX);
 
+    Traffic(TracedRun.Words words) {
+        this.words = words;
+    }
+
     void send(Object message) {
         Class<?> kind = message.getClass();
+        if (kind.getInterfaces().length == 0) {
+            sentPlain.merge(words.kind(message), measured(kind, message), Sum::plus);
+            return;
+        }
         // It is nested in the sealed interface that is the type of all of them.
         Class<?> type = kind.getInterfaces()[0];
         if (!sent.containsKey(kind)) {
             Stream.of(type.getPermittedSubclasses()).forEach(each -> sent.put(each, Sum.NONE));
         }
+        sent.merge(kind, measured(type, message), Sum::plus);
+    }
+
+    private Sum measured(Class<?> type, Object message) {
         encoder.clear();
         int start = encoder.position();
         Codec.of(type).write(encoder, message);
         int bytes = encoder.position() - start;
-        sent.merge(kind, new Sum(1, bytes, bytes), Sum::plus);
+        return new Sum(1, bytes, bytes);
     }
 
     void lose(String why) {
@@ -62,6 +79,7 @@ public final class Traffic {
                 some.put(nameOf(kind), sum);
             }
         });
+        some.putAll(sentPlain);
         return some;
     }
 
@@ -75,7 +93,7 @@ public final class Traffic {
 
     /** All kinds together. */
     public Sum all() {
-        return sent.values().stream().reduce(Sum.NONE, Sum::plus);
+        return sent().values().stream().reduce(Sum.NONE, Sum::plus);
     }
 
     /** How many were lost, by the reason: {@code loss}, {@code crashed}, {@code partition}. */

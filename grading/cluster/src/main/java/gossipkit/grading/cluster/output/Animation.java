@@ -11,6 +11,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.sim.TraceEvent;
 import gossipkit.tests.simulation.Picture;
+import gossipkit.tests.simulation.Tally;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,8 @@ final class Animation {
     private final Picture picture;
     private final Rows looks;
     private final Rows links;
+    private final List<Tally> tallies;
+    private final Rows counts;
     private final Messages messages;
     private final Marks marks;
     private final Partitions partitions;
@@ -56,6 +59,8 @@ final class Animation {
         picture = recording.lab().picture();
         looks = recording.looks();
         links = recording.links();
+        tallies = recording.lab().tallies();
+        counts = recording.counts();
         Map<String, Integer> numbers = new HashMap<>();
         recording.members().forEach(member -> numbers.put(member, numbers.size()));
         messages = new Messages(numbers, recording.lab().words(), recording.events());

@@ -33,6 +33,7 @@ public record AnimationPage(
             "colours",
             "signs",
             "messages",
+            "tallies",
             "ring",
             "charts",
             "telling",

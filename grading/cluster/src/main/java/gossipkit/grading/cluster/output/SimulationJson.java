@@ -33,6 +33,9 @@ public final class SimulationJson {
         document.set("crashes", JSON.valueToTree(run.counts().detections()));
         ArrayNode statistics = document.putArray("statistics");
         Statistics.of(run).forEach(statistic -> statistics.add(statistic(statistic)));
+        if (!run.counts().outcome().isEmpty()) {
+            document.set("outcome", JSON.valueToTree(run.counts().outcome()));
+        }
         return JsonText.of(document);
     }
 

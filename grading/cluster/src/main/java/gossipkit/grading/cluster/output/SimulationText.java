@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** A run as text: a line a round, then what it came to. */
 public final class SimulationText {
@@ -39,6 +38,7 @@ public final class SimulationText {
             text.rounds();
             text.crashes();
             text.statistics();
+            text.outcome();
         }
         return text.text.toString();
     }
@@ -58,9 +58,10 @@ public final class SimulationText {
 
     /** What else rules the run, and each figure: a line each, as a page shows them beside the run. */
     public static List<String> notes(ClusterRun run) {
-        return Stream.concat(
-                        Stream.of(settings(run)), Statistics.of(run).stream().map(SimulationText::note))
-                .toList();
+        List<String> notes = new ArrayList<>(List.of(settings(run)));
+        notes.addAll(run.counts().outcome());
+        Statistics.of(run).forEach(statistic -> notes.add(note(statistic)));
+        return notes;
     }
 
     private static String note(Statistic statistic) {
@@ -150,6 +151,13 @@ public final class SimulationText {
         List<String> lines = new Columns(Set.of(1)).text(rows).lines().toList();
         line(paint.weak(" " + lines.get(0)));
         lines.subList(1, lines.size()).forEach(one -> line(" " + one));
+    }
+
+    private void outcome() {
+        if (!run.counts().outcome().isEmpty()) {
+            line("");
+            run.counts().outcome().forEach(sentence -> line(" " + sentence));
+        }
     }
 
     private void line(String line) {

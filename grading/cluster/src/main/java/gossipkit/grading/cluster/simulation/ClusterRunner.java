@@ -65,7 +65,7 @@ public final class ClusterRunner<P> {
         this.guard = guard;
         members = names(size);
         census = lab.census(members);
-        count = new RunCount(census, scenario.round().toMillis());
+        count = new RunCount(census, scenario.round().toMillis(), lab.words());
     }
 
     /**

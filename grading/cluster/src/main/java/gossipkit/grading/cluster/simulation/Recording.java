@@ -26,6 +26,7 @@ public final class Recording<P> implements Consumer<TraceEvent> {
     private final List<TraceEvent> events = new ArrayList<>();
     private final Rows looks = new Rows("at", "member", "look");
     private final Rows links = new Rows("at", "from", "to", "look");
+    private final Rows counts = new Rows("at", "member", "tally", "count");
 
     /** @param members who takes part, in the order of their numbers */
     public Recording(SimulatedLab<P> lab, List<String> members) {
@@ -40,6 +41,11 @@ public final class Recording<P> implements Consumer<TraceEvent> {
             @Override
             public void link(long atMillis, int from, int to, int look) {
                 links.add(atMillis, from, to, look);
+            }
+
+            @Override
+            public void tally(long atMillis, int member, int tally, int count) {
+                counts.add(atMillis, member, tally, count);
             }
         });
     }
@@ -95,6 +101,11 @@ public final class Recording<P> implements Consumer<TraceEvent> {
 
     public Rows links() {
         return links;
+    }
+
+    /** Each change of a member's tallies. */
+    public Rows counts() {
+        return counts;
     }
 
     /** When the last thing happened. */

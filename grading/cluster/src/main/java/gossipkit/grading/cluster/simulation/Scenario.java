@@ -40,13 +40,21 @@ public record Scenario(SimulatedLab<?> lab, SimulationSettings settings, List<Fa
      */
     public static Scenario of(SimulatedLab<?> lab, List<Said> said) {
         SimulationSettings usual = lab.network(SimulationSettings.of(MEMBERS, 1).withEventBudget(Long.MAX_VALUE));
-        Scenario scenario = new Scenario(lab, usual.withConfig(lab.settings()), List.of(), LENGTH);
+        Scenario scenario = new Scenario(lab, usual.withConfig(lab.settings()), List.of(), lab.length(LENGTH));
         for (Key key : Key.all()) {
             for (Said one : holding(key, said)) {
                 scenario = scenario.with(one, said);
             }
         }
-        return scenario;
+        return scenario.fitted();
+    }
+
+    private Scenario fitted() {
+        try {
+            return with(all -> all.withConfig(lab.fitted(config(), all.members())));
+        } catch (IllegalArgumentException e) {
+            throw new UsageError(e.getMessage());
+        }
     }
 
     private static List<Said> holding(Key key, List<Said> said) {

@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.simulation;
 
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.tests.simulation.SimulatedLab;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -53,11 +55,18 @@ record SettingKey(String part, String word, Class<?> type, String meaning) imple
 
     @Override
     public Scenario read(Scenario run, String text) {
-        boolean known = Stream.of(run.config().getClass().getRecordComponents())
-                .anyMatch(component -> component.getName().equals(part));
-        if (!known) {
-            throw new IllegalArgumentException("the members of this lab have no such setting");
+        if (!isPartOf(run.config())) {
+            throw new IllegalArgumentException("the members of this lab have no such setting; it is for the lab "
+                    + SimulatedLabs.all().stream()
+                            .filter(lab -> isPartOf(SimulatedLabs.of(lab).settings()))
+                            .map(Lab::id)
+                            .collect(Collectors.joining(" or ")));
         }
         return run.withConfig(part, type == Duration.class ? Quantities.duration(text) : Quantities.whole(text));
+    }
+
+    private boolean isPartOf(Record settings) {
+        return Stream.of(settings.getClass().getRecordComponents())
+                .anyMatch(component -> component.getName().equals(part));
     }
 }

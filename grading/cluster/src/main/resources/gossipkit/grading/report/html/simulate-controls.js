@@ -3,7 +3,7 @@
 
 const run = readRun();
 readColours(run.picture);
-showLegends(run.picture);
+showLegends(run.picture, run.tallies);
 const film = new Film(run);
 
 // Times at which something is seen: to step is to go from one to the next.

@@ -62,25 +62,26 @@ function messagesOf(columns, { messages: looks }) {
 
 // Changes of cells, in order: what each was set to, and what it was before, so that they can be undone.
 function logOf(at, cells, values, size) {
-  const now = new Uint8Array(size);
-  const before = new Uint8Array(values.length);
+  const now = new Uint16Array(size);
+  const before = new Uint16Array(values.length);
   values.forEach((value, i) => {
     before[i] = now[cells[i]];
     now[cells[i]] = value;
   });
-  return { at: timesOf(at), cells: Uint32Array.from(cells), after: Uint8Array.from(values), before };
+  return { at: timesOf(at), cells: Uint32Array.from(cells), after: Uint16Array.from(values), before };
 }
 
 function readRun() {
   const data = JSON.parse(document.getElementById("run").textContent);
   const size = data.names.length;
-  const { looks, links } = data;
+  const { looks, links, counts, tallies } = data;
   return {
     ...data,
     size,
     messages: messagesOf(data.messages, data.picture),
     looks: logOf(looks.at, looks.member, looks.look, size),
     links: logOf(links.at, links.from.map((from, i) => from * size + links.to[i]), links.look, size * size),
+    counts: logOf(counts.at, counts.member.map((member, i) => member * tallies.length + counts.tally[i]), counts.count, size * tallies.length),
     markTimes: Float64Array.from(data.marks, (mark) => mark.at),
   };
 }

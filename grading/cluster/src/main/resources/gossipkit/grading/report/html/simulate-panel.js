@@ -36,7 +36,7 @@ class Panel {
   }
 
   rows(cluster, from) {
-    return from === NOBODY ? this.wholeRows(cluster) : [...this.linkRows(cluster, from), this.ownRow(cluster, from)];
+    return from === NOBODY ? this.wholeRows(cluster) : [...this.linkRows(cluster, from), ...tallyRows(cluster, from), this.ownRow(cluster, from)];
   }
 
   // Those that all begin with come last; the members of the largest group need no names.
@@ -93,7 +93,7 @@ function legend(id, looks) {
   );
 }
 
-function showLegends({ members, links, messages, right }) {
+function showLegends({ members, links, messages, right }, tallies) {
   const signOf = (look) => ({ sign: [colourOf(look), characterOf(look)], text: look.word });
   const arcs = links.filter((look) => look.drawn === "ARC");
   const lines = links.filter((look, link) => link > 0 && isLine(look));
@@ -101,6 +101,7 @@ function showLegends({ members, links, messages, right }) {
     ...inOrder(members).map((look) => signOf(members[look])),
     ...arcs.map((look) => ({ sign: [colourOf(look), "◠"], text: `how many believe it ${look.word}` })),
     ...lines.map(signOf),
+    ...tallies.map((tally) => ({ sign: tallySign(tally), text: tally.word })),
   ]);
   legend("legend-view", [
     ...inOrder(links).map((link) => signOf(links[link])),

@@ -34,7 +34,8 @@ class Ring {
     this.dot = Math.max(3, Math.min(size / 24, (size * 0.9) / this.run.size));
     this.letter = Math.max(12, Math.min(22, size / 38));
     const letters = LETTER_WIDTH * this.letter * this.letters;
-    const room = this.dot + LABEL_DISTANCE + 4;
+    this.labelDistance = LABEL_DISTANCE + talliesWidth(this);
+    const room = this.dot + this.labelDistance + 4;
     this.radius = Math.max(10, Math.min(this.width / 2 - room - letters, this.height / 2 - room - this.letter));
     this.places = this.run.names.map((name, i) => this.placeAt(i, this.radius));
   }
@@ -142,6 +143,7 @@ class Ring {
     if (seen && !cluster.isRight(from, member)) this.drawExclamation(member);
     if (from === NOBODY) this.drawArcs(cluster, member);
     if (from === member) this.drawHalo(x, y);
+    drawTallies(this, member, cluster.talliesOf(member));
   }
 
   // How many stand to it in ways that are told by arcs, clockwise from the top.
@@ -188,7 +190,7 @@ class Ring {
       const regular = member % every === 0 && this.run.size - member >= every;
       const crowded = from !== NOBODY && Math.abs(member - from) < every;
       if (member !== from && (!regular || crowded)) continue;
-      const place = this.placeAt(member, this.radius + this.dot + LABEL_DISTANCE);
+      const place = this.placeAt(member, this.radius + this.dot + this.labelDistance);
       const x = place.x + (Math.cos(this.angle(member)) * width * this.labels[member].length) / 2;
       const y = place.y + (Math.sin(this.angle(member)) * this.letter) / 4;
       const style = member === from ? { weight: 700, colour: colours.accent } : { weight: 500, colour: colours.soft };

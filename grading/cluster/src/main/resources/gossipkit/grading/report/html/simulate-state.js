@@ -17,6 +17,9 @@ class Cluster {
     this.lines = new Set();
     this.looksDone = 0;
     this.linksDone = 0;
+    // For each member and tally.
+    this.counts = new Uint16Array(run.size * run.tallies.length);
+    this.countsDone = 0;
     if (!this.picture.members[0].up) return;
     this.takingPart = run.size;
     for (let member = 0; member < run.size; member++) this.held[member * this.kinds] = run.size;
@@ -25,6 +28,13 @@ class Cluster {
   moveTo(time) {
     this.looksDone = this.walk(this.run.looks, this.looksDone, time, this.setLook);
     this.linksDone = this.walk(this.run.links, this.linksDone, time, this.setLink);
+    this.countsDone = this.walk(this.run.counts, this.countsDone, time, (cell, count) => (this.counts[cell] = count));
+  }
+
+  // Those that are not 0, each with its count.
+  talliesOf(member) {
+    const { tallies } = this.run;
+    return tallies.map((tally, i) => ({ ...tally, count: this.counts[member * tallies.length + i] })).filter(({ count }) => count);
   }
 
   walk(log, done, time, set) {

@@ -10,6 +10,7 @@ import gossipkit.swim.MemberState;
 import gossipkit.tests.swim.simulation.ClusterState;
 import gossipkit.tests.swim.simulation.Hops;
 import gossipkit.tests.swim.simulation.ProcessState;
+import gossipkit.tests.swim.simulation.SwimSimulation;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,8 +22,10 @@ class RunCountTest {
     private static final MemberId BOB = new MemberId("node2");
     private static final MemberId CAT = new MemberId("node3");
 
-    private final RunCount count =
-            new RunCount(new ClusterState(SwimTrace.names(ANN, BOB, CAT), ProcessState.RUNNING), 1_000);
+    private final RunCount count = new RunCount(
+            new ClusterState(SwimTrace.names(ANN, BOB, CAT), ProcessState.RUNNING),
+            1_000,
+            new SwimSimulation().words());
     private long messages;
 
     @Test
@@ -140,7 +143,8 @@ class RunCountTest {
 
     @Test
     void whoeverIsAloneAgreesFromTheStart() {
-        RunCount alone = new RunCount(new ClusterState(SwimTrace.names(ANN), ProcessState.RUNNING), 1_000);
+        RunCount alone = new RunCount(
+                new ClusterState(SwimTrace.names(ANN), ProcessState.RUNNING), 1_000, new SwimSimulation().words());
         assertThat(alone.end(1_000).agreements().get(0).agreedMillis()).hasValue(0);
     }
 
