@@ -68,16 +68,22 @@ public final class Grader {
     }
 
     /**
-     * Runs one check alone.
+     * Runs the checks one by one, and returns the first that the subject fails or crashes in. To learn whether a mutant
+     * is killed, this costs a fraction of a grade.
      *
-     * @throws GraderFault if the check crashed, through no fault of the subject
+     * @throws GraderFault if a check crashed, through no fault of the subject
      */
-    public Outcome outcomeOf(LoadedSubject subject, long seed, CheckInfo check) {
+    public Optional<CheckInfo> firstKiller(LoadedSubject subject, long seed, List<CheckInfo> checks) {
         subject.budget().renew();
-        return suite.run(subject, seed, List.of(check), Progress.NONE)
-                .checks()
-                .get(0)
-                .outcome();
+        suite.newSubject();
+        for (CheckInfo check : checks) {
+            SuiteResult result = suite.runMore(subject, seed, List.of(check), Progress.NONE);
+            Outcome outcome = result.checks().get(0).outcome();
+            if (outcome == Outcome.FAILED || outcome == Outcome.CRASHED) {
+                return Optional.of(check);
+            }
+        }
+        return Optional.empty();
     }
 
     /** From now on {@link #gradeNext} grades another subject: what an earlier one did counts no longer. */

@@ -5,12 +5,12 @@ import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
-import gossipkit.grading.core.result.CheckReport;
-import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,20 +30,21 @@ final class MutantKills {
         this.seeds = seeds;
     }
 
-    /** Returns what is wrong with the mutant, if anything. Only its item is graded: {@code kit mutants} grades all. */
-    Optional<String> flawOf(KnownMutant mutant, LoadedSubject subject) {
-        if (mutant.bonus() && failsOutsideTheBonus(subject)) {
-            return Optional.of("it also fails outside the bonus");
+    /** Returns the first seed with which the mutant passes its item. */
+    Optional<Long> survivingSeed(KnownMutant mutant, LoadedSubject subject) {
+        Optional<Item> item = checks.lab().item(mutant.declared());
+        List<CheckInfo> candidates = new ArrayList<>(item.map(checks::of).orElse(List.of()));
+        if (mayShowAnotherClassicMistake(candidates)) {
+            noticed.addAll(grader.grade(subject, firstSeed, item).classicMistakes());
         }
-        Optional<CheckInfo> killer = Optional.empty();
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
-            // The check that killed it last usually does so again, and costs far less than the whole item.
-            if (killer.isEmpty() || !isKill(grader.outcomeOf(subject, seed, killer.get()))) {
-                killer = firstKiller(subject, mutant.declared(), seed);
-            }
+            Optional<CheckInfo> killer = grader.firstKiller(subject, seed, candidates);
             if (killer.isEmpty()) {
-                return Optional.of("it passes " + mutant.declared() + " with seed " + seed);
+                return Optional.of(seed);
             }
+            // The check that killed it last usually does so again.
+            candidates.remove(killer.get());
+            candidates.add(0, killer.get());
         }
         return Optional.empty();
     }
@@ -53,23 +54,9 @@ final class MutantKills {
         return noticed.contains(mistake);
     }
 
-    private boolean failsOutsideTheBonus(LoadedSubject subject) {
-        LoadedSubject base = new LoadedSubject(subject.name(), checks.lab(), subject.instances());
-        return !grader.grade(base, firstSeed, Optional.empty()).failures().isEmpty();
-    }
-
-    private Optional<CheckInfo> firstKiller(LoadedSubject subject, String item, long seed) {
-        GradeReport report = grader.grade(subject, seed, checks.lab().item(item));
-        noticed.addAll(report.classicMistakes());
-        return report.items().stream()
-                .flatMap(graded -> graded.checks().stream())
-                .filter(check -> isKill(check.outcome()))
-                .map(CheckReport::id)
-                .findFirst()
-                .flatMap(checks::check);
-    }
-
-    private static boolean isKill(Outcome outcome) {
-        return outcome == Outcome.FAILED || outcome == Outcome.CRASHED;
+    private boolean mayShowAnotherClassicMistake(List<CheckInfo> candidates) {
+        return checks.lab().classicMistakes().stream()
+                .filter(mistake -> !hasNoticed(mistake))
+                .anyMatch(mistake -> candidates.stream().map(CheckInfo::id).anyMatch(mistake.checks()::contains));
     }
 }

@@ -201,11 +201,35 @@ public final class Verification {
         List<String> wrong = new ArrayList<>();
         for (KnownMutant mutant : some) {
             doing.accept("mutant " + (some.indexOf(mutant) + 1) + " of " + some.size());
-            kills.flawOf(mutant, load(subjects.mutant(mutant)))
-                    .ifPresent(flaw -> wrong.add(mutant.id() + " (" + flaw + ")"));
+            flawOf(mutant).ifPresent(flaw -> wrong.add(mutant.id() + " (" + flaw + ")"));
         }
         String detail = wrong.isEmpty() ? some.size() + " of " + some.size() : "not " + String.join(", ", wrong);
         return new Finding(which + " is killed by the item that it declares", wrong.isEmpty(), detail);
+    }
+
+    private Optional<String> flawOf(KnownMutant mutant) {
+        Subject subject = subjects.mutant(mutant);
+        LoadedSubject loaded = load(subject);
+        if (mutant.bonus() && changesTheBase(subject) && failsOutsideTheBonus(loaded)) {
+            return Optional.of("it also fails outside the bonus");
+        }
+        return kills.survivingSeed(mutant, loaded).map(seed -> "it passes " + mutant.declared() + " with seed " + seed);
+    }
+
+    private boolean changesTheBase(Subject mutant) {
+        try {
+            return !mutant.sources()
+                    .base()
+                    .files()
+                    .equals(reference.sources().base().files());
+        } catch (Ungradable why) {
+            throw why.asFault();
+        }
+    }
+
+    private boolean failsOutsideTheBonus(LoadedSubject subject) {
+        LoadedSubject base = new LoadedSubject(subject.name(), lab, subject.instances());
+        return !outcomes.grade(base, SEED, Optional.empty()).failures().isEmpty();
     }
 
     /** The mutants have just been graded: what they are told of is what learners are told of. */

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -62,13 +63,16 @@ class BugTest {
     @Tag("exhaustive")
     void aBugBreaksTheItemOfItsMutant(Lab lab) {
         Grader grader = Equipment.ofKit().outcomes(lab);
+        CheckCatalogue checks = CheckCatalogue.of(lab);
 
         assertThat(Bug.all(KIT, lab).stream().limit(GRADED)).map(BugTest::named).allSatisfy(named -> {
             Bug bug = named.getPayload();
             try (LoadedSubject subject = subjects.load(sources(bug))) {
-                GradeReport report =
-                        grader.grade(subject, 1, lab.item(bug.mutant().declared()));
-                assertThat(report.failures()).as(bug.mutant().id()).isNotEmpty();
+                List<CheckInfo> ofItem =
+                        checks.of(lab.item(bug.mutant().declared()).orElseThrow());
+                assertThat(grader.firstKiller(subject, 1, ofItem))
+                        .as(bug.mutant().id())
+                        .isPresent();
             }
         });
     }

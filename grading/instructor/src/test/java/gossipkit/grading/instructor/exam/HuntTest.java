@@ -8,6 +8,8 @@ import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -42,13 +44,13 @@ class HuntTest {
     @Tag("exhaustive")
     void eachBugBreaksTheItemOfItsMutant() {
         Grader grader = Equipment.ofKit().outcomes(Swim.LAB);
+        CheckCatalogue checks = CheckCatalogue.of(Swim.LAB);
         Subjects subjects = new Subjects();
 
         assertThat(BUGS).extracting(bug -> bug.mutant().id()).allSatisfy(id -> {
             LoadedSubject subject = subjects.load(subjects.compile(Sources.subject(bug(id).rearranged(1))));
-            assertThat(grader.grade(subject, 1, Swim.LAB.item(bug(id).mutant().declared()))
-                            .mistakes())
-                    .isNotEmpty();
+            List<CheckInfo> ofItem = checks.of(Swim.item(bug(id).mutant().declared()));
+            assertThat(grader.firstKiller(subject, 1, ofItem)).isPresent();
         });
     }
 
