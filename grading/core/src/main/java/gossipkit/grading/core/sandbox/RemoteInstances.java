@@ -36,6 +36,7 @@ final class RemoteInstances implements Instances {
     private final Contract contract;
     private final Budget budget;
     private final List<Recording> recordings = new ArrayList<>();
+    private final List<HostProcess> started = new ArrayList<>();
     private final SplittableRandom choice;
     private HostProcess host;
     private int deaths;
@@ -111,7 +112,7 @@ final class RemoteInstances implements Instances {
         }
         if (host == null) {
             budget.require();
-            host = new HostProcess(hosts, subject, part, budget);
+            host = start(budget);
         }
         return host;
     }
@@ -140,11 +141,18 @@ final class RemoteInstances implements Instances {
 
     @Override
     public Optional<String> findNondeterminism() {
-        return recordings.isEmpty() ? Optional.empty() : SecondRun.difference(this::anotherHost, recordings);
+        return recordings.isEmpty() ? Optional.empty() : SecondRun.difference(() -> start(new Budget()), recordings);
     }
 
-    private HostProcess anotherHost() {
-        return new HostProcess(hosts, subject, part, new Budget());
+    private HostProcess start(Budget allowed) {
+        HostProcess process = new HostProcess(hosts, subject, part, allowed);
+        started.add(process);
+        return process;
+    }
+
+    @Override
+    public long roundTrips() {
+        return started.stream().mapToLong(HostProcess::exchanges).sum();
     }
 
     @Override

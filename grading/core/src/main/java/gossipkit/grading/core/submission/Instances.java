@@ -53,6 +53,11 @@ public interface Instances extends AutoCloseable {
         return Observations.NONE;
     }
 
+    /** How many round trips through a pipe the objects have cost so far. */
+    default long roundTrips() {
+        return 0;
+    }
+
     /** Calls {@link Branches#turn} where the objects run. */
     default void turn(int condition) {
         Branches.turn(condition);

@@ -21,6 +21,12 @@ public record LoadedSubject(String name, Lab lab, Isolation isolation, Instances
         this(name, lab, Isolation.NONE, instances, Bonus.NONE, new Budget());
     }
 
+    /** How many round trips through a pipe it has cost so far, with its bonus. */
+    public long roundTrips() {
+        return instances.roundTrips()
+                + bonus.instances().map(Instances::roundTrips).orElse(0L);
+    }
+
     /** A run is over, see {@link Instances#endRun()}. */
     public void endRun() {
         instances.endRun();

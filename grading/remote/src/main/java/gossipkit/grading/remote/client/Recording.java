@@ -28,7 +28,13 @@ public final class Recording {
      * @param request its bytes
      * @param answer the answer's bytes
      */
-    public record Exchange(String name, byte[] request, byte[] answer) {}
+    public record Exchange(String name, byte[] request, byte[] answer) {
+
+        /** The size of request and answer together. */
+        public int bytes() {
+            return request.length + answer.length;
+        }
+    }
 
     private Recording(boolean kept) {
         this.kept = kept;
@@ -48,7 +54,7 @@ public final class Recording {
         if (kept && bytes < BYTES_MAX) {
             Exchange exchange = new Exchange(name.get(), request.bytesSince(start), answer.rest());
             exchanges.add(exchange);
-            bytes += exchange.request().length + exchange.answer().length;
+            bytes += exchange.bytes();
         }
     }
 
