@@ -5,6 +5,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -107,9 +108,10 @@ final class Codecs {
                     (to, value) -> element.write(to, ((Optional<?>) value).orElse(null)),
                     from -> Optional.ofNullable(element.read(from)));
         } else if (type == List.class) {
+            BiConsumer<Encoder, Object> writer = element::write;
+            Lists.Reader<Object> reader = element::read;
             return new Simple(
-                    (to, value) -> Lists.write(to, (List<?>) value, element::write),
-                    from -> Lists.read(from, element::read));
+                    (to, value) -> Lists.write(to, (List<?>) value, writer), from -> Lists.read(from, reader));
         } else if (type == Set.class) {
             return new Simple(
                     (to, value) -> writeSet(to, (Set<?>) value, element),
@@ -136,16 +138,24 @@ final class Codecs {
     }
 
     private static Codec map(Codec key, Codec value) {
+        BiConsumer<Encoder, Map.Entry<?, ?>> writer = (to, entry) -> {
+            key.write(to, entry.getKey());
+            value.write(to, entry.getValue());
+        };
+        Lists.Reader<Map.Entry<?, ?>> reader = from -> new SimpleEntry<>(key.read(from), value.read(from));
         return new Simple(
-                (to, map) -> Lists.write(to, entriesOf((Map<?, ?>) map), (frame, entry) -> {
-                    key.write(frame, entry.getKey());
-                    value.write(frame, entry.getValue());
-                }),
-                from -> {
-                    Map<Object, Object> read = new LinkedHashMap<>();
-                    Lists.read(from, entry -> read.put(key.read(entry), value.read(entry)));
-                    return read;
-                });
+                (to, map) -> Lists.write(to, entriesOf((Map<?, ?>) map), writer),
+                from -> mapOf(Lists.read(from, reader)));
+    }
+
+    private static Map<Object, Object> mapOf(List<Map.Entry<?, ?>> entries) {
+        Map<Object, Object> map = new LinkedHashMap<>();
+        for (Map.Entry<?, ?> entry : entries) {
+            if (entry != null) {
+                map.put(entry.getKey(), entry.getValue());
+            }
+        }
+        return map;
     }
 
     /** Most maps are empty, and a host does not compile the iterators of {@code Map.of}: see {@link SetOrder}. */

@@ -1,7 +1,6 @@
 package gossipkit.grading.remote.host;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -11,46 +10,49 @@ public final class Decoder {
     static final int NARROW = 0;
     static final int WIDE = 1;
 
-    private final ByteBuffer bytes;
+    private final byte[] bytes;
+    private int position;
+    private int limit;
 
     /** @param frame a whole frame without its length */
     public Decoder(byte[] frame) {
-        this.bytes = ByteBuffer.wrap(frame);
+        this.bytes = frame;
+        this.limit = frame.length;
     }
 
     /** Whether there is more to read. */
     public boolean hasMore() {
-        return bytes.hasRemaining();
+        return position < limit;
     }
 
     /** All that has not been read yet, without reading it. */
     public byte[] rest() {
-        return Arrays.copyOfRange(bytes.array(), bytes.position(), bytes.limit());
+        return Arrays.copyOfRange(bytes, position, limit);
     }
 
     /** Reads all that has not been read yet. */
     public byte[] takeRest() {
         byte[] rest = rest();
-        bytes.position(bytes.limit());
+        position = limit;
         return rest;
     }
 
     /** Cuts off the end of the frame: as many bytes as its last four say, and those. */
     public byte[] takeTail() throws IOException {
         require(Integer.BYTES);
-        int end = bytes.limit() - Integer.BYTES;
-        int length = bytes.getInt(end);
-        if (length < 0 || length > end - bytes.position()) {
+        int end = limit - Integer.BYTES;
+        int length = i32At(end);
+        if (length < 0 || length > end - position) {
             throw new IOException("the frame ends too early");
         }
-        bytes.limit(end - length);
-        return Arrays.copyOfRange(bytes.array(), end - length, end);
+        limit = end - length;
+        return Arrays.copyOfRange(bytes, limit, end);
     }
 
     /** The next byte, 0 to 255. */
     public int u8() throws IOException {
         require(1);
-        return bytes.get() & 0xFF;
+        return bytes[position++] & 0xFF;
     }
 
     /** The next byte, as true or false. */
@@ -65,13 +67,17 @@ public final class Decoder {
     /** The next four bytes. */
     public int i32() throws IOException {
         require(Integer.BYTES);
-        return bytes.getInt();
+        position += Integer.BYTES;
+        return i32At(position - Integer.BYTES);
+    }
+
+    private int i32At(int at) {
+        return bytes[at] << 24 | (bytes[at + 1] & 0xFF) << 16 | (bytes[at + 2] & 0xFF) << 8 | bytes[at + 3] & 0xFF;
     }
 
     /** The next eight bytes. */
     public long i64() throws IOException {
-        require(Long.BYTES);
-        return bytes.getLong();
+        return (long) i32() << Integer.SIZE | Integer.toUnsignedLong(i32());
     }
 
     /** The next eight bytes, as a number with a fraction. */
@@ -96,9 +102,9 @@ public final class Decoder {
 
     /** The next bytes, as many as were written together. */
     public byte[] blob() throws IOException {
-        byte[] blob = new byte[count(1)];
-        bytes.get(blob);
-        return blob;
+        int length = count(1);
+        position += length;
+        return Arrays.copyOfRange(bytes, position - length, position);
     }
 
     /** The next string. */
@@ -112,22 +118,20 @@ public final class Decoder {
 
     private String narrow() throws IOException {
         int length = count(1);
-        String text =
-                new String(bytes.array(), bytes.arrayOffset() + bytes.position(), length, StandardCharsets.ISO_8859_1);
-        bytes.position(bytes.position() + length);
-        return text;
+        position += length;
+        return new String(bytes, position - length, length, StandardCharsets.ISO_8859_1);
     }
 
     private String wide() throws IOException {
         char[] chars = new char[count(2)];
         for (int i = 0; i < chars.length; i++) {
-            chars[i] = bytes.getChar();
+            chars[i] = (char) (u8() << Byte.SIZE | u8());
         }
         return new String(chars);
     }
 
     private void require(long length) throws IOException {
-        if (bytes.remaining() < length) {
+        if (limit - position < length) {
             throw new IOException("the frame ends too early");
         }
     }

@@ -2,17 +2,10 @@ package gossipkit.grading.remote.host;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Writes numbers and text into a frame. It may be used again after {@link #clear()}. */
 public final class Encoder {
-
-    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final int bytesMax;
     private byte[] bytes = new byte[1 << 10];
@@ -52,20 +45,22 @@ public final class Encoder {
     /** Writes four bytes. */
     public void i32(int value) {
         room(Integer.BYTES);
-        INT.set(bytes, end, value);
+        i32At(end, value);
         end += Integer.BYTES;
     }
 
     /** Writes four bytes over what is there. */
     void i32At(int position, int value) {
-        INT.set(bytes, position, value);
+        bytes[position] = (byte) (value >>> 24);
+        bytes[position + 1] = (byte) (value >>> 16);
+        bytes[position + 2] = (byte) (value >>> 8);
+        bytes[position + 3] = (byte) value;
     }
 
     /** Writes eight bytes. */
     public void i64(long value) {
-        room(Long.BYTES);
-        LONG.set(bytes, end, value);
-        end += Long.BYTES;
+        i32((int) (value >>> Integer.SIZE));
+        i32((int) value);
     }
 
     /** Writes eight bytes. */
@@ -85,11 +80,22 @@ public final class Encoder {
      * @throws TooMuch if it is longer than a frame may be
      */
     public void text(String value) {
-        if (isNarrow(value)) {
-            u8(Decoder.NARROW);
-            blob(value.getBytes(StandardCharsets.ISO_8859_1));
-            return;
+        int start = end;
+        u8(Decoder.NARROW);
+        i32(value.length());
+        room(value.length());
+        for (int i = 0; i < value.length(); i++) {
+            char next = value.charAt(i);
+            if (next > 0xFF) {
+                cutTo(start);
+                wide(value);
+                return;
+            }
+            bytes[end++] = (byte) next;
         }
+    }
+
+    private void wide(String value) {
         u8(Decoder.WIDE);
         i32(value.length());
         room(2L * value.length());
@@ -97,15 +103,6 @@ public final class Encoder {
             bytes[end++] = (byte) (value.charAt(i) >>> 8);
             bytes[end++] = (byte) value.charAt(i);
         }
-    }
-
-    private static boolean isNarrow(String value) {
-        for (int i = 0; i < value.length(); i++) {
-            if (value.charAt(i) > 0xFF) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** What was written since a position. */
@@ -130,7 +127,7 @@ public final class Encoder {
     }
 
     void writeFrameTo(OutputStream out) throws IOException {
-        INT.set(bytes, 0, end - Integer.BYTES);
+        i32At(0, end - Integer.BYTES);
         out.write(bytes, 0, end);
     }
 }
