@@ -23,13 +23,18 @@ final class ManyNodes {
     private final Equipment equipment;
     private final Subject subject;
     private final boolean chaos;
+    private final List<String> memberOptions;
 
-    /** @param chaos whether things are to go wrong there */
-    ManyNodes(CommandSpec spec, Equipment equipment, Subject subject, boolean chaos) {
+    /**
+     * @param chaos whether things are to go wrong there
+     * @param memberOptions passed on to each member
+     */
+    ManyNodes(CommandSpec spec, Equipment equipment, Subject subject, boolean chaos, List<String> memberOptions) {
         this.spec = spec;
         this.equipment = equipment;
         this.subject = subject;
         this.chaos = chaos;
+        this.memberOptions = List.copyOf(memberOptions);
     }
 
     /** Starts so many, and stays until it is ended; or until all that should go wrong has. */
@@ -72,6 +77,7 @@ final class ManyNodes {
                 Kit.class.getName(),
                 "node",
                 subject.argument()));
+        command.addAll(memberOptions);
         return command;
     }
 }

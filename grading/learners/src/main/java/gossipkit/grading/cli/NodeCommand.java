@@ -1,6 +1,7 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.cluster.memberlist.Encryption;
+import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.grading.cluster.memberlist.IpAddress;
 import gossipkit.grading.cluster.node.Node;
 import gossipkit.grading.cluster.node.NodeSettings;
@@ -17,6 +18,7 @@ import gossipkit.swim.MemberId;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +90,13 @@ final class NodeCommand implements Callable<Integer> {
     @Option(names = "--encrypt", paramLabel = "KEY", description = "The cluster's key, as serf keygen prints it.")
     private String key;
 
+    @Option(
+            names = "--label",
+            paramLabel = "LABEL",
+            description = "The cluster's label, such as Alertmanager's --cluster.label (at most "
+                    + Envelope.LABEL_BYTES_MAX + " bytes).")
+    private String label = "";
+
     @Option(names = "--trace", paramLabel = "FILE", description = "At the end, write an HTML page that plays it all.")
     private Path traceFile;
 
@@ -117,30 +126,31 @@ final class NodeCommand implements Callable<Integer> {
             throw new UsageError(
                     "a node has no sandbox, so it only runs your own class: put it into the exercise folder");
         }
+        Envelope envelope = envelope();
         subject = equipment.subjects().parse(argument);
         if (!subject.lab().id().equals(Labs.FLAGSHIP)) {
             throw new UsageError("only members of the lab " + Labs.FLAGSHIP + " can join a real cluster");
         }
         try {
             return clusterSize != null || chaos
-                    ? new ManyNodes(spec, equipment, subject, chaos)
+                    ? new ManyNodes(spec, equipment, subject, chaos, envelopeOptions())
                             .start(Optional.ofNullable(clusterSize))
                             .code()
-                    : one().code();
+                    : one(envelope).code();
         } catch (Ungradable why) {
             return NotLoaded.tell(spec, why).code();
         }
     }
 
-    private ExitStatus one() throws InterruptedException, Ungradable {
-        NodeSettings settings = settings();
+    private ExitStatus one(Envelope envelope) throws InterruptedException, Ungradable {
+        NodeSettings settings = settings(envelope);
         Optional<Address> pages = Optional.ofNullable(http).map(text -> address("--http", text));
         try (LoadedSubject loaded = equipment.loader().load(subject.sources())) {
             return new OneNode(spec, settings, pages, Optional.ofNullable(traceFile)).run(loaded);
         }
     }
 
-    private NodeSettings settings() {
+    private NodeSettings settings(Envelope envelope) {
         try {
             Node.requireFit(tags);
             return new NodeSettings(
@@ -148,13 +158,33 @@ final class NodeCommand implements Callable<Integer> {
                     bound(),
                     join.stream().map(text -> resolved("--join", text)).toList(),
                     tags,
-                    Optional.ofNullable(key).map(NodeCommand::encryption),
+                    envelope,
                     GossipConfig.defaults());
         } catch (UnknownHostException e) {
             throw new UsageError("this computer has no name: choose one with --name");
         } catch (IllegalArgumentException e) {
             throw new UsageError(e.getMessage());
         }
+    }
+
+    private Envelope envelope() {
+        Optional<Encryption> encryption = Optional.ofNullable(key).map(NodeCommand::encryption);
+        try {
+            return new Envelope(label, encryption);
+        } catch (IllegalArgumentException e) {
+            throw new UsageError("--label: " + e.getMessage());
+        }
+    }
+
+    private List<String> envelopeOptions() {
+        List<String> options = new ArrayList<>();
+        if (!label.isEmpty()) {
+            options.add("--label=" + label);
+        }
+        if (key != null) {
+            options.add("--encrypt=" + key);
+        }
+        return options;
     }
 
     private static Encryption encryption(String key) {

@@ -77,7 +77,7 @@ final class OneNode {
         try {
             return new Node(settings, listener);
         } catch (IOException e) {
-            throw new UsageError("--bind: " + settings.address() + " cannot be had: " + e.getMessage());
+            throw new UsageError(cannotListen("--bind", settings.address(), e));
         }
     }
 
@@ -85,8 +85,13 @@ final class OneNode {
         try {
             return new NodeServer(node, address);
         } catch (IOException e) {
-            throw new UsageError("--http: " + address + " cannot be had: " + e.getMessage());
+            throw new UsageError(cannotListen("--http", address, e));
         }
+    }
+
+    private static String cannotListen(String option, Address address, IOException why) {
+        return option + ": cannot listen on " + address + " (" + ErrorLine.firstLine(why)
+                + "): choose a free port and an address of this computer";
     }
 
     private void finish(Node node, Screen screen) {

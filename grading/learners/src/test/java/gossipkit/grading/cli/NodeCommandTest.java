@@ -63,9 +63,17 @@ class NodeCommandTest {
     }
 
     @Test
+    void aLabelPastTheLimitIsRefused() {
+        assertThat(kit("node", "--label", "x".repeat(256))).isEqualTo(2);
+        assertThat(err.toString())
+                .isEqualToIgnoringNewLines(
+                        "kit: --label: the label has 256 bytes in UTF-8, but memberlist allows at most 255");
+    }
+
+    @Test
     @Tag("exhaustive")
     void aClusterWhereThingsGoWrongAgreesAgain() {
-        assertThat(kit("node", "solution", "--cluster", "4", "--chaos"))
+        assertThat(kit("node", "solution", "--cluster", "4", "--chaos", "--label", "blue"))
                 .as("%s", out)
                 .isZero();
         assertThat(out.toString().lines().skip(1))

@@ -6,7 +6,6 @@ import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.memberlist.Packet.Sender;
 import gossipkit.grading.cluster.memberlist.Packet.State;
 import gossipkit.net.Bytes;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -33,12 +32,13 @@ public final class PacketReader {
     private static final int BYTE_MASK = 0xff;
     private static final int SHORT_MASK = 0xffff;
     private static final long INT_MASK = 0xffff_ffffL;
+    private static final String BAD_MSGPACK = "invalid or incomplete msgpack";
 
-    private final Optional<Encryption> encryption;
+    private final Envelope envelope;
 
-    /** @param encryption that of the cluster: then nothing is read that was not encrypted */
-    public PacketReader(Optional<Encryption> encryption) {
-        this.encryption = encryption;
+    /** @param envelope that of the cluster: a message in any other is a {@link Mismatch} */
+    public PacketReader(Envelope envelope) {
+        this.envelope = envelope;
     }
 
     /**
@@ -47,31 +47,17 @@ public final class PacketReader {
      * @throws Malformed if one of them is broken
      */
     public List<Packet> datagram(byte... bytes) throws Malformed {
-        byte[] labelled = withoutLabel(bytes);
-        byte[] clear = encryption.isPresent() ? encryption.get().decrypt(labelled) : labelled;
         List<Packet> packets = new ArrayList<>();
         try {
-            unwrap(clear, 0, packets);
+            unwrap(envelope.openDatagram(bytes), 0, packets);
         } catch (MessagePackException | IllegalArgumentException e) {
-            throw new Malformed("not msgpack: " + e.getMessage(), e);
+            throw new Malformed(BAD_MSGPACK, e);
         } catch (Malformed e) {
             throw e;
         } catch (IOException e) {
             throw new Malformed("cut short", e);
         }
         return packets;
-    }
-
-    /** Newer members may put a name of their cluster before everything. */
-    private static byte[] withoutLabel(byte... bytes) throws Malformed {
-        if (bytes.length < 2 || (bytes[0] & BYTE_MASK) != Type.LABEL) {
-            return bytes;
-        }
-        int end = 2 + (bytes[1] & BYTE_MASK);
-        if (end > bytes.length) {
-            throw new Malformed("a label that is cut off");
-        }
-        return Arrays.copyOfRange(bytes, end, bytes.length);
     }
 
     private static void unwrap(byte[] bytes, int depth, List<Packet> to) throws IOException {
@@ -122,40 +108,27 @@ public final class PacketReader {
     }
 
     /**
-     * The next message of a stream; empty if it is of a kind that this kit has no use for.
+     * The message that opens a stream; empty if it is of a kind that this kit has no use for.
      *
      * @throws IOException if the stream ends, or what comes is {@link Malformed}
      */
-    public Optional<Packet> stream(InputStream from) throws IOException {
-        DataInputStream stream = new DataInputStream(new LimitedStream(from, STREAM_BYTES_MAX));
-        int type = stream.readUnsignedByte();
-        if (type == Type.LABEL) {
-            stream.readNBytes(stream.readUnsignedByte());
-            type = stream.readUnsignedByte();
-        }
-        require(
-                (type == Type.ENCRYPTED) == encryption.isPresent(),
-                encryption.isPresent() ? "not encrypted" : "encrypted");
-        try {
-            return type == Type.ENCRYPTED
-                    ? opened(stream)
-                    : packet(type, MessagePack.newDefaultUnpacker(stream), STREAM_BYTES_MAX);
-        } catch (MessagePackException | IllegalArgumentException e) {
-            throw new Malformed("not msgpack: " + e.getMessage(), e);
-        }
+    public Optional<Packet> request(InputStream from) throws IOException {
+        return message(envelope.openRequest(new LimitedStream(from, STREAM_BYTES_MAX)));
     }
 
-    private Optional<Packet> opened(DataInputStream stream) throws IOException {
-        int length = stream.readInt();
-        require(length >= 0 && length <= STREAM_BYTES_MAX, "too long: " + length);
-        byte[] secret = stream.readNBytes(length);
-        byte[] context = ByteBuffer.allocate(1 + Integer.BYTES)
-                .put(Type.ENCRYPTED)
-                .putInt(length)
-                .array();
-        byte[] clear = encryption.orElseThrow().decrypt(secret, context);
-        require(clear.length > 0, "an empty message");
-        return packet(clear[0], unpacker(Arrays.copyOfRange(clear, 1, clear.length)), STREAM_BYTES_MAX);
+    /** As {@link #request}, for the answer on a stream that this node has opened. */
+    public Optional<Packet> reply(InputStream from) throws IOException {
+        return message(envelope.openReply(new LimitedStream(from, STREAM_BYTES_MAX)));
+    }
+
+    private static Optional<Packet> message(InputStream clear) throws IOException {
+        int type = clear.read();
+        require(type >= 0, "an empty message");
+        try {
+            return packet(type, MessagePack.newDefaultUnpacker(clear), STREAM_BYTES_MAX);
+        } catch (MessagePackException | IllegalArgumentException e) {
+            throw new Malformed(BAD_MSGPACK, e);
+        }
     }
 
     private static Optional<Packet> packet(int type, MessageUnpacker from, int bytesMax) throws IOException {

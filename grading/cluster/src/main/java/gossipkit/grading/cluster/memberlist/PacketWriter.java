@@ -4,7 +4,6 @@ import gossipkit.grading.cluster.memberlist.Packet.Alive;
 import gossipkit.grading.cluster.memberlist.Packet.Entry;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.memberlist.Packet.Sender;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -20,16 +19,16 @@ public final class PacketWriter {
 
     private static final int PARTS_MAX = 255;
 
-    private final Optional<Encryption> encryption;
+    private final Envelope envelope;
 
-    /** @param encryption that of the cluster */
-    public PacketWriter(Optional<Encryption> encryption) {
-        this.encryption = encryption;
+    /** @param envelope that of the cluster */
+    public PacketWriter(Envelope envelope) {
+        this.envelope = envelope;
     }
 
     /** Datagrams that carry all those messages in their order: as few as possible. */
     public List<byte[]> datagrams(List<Packet> packets) {
-        int room = DATAGRAM_BYTES_MAX - (encryption.isPresent() ? Encryption.OVERHEAD : 0);
+        int room = DATAGRAM_BYTES_MAX - envelope.datagramOverhead();
         List<byte[]> datagrams = new ArrayList<>();
         List<byte[]> parts = new ArrayList<>();
         int length = 2;
@@ -49,8 +48,7 @@ public final class PacketWriter {
     }
 
     private byte[] datagram(List<byte[]> parts) {
-        byte[] clear = parts.size() == 1 ? parts.get(0) : compound(parts);
-        return encryption.map(key -> key.encrypt(clear)).orElse(clear);
+        return envelope.wrapDatagram(parts.size() == 1 ? parts.get(0) : compound(parts));
     }
 
     private static byte[] compound(List<byte[]> parts) {
@@ -61,19 +59,14 @@ public final class PacketWriter {
         return buffer.array();
     }
 
-    /** That message for a stream. */
-    public byte[] stream(Packet packet) {
-        byte[] clear = bytes(packet);
-        if (encryption.isEmpty()) {
-            return clear;
-        }
-        int length = clear.length + Encryption.OVERHEAD;
-        ByteBuffer head =
-                ByteBuffer.allocate(1 + Integer.BYTES).put(Type.ENCRYPTED).putInt(length);
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        all.writeBytes(head.array());
-        all.writeBytes(encryption.get().encrypt(clear, head.array()));
-        return all.toByteArray();
+    /** The message that opens a stream. */
+    public byte[] request(Packet packet) {
+        return envelope.wrapRequest(bytes(packet));
+    }
+
+    /** The answer on a stream that another member has opened. */
+    public byte[] reply(Packet packet) {
+        return envelope.wrapReply(bytes(packet));
     }
 
     private static byte[] bytes(Packet packet) {

@@ -7,6 +7,7 @@ import gossipkit.swim.GossipAction;
 import gossipkit.swim.Member;
 import gossipkit.swim.MembershipProtocol;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,19 +45,19 @@ final class GuardedProtocol {
 
     /** What a call asks for. */
     List<GossipAction> actions(String call, Function<MembershipProtocol, List<GossipAction>> made) {
-        return guarded(call, () -> {
-                    List<GossipAction> actions = made.apply(protocol);
-                    if (actions == null || actions.stream().anyMatch(Objects::isNull)) {
-                        throw ProtocolCrash.returned(name, call, "null");
-                    }
-                    return List.copyOf(actions);
-                })
-                .orElse(List.of());
+        return guarded(call, () -> withoutNull(call, made.apply(protocol))).orElse(List.of());
     }
 
     /** All members that it remembers; empty if it cannot say. */
     Optional<List<Member>> members() {
-        return guarded("allMembers()", () -> List.copyOf(protocol.allMembers()));
+        return guarded("allMembers()", () -> withoutNull("allMembers()", protocol.allMembers()));
+    }
+
+    private <T> List<T> withoutNull(String call, Collection<T> returned) {
+        if (returned == null || returned.stream().anyMatch(Objects::isNull)) {
+            throw ProtocolCrash.returned(name, call, returned == null ? "null" : "a list that contains null");
+        }
+        return List.copyOf(returned);
     }
 
     private <T> Optional<T> guarded(String call, Supplier<T> made) {

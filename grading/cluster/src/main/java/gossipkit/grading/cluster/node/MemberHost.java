@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.node;
 
+import gossipkit.grading.cluster.memberlist.Mismatch;
 import gossipkit.grading.cluster.memberlist.Packet;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.node.Bridge.Delivery;
@@ -21,13 +22,10 @@ import gossipkit.swim.MembershipProtocol;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -48,24 +46,22 @@ final class MemberHost {
     private final Network network;
     private final GuardedProtocol protocol;
     private final NodeTrace trace;
+    private final Warnings warnings;
     /** Who asked to be told if another member does not answer, and under which number. */
     private final Map<Long, Address> promisedNacks = new HashMap<>();
 
-    /** Who did not answer the last time: that is told once. */
-    private final Set<Address> silent = new HashSet<>();
-
     private volatile View view;
-    private boolean warnedOfNamesake;
 
     /** @throws IOException if its port cannot be had */
     MemberHost(NodeSettings settings, Node.Listener listener, Loop loop) throws IOException {
         this.settings = settings;
         this.listener = listener;
         this.loop = loop;
+        warnings = new Warnings(listener::told);
         protocol = new GuardedProtocol(settings.name().value(), listener::failed);
         hearsay = new Hearsay(settings.name().value(), settings.address(), application::versions);
         bridge = new Bridge(settings.name(), settings.address(), hearsay);
-        network = new Network(settings.address(), settings.encryption(), traffic, new Incoming());
+        network = new Network(settings.address(), settings.envelope(), traffic, new Incoming());
         trace = new NodeTrace(settings, hearsay);
         view = new View(settings.name(), List.of());
     }
@@ -127,7 +123,7 @@ final class MemberHost {
         List<Packet> packets = bridge.packets(to, message, System.nanoTime());
         long said = packets.stream().filter(Packet.Claim.class::isInstance).count();
         for (long held = said; held < message.updates().size(); held++) {
-            traffic.refuse("held back");
+            traffic.refuse(DropReason.HELD_BACK);
         }
         if (!packets.isEmpty()) {
             network.send(to, packets);
@@ -145,11 +141,10 @@ final class MemberHost {
                 .whenCompleteAsync(
                         (answer, thrown) -> {
                             if (thrown == null) {
-                                silent.remove(to);
+                                warnings.exchangeWorked(to);
                                 receive(to, answer);
-                            } else if (silent.add(to)) {
-                                Throwable why = thrown instanceof CompletionException ? thrown.getCause() : thrown;
-                                listener.told("no view from " + to + ": " + why.getMessage());
+                            } else {
+                                warnings.exchangeFailed(to, thrown);
                             }
                         },
                         loop);
@@ -162,13 +157,7 @@ final class MemberHost {
     }
 
     private void warnOfNamesake(Exchange heard) {
-        Optional<Address> other = warnedOfNamesake ? Optional.empty() : hearsay.namesakeIn(heard);
-        if (other.isPresent()) {
-            warnedOfNamesake = true;
-            listener.told("the cluster knows another " + settings.name() + ", at " + other.get()
-                    + ", and will not believe this one. Was that you, before a crash? Take that address again, or choose"
-                    + " another name.");
-        }
+        hearsay.namesakeIn(heard).ifPresent(other -> warnings.namesake(settings.name(), other));
     }
 
     private Optional<Packet> deliver(Delivery delivery, Optional<Address> stream) {
@@ -230,13 +219,19 @@ final class MemberHost {
             return loop.ask(() -> answered(from, packet));
         }
 
+        @Override
+        public void mismatch(String host, Mismatch why) {
+            loop.execute(() -> warnings.mismatch(host, why));
+        }
+
         private Optional<Packet> answered(Address from, Packet packet) {
             if (packet instanceof Exchange exchange) {
                 application.learn(exchange);
                 warnOfNamesake(exchange);
-                return deliver(
-                        new Delivery(from, new SyncRequest(new MemberId(from.toString()), bridge.claims(exchange))),
-                        Optional.of(from));
+                SyncRequest request = new SyncRequest(new MemberId(from.toString()), bridge.claims(exchange));
+                // Silence would look like a wrong label to the other member.
+                return deliver(new Delivery(from, request), Optional.of(from))
+                        .or(() -> Optional.of(new Packet.Refusal("its class did not answer the SyncRequest")));
             }
             Optional<Packet> answer = Optional.empty();
             for (Delivery delivery : bridge.deliveries(from, List.of(packet))) {

@@ -1,24 +1,26 @@
 package gossipkit.grading.cluster.node;
 
-import gossipkit.grading.cluster.memberlist.Encryption;
+import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.grading.cluster.memberlist.IpAddress;
 import gossipkit.grading.cluster.memberlist.Malformed;
+import gossipkit.grading.cluster.memberlist.Mismatch;
 import gossipkit.grading.cluster.memberlist.Packet;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.memberlist.PacketReader;
 import gossipkit.grading.cluster.memberlist.PacketWriter;
 import gossipkit.net.Address;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,13 +33,8 @@ import java.util.concurrent.TimeUnit;
 /** A port for datagrams and the same one for streams, with limits on what goes in and out. */
 final class Network implements AutoCloseable {
 
-    /** What a cluster of a thousand members sends each of them. */
-    private static final int IN_PER_SECOND = 1_000;
-
-    private static final int IN_PER_SECOND_OF_PEER = 100;
     private static final int OUT_PER_SECOND = 50;
     private static final int OUT_BURST = 200;
-    private static final int PEERS_MAX = 1_000;
     private static final int STREAMS_MAX = 8;
     private static final int STREAMS_WAITING_MAX = 64;
     private static final int DATAGRAM_BYTES_MAX = 1 << 16;
@@ -47,19 +44,12 @@ final class Network implements AutoCloseable {
     private final Traffic traffic;
     private final PacketReader reader;
     private final PacketWriter writer;
+    private final ExchangeClient client;
     private final DatagramSocket datagrams;
     private final ServerSocket streams;
     private final ExecutorService streamThreads;
-    private final RateLimit in = new RateLimit(IN_PER_SECOND, 2.0 * IN_PER_SECOND, System.nanoTime());
+    private final InboundLimit in = new InboundLimit();
     private final RateLimit out = new RateLimit(OUT_PER_SECOND, OUT_BURST, System.nanoTime());
-    private final Map<Address, RateLimit> byPeer = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Address, RateLimit> eldest) {
-            return size() > PEERS_MAX;
-        }
-    };
     private volatile Set<Address> cut = Set.of();
 
     /** Hears what comes in, on the threads of the sockets. */
@@ -74,6 +64,9 @@ final class Network implements AutoCloseable {
          * @return the answer; nothing if there is none
          */
         Optional<Packet> answer(Address from, Packet packet);
+
+        /** A message was dropped because of its label or key. */
+        void mismatch(String host, Mismatch why);
     }
 
     /**
@@ -81,11 +74,12 @@ final class Network implements AutoCloseable {
      *
      * @throws IOException if it cannot be had
      */
-    Network(Address bind, Optional<Encryption> encryption, Traffic traffic, Receiver receiver) throws IOException {
+    Network(Address bind, Envelope envelope, Traffic traffic, Receiver receiver) throws IOException {
         this.receiver = receiver;
         this.traffic = traffic;
-        reader = new PacketReader(encryption);
-        writer = new PacketWriter(encryption);
+        reader = new PacketReader(envelope);
+        writer = new PacketWriter(envelope);
+        client = new ExchangeClient(envelope, traffic, Duration.ofMillis(PATIENCE_MILLIS));
         InetSocketAddress socket = IpAddress.socket(bind);
         datagrams = new DatagramSocket(socket);
         try {
@@ -126,9 +120,11 @@ final class Network implements AutoCloseable {
                 datagram.setLength(DATAGRAM_BYTES_MAX);
                 datagrams.receive(datagram);
                 read(datagram);
+            } catch (Mismatch e) {
+                drop(datagram.getAddress(), e);
             } catch (Malformed | IllegalArgumentException e) {
                 // The second: somebody claims to send from port 0.
-                traffic.refuse("malformed");
+                traffic.refuse(DropReason.MALFORMED);
             } catch (IOException e) {
                 // Closed, or a message that an earlier one of ours found nobody: both are no concern of the next one.
             }
@@ -138,9 +134,9 @@ final class Network implements AutoCloseable {
     private void read(DatagramPacket datagram) throws Malformed {
         Address from = IpAddress.of((InetSocketAddress) datagram.getSocketAddress());
         if (cut.contains(from)) {
-            traffic.refuse("cut");
-        } else if (!mayCome(from)) {
-            traffic.refuse("limited in");
+            traffic.refuse(DropReason.CUT);
+        } else if (!in.allows(from, System.nanoTime())) {
+            traffic.refuse(DropReason.LIMITED_IN);
         } else {
             List<Packet> packets = reader.datagram(Arrays.copyOf(datagram.getData(), datagram.getLength()));
             packets.forEach(traffic::receive);
@@ -148,29 +144,21 @@ final class Network implements AutoCloseable {
         }
     }
 
-    private boolean mayCome(Address peer) {
-        long now = System.nanoTime();
-        return byPeer.computeIfAbsent(
-                                peer, fresh -> new RateLimit(IN_PER_SECOND_OF_PEER, 2.0 * IN_PER_SECOND_OF_PEER, now))
-                        .allows(now)
-                && in.allows(now);
-    }
-
     /** Sends them in as few datagrams as possible, unless there were too many in the last seconds. */
     void send(Address to, List<Packet> packets) {
         if (cut.contains(to)) {
-            traffic.refuse("cut");
+            traffic.refuse(DropReason.CUT);
             return;
         }
         for (byte[] datagram : writer.datagrams(packets)) {
             if (!out.allows(System.nanoTime())) {
-                traffic.refuse("limited out");
+                traffic.refuse(DropReason.LIMITED_OUT);
                 return;
             }
             try {
                 datagrams.send(new DatagramPacket(datagram, datagram.length, IpAddress.socket(to)));
             } catch (IOException | IllegalArgumentException e) {
-                traffic.refuse("unreachable");
+                traffic.refuse(DropReason.UNREACHABLE);
                 return;
             }
         }
@@ -191,7 +179,7 @@ final class Network implements AutoCloseable {
         try {
             streamThreads.execute(() -> serve(stream));
         } catch (RejectedExecutionException e) {
-            traffic.refuse("limited in");
+            traffic.refuse(DropReason.LIMITED_IN);
             stream.close();
         }
     }
@@ -199,19 +187,36 @@ final class Network implements AutoCloseable {
     private void serve(Socket stream) {
         try (stream) {
             stream.setSoTimeout(PATIENCE_MILLIS);
-            Address from = IpAddress.of((InetSocketAddress) stream.getRemoteSocketAddress());
-            Optional<Packet> packet = reader.stream(stream.getInputStream()).filter(one -> !isCut(one));
-            packet.ifPresent(traffic::receive);
-            Optional<Packet> answer = packet.flatMap(one -> receiver.answer(from, one));
+            Optional<Packet> answer = answer(stream);
             if (answer.isPresent()) {
-                stream.getOutputStream().write(writer.stream(answer.get()));
+                stream.getOutputStream().write(writer.reply(answer.get()));
                 traffic.send(answer.get());
             }
         } catch (Malformed e) {
-            traffic.refuse("malformed");
+            traffic.refuse(DropReason.MALFORMED);
         } catch (IOException e) {
-            traffic.refuse("broken off");
+            traffic.refuse(DropReason.BROKEN_OFF);
         }
+    }
+
+    private Optional<Packet> answer(Socket stream) throws IOException {
+        Address from = IpAddress.of((InetSocketAddress) stream.getRemoteSocketAddress());
+        try {
+            // Buffered, because closing with unread bytes resets the connection, and that can lose an error reply.
+            Optional<Packet> packet = reader.request(new BufferedInputStream(stream.getInputStream()))
+                    .filter(one -> !isCut(one));
+            packet.ifPresent(traffic::receive);
+            return packet.flatMap(one -> receiver.answer(from, one));
+        } catch (Mismatch e) {
+            drop(stream.getInetAddress(), e);
+            // Like memberlist: another cluster gets no answer, a member with the wrong key gets an error.
+            return e.isOfLabel() ? Optional.empty() : Optional.of(new Packet.Refusal("the encryption keys differ"));
+        }
+    }
+
+    private void drop(InetAddress sender, Mismatch why) {
+        traffic.refuse(DropReason.WRONG_LABEL_OR_KEY);
+        receiver.mismatch(sender.getHostAddress(), why);
     }
 
     /** Who does not get an Ack tries it over a stream, too. */
@@ -222,10 +227,13 @@ final class Network implements AutoCloseable {
 
     /** Tells another member all that, and brings its answer; or an {@link IOException}, with the reason. */
     CompletableFuture<Exchange> exchange(Address to, Exchange mine) {
+        if (cut.contains(to)) {
+            return CompletableFuture.failedFuture(new IOException("the link is cut. Type heal to restore it."));
+        }
         CompletableFuture<Exchange> answer = new CompletableFuture<>();
         Runnable work = () -> {
             try {
-                answer.complete(exchanged(to, mine));
+                answer.complete(client.exchange(to, mine));
             } catch (IOException | RuntimeException e) {
                 answer.completeExceptionally(e);
             }
@@ -233,30 +241,9 @@ final class Network implements AutoCloseable {
         try {
             streamThreads.execute(work);
         } catch (RejectedExecutionException e) {
-            answer.completeExceptionally(new IOException("too many streams are open", e));
+            answer.completeExceptionally(new IOException("this node has too many open connections.", e));
         }
         return answer;
-    }
-
-    private Exchange exchanged(Address to, Exchange mine) throws IOException {
-        if (cut.contains(to)) {
-            throw new IOException("cut");
-        }
-        try (Socket stream = new Socket()) {
-            stream.setSoTimeout(PATIENCE_MILLIS);
-            stream.connect(IpAddress.socket(to), PATIENCE_MILLIS);
-            stream.getOutputStream().write(writer.stream(mine));
-            traffic.send(mine);
-            Optional<Packet> answer = reader.stream(stream.getInputStream());
-            if (answer.isPresent() && answer.get() instanceof Exchange exchange) {
-                traffic.receive(exchange);
-                return exchange;
-            }
-            throw new IOException(
-                    answer.isPresent() && answer.get() instanceof Packet.Refusal refusal
-                            ? "it refuses: " + refusal.reason()
-                            : "it gave no answer");
-        }
     }
 
     @Override

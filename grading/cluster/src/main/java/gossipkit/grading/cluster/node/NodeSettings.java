@@ -1,12 +1,11 @@
 package gossipkit.grading.cluster.node;
 
-import gossipkit.grading.cluster.memberlist.Encryption;
+import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.MemberId;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * How a node takes part in its cluster.
@@ -15,7 +14,7 @@ import java.util.Optional;
  * @param address where it receives messages, and others reach it
  * @param seeds some members of the cluster; none if it is the first
  * @param tags what it says about itself
- * @param encryption if the cluster has a key
+ * @param envelope the cluster's label and key
  * @param protocol the settings of the protocol
  */
 public record NodeSettings(
@@ -23,7 +22,7 @@ public record NodeSettings(
         Address address,
         List<Address> seeds,
         Map<String, String> tags,
-        Optional<Encryption> encryption,
+        Envelope envelope,
         GossipConfig protocol) {
 
     /** Copies the collections. */

@@ -27,7 +27,10 @@ final class PrometheusText {
         CounterSnapshot.Builder refused = CounterSnapshot.builder()
                 .name("gossipkit_refused")
                 .help("Messages that were not read or not sent, by the reason.");
-        counts.refused().forEach((why, count) -> refused.dataPoint(point(count, Labels.of("reason", why))));
+        // Zeros too: Prometheus sees no increase in a series that first appears with 1.
+        for (DropReason why : DropReason.values()) {
+            refused.dataPoint(point(counts.refused().getOrDefault(why.text(), 0L), Labels.of("reason", why.text())));
+        }
         GaugeSnapshot.Builder members = GaugeSnapshot.builder()
                 .name("gossipkit_members")
                 .help("Members, by the state that this node believes.");

@@ -35,9 +35,8 @@ public final class Traffic {
         add(received, packet.getClass().getSimpleName());
     }
 
-    /** @param why {@code malformed}, {@code limited in}, {@code limited out}, {@code held back}, {@code cut} */
-    void refuse(String why) {
-        add(refused, why);
+    void refuse(DropReason why) {
+        add(refused, why.text());
     }
 
     private static void add(Map<String, LongAdder> to, String kind) {

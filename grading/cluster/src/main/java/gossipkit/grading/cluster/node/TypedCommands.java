@@ -47,7 +47,7 @@ public final class TypedCommands {
                 }
             }
         } catch (IOException e) {
-            screen.accept("nothing more can be typed: " + e.getMessage());
+            screen.accept("the node keeps running, but cannot read typed commands: " + e);
         }
     }
 

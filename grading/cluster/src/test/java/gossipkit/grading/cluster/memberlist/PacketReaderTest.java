@@ -21,9 +21,9 @@ class PacketReaderTest {
     @Example
     void understandsWhatRealMembersSend() throws IOException {
         for (Recorded recorded : Recorded.all()) {
-            PacketReader reader = new PacketReader(recorded.encryption());
+            PacketReader reader = new PacketReader(recorded.envelope());
             String read = recorded.stream()
-                    ? reader.stream(new ByteArrayInputStream(recorded.bytes()))
+                    ? reader.request(new ByteArrayInputStream(recorded.bytes()))
                             .orElseThrow()
                             .toString()
                     : reader.datagram(recorded.bytes()).toString();
@@ -33,10 +33,11 @@ class PacketReaderTest {
 
     @Example
     void aClusterWithAKeyHearsNobodyWithoutIt() {
-        PacketReader withKey = new PacketReader(Optional.of(Recorded.key()));
-        PacketReader withAnother = new PacketReader(Optional.of(Encryption.of("MTIzNDU2Nzg5MDEyMzQ1Ng==")));
+        PacketReader withKey = new PacketReader(new Envelope("", Optional.of(Recorded.key())));
+        PacketReader withAnother =
+                new PacketReader(new Envelope("", Optional.of(Encryption.of("MTIzNDU2Nzg5MDEyMzQ1Ng=="))));
         for (Recorded recorded : Recorded.all()) {
-            PacketReader reader = recorded.encryption().isPresent() ? withAnother : withKey;
+            PacketReader reader = recorded.envelope().encryption().isPresent() ? withAnother : withKey;
             assertThatThrownBy(() -> read(reader, recorded.stream(), recorded.bytes()))
                     .as("%s", recorded)
                     .isInstanceOf(Malformed.class);
@@ -61,7 +62,7 @@ class PacketReaderTest {
 
     private static void isReadOrRefused(boolean stream, byte... bytes) {
         try {
-            read(new PacketReader(Optional.empty()), stream, bytes);
+            read(new PacketReader(Envelope.PLAIN), stream, bytes);
         } catch (IOException refused) {
             assertThat(refused).isInstanceOfAny(Malformed.class, java.io.EOFException.class);
         } catch (RuntimeException | Error broken) {
@@ -71,7 +72,7 @@ class PacketReaderTest {
 
     private static void read(PacketReader reader, boolean stream, byte... bytes) throws IOException {
         if (stream) {
-            reader.stream(new ByteArrayInputStream(bytes));
+            reader.request(new ByteArrayInputStream(bytes));
         } else {
             reader.datagram(bytes);
         }
@@ -85,7 +86,7 @@ class PacketReaderTest {
     @Example
     void aSmallMessageCannotGrowWithoutBound() {
         // A string that is said to have two billion bytes; and one wrapped into itself again and again.
-        assertThatThrownBy(() -> new PacketReader(Optional.empty())
+        assertThatThrownBy(() -> new PacketReader(Envelope.PLAIN)
                         .datagram(
                                 (byte) 2, (byte) 0x81, (byte) 0xdb, (byte) 0x7f, (byte) 0xff, (byte) 0xff, (byte) 0xff))
                 .isInstanceOf(Malformed.class);
@@ -100,7 +101,7 @@ class PacketReaderTest {
             nested = outer;
         }
         byte[] wrapped = nested;
-        assertThatThrownBy(() -> new PacketReader(Optional.empty()).datagram(wrapped))
+        assertThatThrownBy(() -> new PacketReader(Envelope.PLAIN).datagram(wrapped))
                 .isInstanceOf(Malformed.class)
                 .hasMessage("wrapped too often");
     }

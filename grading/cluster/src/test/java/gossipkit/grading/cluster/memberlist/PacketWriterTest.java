@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class PacketWriterTest {
 
@@ -36,36 +36,43 @@ class PacketWriterTest {
             new Packet.Dead("web-1", 1, "web-1"),
             new Packet.User(Bytes.of((byte) 1, (byte) 2)));
 
-    private static Optional<Encryption> encryption(boolean encrypted) {
-        return encrypted ? Optional.of(Recorded.key()) : Optional.empty();
+    static List<Envelope> envelopes() {
+        Optional<Encryption> key = Optional.of(Recorded.key());
+        return List.of(
+                Envelope.PLAIN,
+                new Envelope("", key),
+                new Envelope("zürich", Optional.empty()),
+                new Envelope("x".repeat(Envelope.LABEL_BYTES_MAX), key));
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void whatIsWrittenIsRead(boolean encrypted) throws IOException {
-        PacketWriter writer = new PacketWriter(encryption(encrypted));
-        PacketReader reader = new PacketReader(encryption(encrypted));
+    @MethodSource("envelopes")
+    void whatIsWrittenIsRead(Envelope envelope) throws IOException {
+        PacketWriter writer = new PacketWriter(envelope);
+        PacketReader reader = new PacketReader(envelope);
         assertThat(writer.datagrams(ALL))
                 .singleElement()
                 .satisfies(datagram -> assertThat(reader.datagram(datagram)).isEqualTo(ALL));
         Exchange exchange =
                 new Exchange(List.of(new Entry(ALIVE, State.LEFT)), true, Bytes.utf8("something of the application"));
-        assertThat(reader.stream(new ByteArrayInputStream(writer.stream(exchange))))
+        assertThat(reader.request(new ByteArrayInputStream(writer.request(exchange))))
+                .contains(exchange);
+        assertThat(reader.reply(new ByteArrayInputStream(writer.reply(exchange))))
                 .contains(exchange);
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void manyMessagesTakeAsFewDatagramsAsFit(boolean encrypted) throws IOException {
+    @MethodSource("envelopes")
+    void manyMessagesTakeAsFewDatagramsAsFit(Envelope envelope) throws IOException {
         List<Packet> many = new ArrayList<>();
         for (long seq = 0; seq < 1_000; seq++) {
             many.add(new Packet.Suspect("web-" + seq, seq, "b"));
         }
-        List<byte[]> datagrams = new PacketWriter(encryption(encrypted)).datagrams(many);
+        List<byte[]> datagrams = new PacketWriter(envelope).datagrams(many);
         List<Packet> read = new ArrayList<>();
         for (byte[] datagram : datagrams) {
             assertThat(datagram).hasSizeLessThanOrEqualTo(1_400);
-            read.addAll(new PacketReader(encryption(encrypted)).datagram(datagram));
+            read.addAll(new PacketReader(envelope).datagram(datagram));
         }
         assertThat(read).isEqualTo(many);
         int bytes = datagrams.stream().mapToInt(datagram -> datagram.length).sum();

@@ -35,8 +35,8 @@ record Recorded(String agent, boolean stream, byte[] bytes, String says) {
     }
 
     /** That of the cluster that it comes from. */
-    Optional<Encryption> encryption() {
-        return agent.equals("encrypted") ? Optional.of(key()) : Optional.empty();
+    Envelope envelope() {
+        return new Envelope("", agent.equals("encrypted") ? Optional.of(key()) : Optional.empty());
     }
 
     static Encryption key() {

@@ -3,12 +3,12 @@ package gossipkit.grading.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cluster.memberlist.Encryption;
+import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.grading.cluster.memberlist.Packet;
 import gossipkit.grading.cluster.memberlist.PacketReader;
 import gossipkit.grading.cluster.memberlist.PacketWriter;
 import gossipkit.net.Address;
 import gossipkit.sim.ProtocolFactory;
-import gossipkit.swim.GossipAction;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.MemberId;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -74,15 +73,26 @@ class NodeTest {
     }
 
     @Test
-    void aClusterWithAKeyIsClosedToOthers() throws Exception {
-        Optional<Encryption> key = Optional.of(Encryption.of("MTIzNDU2Nzg5MDEyMzQ1Ng=="));
-        ProtocolFactory reference = TestNode.REFERENCE;
-        try (TestNode a = new TestNode("a", reference, key);
-                TestNode stranger = new TestNode("stranger", a.address());
-                TestNode b = new TestNode("b", reference, key, a.address())) {
+    void membersWithALabelAndAKeyJoinAndGossip() throws Exception {
+        Envelope envelope = new Envelope("blue", Optional.of(Encryption.of("MTIzNDU2Nzg5MDEyMzQ1Ng==")));
+        try (TestNode a = new TestNode("a", TestNode.REFERENCE, envelope);
+                TestNode b = new TestNode("b", TestNode.REFERENCE, envelope, a.address())) {
             a.awaitReport("b: ALIVE, new");
-            stranger.awaitReport("no view from " + a.address());
-            assertThat(a.node().view().member(new MemberId("stranger"))).isEmpty();
+            b.awaitReport("a: ALIVE, new");
+            b.node().leave();
+            a.awaitReport("b: ALIVE -> LEFT");
+        }
+    }
+
+    @Test
+    void aClassThatReturnsNullForItsMembersIsToldSo() throws Exception {
+        ProtocolFactory returningNull =
+                (id, address, config, random, clock) -> (MembershipProtocol) Proxy.newProxyInstance(
+                        MembershipProtocol.class.getClassLoader(),
+                        new Class<?>[] {MembershipProtocol.class},
+                        (proxy, method, arguments) -> null);
+        try (TestNode a = new TestNode("a", returningNull, Envelope.PLAIN)) {
+            assertThat(a.awaitReport("failed: ")).contains("allMembers()", "returned null");
         }
     }
 
@@ -91,7 +101,7 @@ class NodeTest {
         try (TestNode a = new TestNode("a");
                 DatagramSocket somebody = new DatagramSocket()) {
             byte[] nonsense = {99, 1, 2, 3};
-            byte[] ping = new PacketWriter(Optional.empty())
+            byte[] ping = new PacketWriter(Envelope.PLAIN)
                     .datagrams(List.of(new Packet.Ping(7, "a", Optional.empty())))
                     .get(0);
             somebody.send(new DatagramPacket(
@@ -108,7 +118,7 @@ class NodeTest {
                     a.address().port()));
             DatagramPacket answer = new DatagramPacket(new byte[1_400], 1_400);
             somebody.receive(answer);
-            assertThat(new PacketReader(Optional.empty()).datagram(Arrays.copyOf(answer.getData(), answer.getLength())))
+            assertThat(new PacketReader(Envelope.PLAIN).datagram(Arrays.copyOf(answer.getData(), answer.getLength())))
                     .contains(new Packet.Ack(7));
             assertThat(a.node().counts().refused()).containsEntry("malformed", 1L);
         }
@@ -118,7 +128,7 @@ class NodeTest {
     void whoeverSendsTooMuchIsNotRead() throws Exception {
         try (TestNode a = new TestNode("a");
                 DatagramSocket flooder = new DatagramSocket()) {
-            byte[] ping = new PacketWriter(Optional.empty())
+            byte[] ping = new PacketWriter(Envelope.PLAIN)
                     .datagrams(List.of(new Packet.Ping(7, "a", Optional.empty())))
                     .get(0);
             DatagramPacket datagram = new DatagramPacket(
@@ -133,21 +143,13 @@ class NodeTest {
         }
     }
 
-    /** A protocol that does one thing at each tick. */
-    private static ProtocolFactory ticking(Supplier<List<GossipAction>> tick) {
-        return (id, address, config, random, clock) -> (MembershipProtocol) Proxy.newProxyInstance(
-                MembershipProtocol.class.getClassLoader(),
-                new Class<?>[] {MembershipProtocol.class},
-                (proxy, method, arguments) -> method.getName().equals("tick") ? tick.get() : List.of());
-    }
-
     @Test
     void aFloodIsHeldBack() throws Exception {
         try (DatagramSocket victim = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             Address there = new Address("127.0.0.1", victim.getLocalPort());
             Send ping = new Send(there, new Ping(1, A, List.of()));
             try (TestNode flooder =
-                    new TestNode("a", ticking(() -> Collections.nCopies(5_000, ping)), Optional.empty())) {
+                    new TestNode("a", TestNode.ticking(() -> Collections.nCopies(5_000, ping)), Envelope.PLAIN)) {
                 DatagramPacket datagram = new DatagramPacket(new byte[1_400], 1_400);
                 victim.receive(datagram);
                 while (!flooder.node().counts().refused().containsKey("limited out")) {
@@ -160,10 +162,10 @@ class NodeTest {
 
     @Test
     void aClassThatThrowsIsReportedAndNotCalledAgain() throws Exception {
-        ProtocolFactory throwing = ticking(() -> {
+        ProtocolFactory throwing = TestNode.ticking(() -> {
             throw new IllegalStateException("out of cake");
         });
-        try (TestNode a = new TestNode("a", throwing, Optional.empty())) {
+        try (TestNode a = new TestNode("a", throwing, Envelope.PLAIN)) {
             a.awaitReport("failed: ");
             assertThat(a.node().failure().orElseThrow().found()).contains("tick()", "out of cake");
         }

@@ -2,7 +2,7 @@ package gossipkit.grading.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.cluster.memberlist.Encryption;
+import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.grading.cluster.simulation.SwimMembers;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -10,15 +10,18 @@ import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.net.Address;
 import gossipkit.sim.ProtocolFactory;
+import gossipkit.swim.GossipAction;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.MemberId;
+import gossipkit.swim.MembershipProtocol;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** A node on this machine, whose reports can be waited for. */
 public final class TestNode implements Node.Listener, AutoCloseable {
@@ -33,17 +36,16 @@ public final class TestNode implements Node.Listener, AutoCloseable {
 
     /** One with the reference; it joins by those addresses. */
     public TestNode(String name, Address... seeds) throws IOException {
-        this(name, REFERENCE, Optional.empty(), seeds);
+        this(name, REFERENCE, Envelope.PLAIN, seeds);
     }
 
-    TestNode(String name, ProtocolFactory protocol, Optional<Encryption> encryption, Address... seeds)
-            throws IOException {
+    TestNode(String name, ProtocolFactory protocol, Envelope envelope, Address... seeds) throws IOException {
         NodeSettings settings = new NodeSettings(
                 new MemberId(name),
                 LocalCluster.freeAddress(),
                 List.of(seeds),
                 Map.of("role", name),
-                encryption,
+                envelope,
                 GossipConfig.defaults());
         node = new Node(settings, this);
         node.start(protocol);
@@ -58,6 +60,14 @@ public final class TestNode implements Node.Listener, AutoCloseable {
         }
     }
 
+    /** A protocol that does one thing at each tick. */
+    static ProtocolFactory ticking(Supplier<List<GossipAction>> tick) {
+        return (id, address, config, random, clock) -> (MembershipProtocol) Proxy.newProxyInstance(
+                MembershipProtocol.class.getClassLoader(),
+                new Class<?>[] {MembershipProtocol.class},
+                (proxy, method, arguments) -> method.getName().equals("tick") ? tick.get() : List.of());
+    }
+
     public Node node() {
         return node;
     }
@@ -66,8 +76,8 @@ public final class TestNode implements Node.Listener, AutoCloseable {
         return node.settings().address();
     }
 
-    /** Waits until it reports something that begins like that. */
-    public void awaitReport(String beginning) throws InterruptedException {
+    /** Waits until it reports something that begins like that, and returns the report. */
+    public String awaitReport(String beginning) throws InterruptedException {
         StringBuilder others = new StringBuilder();
         while (true) {
             String report = reports.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
@@ -75,7 +85,7 @@ public final class TestNode implements Node.Listener, AutoCloseable {
                     .as("waiting for '%s' after %s", beginning, others)
                     .isNotNull();
             if (report.startsWith(beginning)) {
-                return;
+                return report;
             }
             others.append('\n').append(report);
         }

@@ -1,0 +1,165 @@
+package gossipkit.grading.cluster.memberlist;
+
+import java.io.ByteArrayInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * The two outer layers of a message, on which all members of a cluster must agree: the label and the encryption.
+ *
+ * <p>The label precedes each datagram and each request on a stream, but not the reply. Encryption authenticates the
+ * label in all three.
+ *
+ * @param label keeps clusters apart; empty if the cluster has none
+ * @param encryption empty if the cluster has no key
+ */
+public record Envelope(String label, Optional<Encryption> encryption) {
+
+    /** No label and no key. */
+    public static final Envelope PLAIN = new Envelope("", Optional.empty());
+
+    /** The length of a label is sent in one byte. */
+    public static final int LABEL_BYTES_MAX = 255;
+
+    /** @throws IllegalArgumentException if the label is too long */
+    public Envelope {
+        int bytes = label.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > LABEL_BYTES_MAX) {
+            throw new IllegalArgumentException(
+                    "the label has " + bytes + " bytes in UTF-8, but memberlist allows at most " + LABEL_BYTES_MAX);
+        }
+    }
+
+    /** The label in a sentence: {@code the label "x"}, or {@code no label}. */
+    public String describeLabel() {
+        return describe(label);
+    }
+
+    private static String describe(String label) {
+        return label.isEmpty() ? "no label" : "the label \"" + label + "\"";
+    }
+
+    int datagramOverhead() {
+        return labelHeader().length + (encryption.isPresent() ? Encryption.OVERHEAD : 0);
+    }
+
+    byte[] wrapDatagram(byte... message) {
+        return concat(
+                labelHeader(),
+                encryption.map(key -> key.encrypt(message, labelBytes())).orElse(message));
+    }
+
+    byte[] wrapRequest(byte... message) {
+        return concat(labelHeader(), wrapReply(message));
+    }
+
+    byte[] wrapReply(byte... message) {
+        if (encryption.isEmpty()) {
+            return message;
+        }
+        byte[] header = encryptionHeader(message.length + Encryption.OVERHEAD);
+        return concat(header, encryption.get().encrypt(message, concat(header, labelBytes())));
+    }
+
+    byte[] openDatagram(byte... datagram) throws IOException {
+        byte[] message = afterLabel(new ByteArrayInputStream(datagram)).readAllBytes();
+        return encryption.isPresent() ? decrypt(message, labelBytes()) : message;
+    }
+
+    InputStream openRequest(InputStream from) throws IOException {
+        return openReply(afterLabel(from));
+    }
+
+    /** @param from must be limited in length: the sender says how much to read */
+    InputStream openReply(InputStream from) throws IOException {
+        PushbackInputStream stream = new PushbackInputStream(from);
+        int type = readByte(stream);
+        if (type > Type.REFUSAL) {
+            throw new Malformed("unknown message type " + type);
+        }
+        if ((type == Type.ENCRYPTED) != encryption.isPresent()) {
+            throw Mismatch.ofKey(
+                    encryption.isPresent()
+                            ? "it does not encrypt its messages. Start this node without --encrypt."
+                            : "it encrypts its messages. Give the cluster's key with --encrypt.");
+        }
+        if (encryption.isEmpty()) {
+            stream.unread(type);
+            return stream;
+        }
+        int length = ByteBuffer.wrap(read(stream, Integer.BYTES)).getInt();
+        if (length < 0) {
+            throw new Malformed("too long: " + Integer.toUnsignedString(length));
+        }
+        return new ByteArrayInputStream(decrypt(read(stream, length), concat(encryptionHeader(length), labelBytes())));
+    }
+
+    private InputStream afterLabel(InputStream from) throws IOException {
+        PushbackInputStream stream = new PushbackInputStream(from);
+        int type = readByte(stream);
+        byte[] theirs = {};
+        if (type == Type.LABEL) {
+            theirs = read(stream, readByte(stream));
+        } else {
+            stream.unread(type);
+        }
+        if (!Arrays.equals(theirs, labelBytes())) {
+            throw Mismatch.ofLabel("it has " + describe(new String(theirs, StandardCharsets.UTF_8))
+                    + ", but this node has " + describeLabel() + ". If both belong to one cluster, check --label.");
+        }
+        return stream;
+    }
+
+    private byte[] decrypt(byte[] message, byte... authenticated) throws Mismatch {
+        try {
+            return encryption.orElseThrow().decrypt(message, authenticated);
+        } catch (Malformed e) {
+            // A member that is too old for labels encrypts its error reply without ours, which looks like another key.
+            throw Mismatch.ofKey(
+                    label.isEmpty()
+                            ? "it does not use this node's key. Check --encrypt."
+                            : "it does not use this node's key, or is too old for labels. Check --encrypt and --label.");
+        }
+    }
+
+    private byte[] labelBytes() {
+        return label.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private byte[] labelHeader() {
+        byte[] bytes = labelBytes();
+        return label.isEmpty() ? bytes : concat(new byte[] {(byte) Type.LABEL, (byte) bytes.length}, bytes);
+    }
+
+    private static byte[] encryptionHeader(int length) {
+        return ByteBuffer.allocate(1 + Integer.BYTES)
+                .put(Type.ENCRYPTED)
+                .putInt(length)
+                .array();
+    }
+
+    private static int readByte(InputStream from) throws IOException {
+        return Byte.toUnsignedInt(read(from, 1)[0]);
+    }
+
+    private static byte[] read(InputStream from, int length) throws IOException {
+        byte[] bytes = from.readNBytes(length);
+        if (bytes.length < length) {
+            throw new EOFException("cut short");
+        }
+        return bytes;
+    }
+
+    private static byte[] concat(byte[] first, byte... second) {
+        return ByteBuffer.allocate(first.length + second.length)
+                .put(first)
+                .put(second)
+                .array();
+    }
+}

@@ -1,0 +1,82 @@
+package gossipkit.grading.cluster.node;
+
+import gossipkit.grading.cluster.memberlist.Envelope;
+import gossipkit.grading.cluster.memberlist.IpAddress;
+import gossipkit.grading.cluster.memberlist.Malformed;
+import gossipkit.grading.cluster.memberlist.Mismatch;
+import gossipkit.grading.cluster.memberlist.Packet;
+import gossipkit.grading.cluster.memberlist.Packet.Exchange;
+import gossipkit.grading.cluster.memberlist.PacketReader;
+import gossipkit.grading.cluster.memberlist.PacketWriter;
+import gossipkit.net.Address;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Exchanges views with another member over TCP, and explains to the user why that fails. */
+final class ExchangeClient {
+
+    private static final String CHECK_PORT = "Check that this is its gossip port, not its HTTP or RPC port.";
+
+    private final Envelope envelope;
+    private final Traffic traffic;
+    private final Duration timeout;
+
+    ExchangeClient(Envelope envelope, Traffic traffic, Duration timeout) {
+        this.envelope = envelope;
+        this.traffic = traffic;
+        this.timeout = timeout;
+    }
+
+    /** @throws IOException with a message that names the likely cause; "it" is the other member */
+    Exchange exchange(Address to, Exchange mine) throws IOException {
+        try (Socket stream = new Socket()) {
+            connect(stream, to);
+            Packet reply = ask(stream, mine).orElse(null);
+            if (reply instanceof Exchange theirs) {
+                traffic.receive(theirs);
+                return theirs;
+            }
+            throw new IOException(
+                    reply instanceof Packet.Refusal refusal
+                            ? "it refuses: " + refusal.reason()
+                            : "its answer is not a list of members. " + CHECK_PORT);
+        }
+    }
+
+    private void connect(Socket stream, Address to) throws IOException {
+        try {
+            stream.setSoTimeout((int) timeout.toMillis());
+            stream.connect(IpAddress.socket(to), (int) timeout.toMillis());
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IOException(
+                    "cannot connect. Check the address, that the member is running, and that no firewall blocks it.",
+                    e);
+        }
+    }
+
+    private Optional<Packet> ask(Socket stream, Exchange mine) throws IOException {
+        try {
+            stream.getOutputStream().write(new PacketWriter(envelope).request(mine));
+            traffic.send(mine);
+            return new PacketReader(envelope).reply(stream.getInputStream());
+        } catch (Mismatch e) {
+            throw e;
+        } catch (Malformed e) {
+            throw new IOException("its answer is not a memberlist message (" + e.getMessage() + "). " + CHECK_PORT, e);
+        } catch (SocketTimeoutException e) {
+            throw new IOException("it did not answer within " + timeout.toSeconds() + " s. " + CHECK_PORT, e);
+        } catch (IOException e) {
+            // memberlist reports a wrong key, but hangs up on a wrong label. That arrives as an end or as a reset.
+            throw new IOException("it closed the connection without an answer. " + labelAdvice(), e);
+        }
+    }
+
+    private String labelAdvice() {
+        return envelope.label().isEmpty()
+                ? "Its cluster probably has a label: give it with --label."
+                : "Its cluster probably does not have " + envelope.describeLabel() + ": correct or remove --label.";
+    }
+}

@@ -1,0 +1,31 @@
+package gossipkit.grading.cluster.node;
+
+import gossipkit.net.Address;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Limits the datagrams that are read: from each peer, and in total. Not thread-safe. */
+final class InboundLimit {
+
+    /** What a cluster of a thousand members sends each of them. */
+    private static final int PER_SECOND = 1_000;
+
+    private static final int PER_SECOND_OF_PEER = 100;
+    private static final int PEERS_MAX = 1_000;
+
+    private final RateLimit total = new RateLimit(PER_SECOND, 2.0 * PER_SECOND, System.nanoTime());
+    private final Map<Address, RateLimit> byPeer = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Address, RateLimit> eldest) {
+            return size() > PEERS_MAX;
+        }
+    };
+
+    boolean allows(Address peer, long nowNanos) {
+        RateLimit own = byPeer.computeIfAbsent(
+                peer, fresh -> new RateLimit(PER_SECOND_OF_PEER, 2.0 * PER_SECOND_OF_PEER, nowNanos));
+        return own.allows(nowNanos) && total.allows(nowNanos);
+    }
+}

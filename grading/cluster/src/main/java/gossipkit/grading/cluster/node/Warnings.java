@@ -1,0 +1,57 @@
+package gossipkit.grading.cluster.node;
+
+import gossipkit.grading.cluster.memberlist.Mismatch;
+import gossipkit.net.Address;
+import gossipkit.swim.MemberId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+
+/** Tells the user about problems with other members, without repeating itself. Runs on the {@link Loop}. */
+final class Warnings {
+
+    /** The sender chooses the label in a warning, so it could otherwise fill the screen. */
+    private static final int MISMATCHES_MAX = 10;
+
+    private final Consumer<String> user;
+    private final Map<Address, String> exchangeFailures = new HashMap<>();
+    private final Set<String> mismatches = new HashSet<>();
+    private boolean warnedOfNamesake;
+
+    Warnings(Consumer<String> user) {
+        this.user = user;
+    }
+
+    /** Warns again only if the cause has changed, or an exchange has worked in between. */
+    void exchangeFailed(Address with, Throwable thrown) {
+        Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+        String why = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+        if (!why.equals(exchangeFailures.put(with, why))) {
+            user.accept("no view from " + with + ": " + why);
+        }
+    }
+
+    void exchangeWorked(Address with) {
+        exchangeFailures.remove(with);
+    }
+
+    void mismatch(String host, Mismatch why) {
+        String warning = "ignoring a sender on " + host + ": " + why.getMessage();
+        if (mismatches.size() < MISMATCHES_MAX && mismatches.add(warning)) {
+            user.accept(warning);
+        }
+    }
+
+    void namesake(MemberId name, Address other) {
+        if (!warnedOfNamesake) {
+            warnedOfNamesake = true;
+            user.accept("the cluster knows another " + name + ", at " + other
+                    + ", and will not believe this one. Was that you, before a crash? Take that address again, or"
+                    + " choose another name.");
+        }
+    }
+}
