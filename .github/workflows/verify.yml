@@ -22,4 +22,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - run: sudo .ci/install-agents
       - run: .ci/run
+        env:
+          GOSSIPKIT_AGENTS: required
