@@ -32,7 +32,13 @@ public final class ClassArchives {
      */
     public static List<String> flags() {
         return folder().filter(folder -> Files.exists(folder.resolve(OF_KIT)))
-                .map(folder -> List.of("-D" + FOLDER + "=" + folder, archiveOfKit(folder), "-Xlog:disable"))
+                .map(folder -> List.of(
+                        "-D" + FOLDER + "=" + folder,
+                        archiveOfKit(folder),
+                        "-Xlog:disable",
+                        // At another address, each process would patch the archive, and so need a copy of its own.
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:ArchiveRelocationMode=0"))
                 .orElse(List.of());
     }
 

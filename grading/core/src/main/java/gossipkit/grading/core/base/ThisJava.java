@@ -6,6 +6,19 @@ import java.util.List;
 
 /** Starts the Java that runs now once more. */
 public final class ThisJava {
+    /**
+     * Such a process is over before the second compiler would pay. With a varying number of compiler threads, the JVM
+     * asks the system for its free memory after each method that it has compiled.
+     */
+    private static final List<String> QUICK_START =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:-UseDynamicNumberOfCompilerThreads", "-XX:CICompilerCount=2");
+
+    /**
+     * Java would size its first heap by the machine, and fill it with garbage before it collects any. This is no limit:
+     * the heap grows with what is alive.
+     */
+    private static final List<String> SMALL_HEAP = List.of("-XX:+UseSerialGC", "-Xms64m", "-Xmn16m");
+
     private ThisJava() {}
 
     /** Where it is installed. */
@@ -13,9 +26,12 @@ public final class ThisJava {
         return Path.of(System.getProperty("java.home"));
     }
 
-    /** The beginning of a command line, to be added to. Such a process is over before the second compiler would pay. */
+    /** The beginning of a command line, to be added to. {@code grading/kit} has the same flags. */
     public static List<String> command() {
-        return new ArrayList<>(
-                List.of(home().resolve("bin/java").toString(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        List<String> command =
+                new ArrayList<>(List.of(home().resolve("bin/java").toString()));
+        command.addAll(QUICK_START);
+        command.addAll(SMALL_HEAP);
+        return command;
     }
 }
