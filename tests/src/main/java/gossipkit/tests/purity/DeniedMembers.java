@@ -2,8 +2,11 @@ package gossipkit.tests.purity;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -151,6 +154,9 @@ final class DeniedMembers {
 
     private final List<Rule> rules;
 
+    /** A class has hundreds of calls, to a few types of the libraries. */
+    private final Map<String, List<Rule>> rulesByOwner = new ConcurrentHashMap<>();
+
     private DeniedMembers(List<Rule> more) {
         this.rules = Stream.concat(RULES.stream(), more.stream()).toList();
     }
@@ -171,10 +177,17 @@ final class DeniedMembers {
      * @param descriptor its parameters and result, as in a class file
      */
     Optional<Category> method(Collection<String> owners, String name, String descriptor) {
+        return owners.stream()
+                .flatMap(owner -> rulesByOwner.computeIfAbsent(owner, this::rulesFor).stream())
+                .filter(rule -> rule.matches(name, descriptor))
+                .min(Comparator.comparing(rules::indexOf))
+                .map(Rule::category);
+    }
+
+    private List<Rule> rulesFor(String owner) {
         return rules.stream()
-                .filter(rule -> rule.matches(owners, name, descriptor))
-                .map(Rule::category)
-                .findFirst();
+                .filter(rule -> rule.owner().matcher(owner).matches())
+                .toList();
     }
 
     /** Why a field is forbidden, if it is. */
@@ -192,9 +205,8 @@ final class DeniedMembers {
 
     private record Rule(Pattern owner, Pattern name, Predicate<List<String>> parameters, Category category) {
 
-        boolean matches(Collection<String> owners, String memberName, String descriptor) {
+        boolean matches(String memberName, String descriptor) {
             return name.matcher(memberName).matches()
-                    && owners.stream().anyMatch(type -> owner.matcher(type).matches())
                     && parameters.test(Arrays.stream(Type.getArgumentTypes(descriptor))
                             .map(Type::getClassName)
                             .toList());
