@@ -3,6 +3,7 @@ package gossipkit.grading.core.sandbox;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +37,7 @@ final class ProcessorTime {
     /** Of a process and all that it has started. */
     static ProcessorTime of(ProcessHandle process) {
         ProcessorTime all = new ProcessorTime();
-        try (Stream<ProcessHandle> others = process.descendants()) {
-            Stream.concat(Stream.of(process), others).forEach(all::add);
-        }
+        all.addWithDescendants(process);
         return all;
     }
 
@@ -46,6 +45,26 @@ final class ProcessorTime {
         ProcessorTime own = new ProcessorTime();
         own.add(ProcessHandle.current());
         return own;
+    }
+
+    private void addWithDescendants(ProcessHandle process) {
+        add(process);
+        childrenOf(process).forEach(this::addWithDescendants);
+    }
+
+    /** Java reads about all processes of the machine to find them. Most kernels list them with each thread. */
+    private static List<ProcessHandle> childrenOf(ProcessHandle process) {
+        List<ProcessHandle> children = new ArrayList<>();
+        try {
+            for (Path thread : threadsOf(process)) {
+                Stream.of(Files.readString(thread.resolve("children")).split("\\s+"))
+                        .filter(pid -> !pid.isEmpty())
+                        .forEach(pid -> ProcessHandle.of(Long.parseLong(pid)).ifPresent(children::add));
+            }
+            return children;
+        } catch (IOException endedOrNotTold) {
+            return process.children().toList();
+        }
     }
 
     private void add(ProcessHandle process) {
