@@ -69,25 +69,16 @@ final class WatchCommand implements Callable<Integer> {
                 || argument.toLowerCase(Locale.ROOT).endsWith(".zip")) {
             throw new UsageError("cannot watch " + argument + ": name exercise, or the path of a folder or .java file");
         }
-        look();
+        requireFolder(subject);
         return isolation.with(equipment, subject, (loader, where) -> watch(subject, loader, where));
     }
 
-    /** The sources, or why there are none. */
-    private Object look() {
+    /** A kit without the subject's folder is wrong usage. What is wrong inside it shows on the screen. */
+    private static void requireFolder(Subject subject) {
         try {
-            return equipment.subjects().find(argument);
-        } catch (Ungradable why) {
-            return why.reason();
-        }
-    }
-
-    /** The same while it is watched: the path itself may be gone for a while. */
-    private Object lookAgain() {
-        try {
-            return look();
-        } catch (UsageError gone) {
-            return gone.getMessage();
+            subject.sources();
+        } catch (Ungradable shownLater) {
+            return;
         }
     }
 
@@ -95,7 +86,7 @@ final class WatchCommand implements Callable<Integer> {
         try (WatchedSubject watched =
                 new WatchedSubject(argument, equipment.subjects(), loader, where, equipment.isolated())) {
             Watch watch = new Watch(watched, equipment.grader(subject.lab()), seed.value());
-            watch.follow(new SourceWatch(this::lookAgain));
+            watch.follow(new SourceWatch(watched::look));
             return run(watch, new Remembering(display(watch), LastGrades.of(equipment.kit()), subject));
         }
     }

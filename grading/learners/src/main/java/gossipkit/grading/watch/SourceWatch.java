@@ -20,15 +20,15 @@ public final class SourceWatch {
     private final Pause pause;
     private Object known;
 
-    /** What is done between two looks. */
+    /** Waits between two looks. */
     @FunctionalInterface
     interface Pause {
-        void pause(Duration lookTook) throws InterruptedException;
+        void pause(Duration length) throws InterruptedException;
     }
 
     /** @param look reads the sources; its results are equal if the sources are */
     public SourceWatch(Supplier<?> look) {
-        this(look, SourceWatch::sleep);
+        this(look, length -> Thread.sleep(length.toMillis()));
     }
 
     SourceWatch(Supplier<?> look, Pause pause) {
@@ -51,11 +51,10 @@ public final class SourceWatch {
                 return;
             }
             before = now;
-            pause.pause(Duration.ofNanos(System.nanoTime() - start));
+            long took = Duration.ofNanos(System.nanoTime() - start).toMillis();
+            // Once a change is seen, somebody is waiting for its grade.
+            long millis = now.equals(known) ? Math.max(PAUSE.toMillis(), COST_FACTOR * took) : PAUSE.toMillis() - took;
+            pause.pause(Duration.ofMillis(Math.max(0, millis)));
         }
-    }
-
-    private static void sleep(Duration lookTook) throws InterruptedException {
-        Thread.sleep(Math.max(PAUSE.toMillis(), COST_FACTOR * lookTook.toMillis()));
     }
 }

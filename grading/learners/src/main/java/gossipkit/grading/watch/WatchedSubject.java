@@ -1,9 +1,11 @@
 package gossipkit.grading.watch;
 
 import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.EditedSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.Subjects;
@@ -19,7 +21,7 @@ public final class WatchedSubject implements AutoCloseable {
 
     private final String argument;
     private final Isolation isolation;
-    private final Subjects subjects;
+    private final EditedSubject edited;
     private final SubjectLoader loader;
     private final Supplier<IsolatedSubjects> killable;
     private boolean hasHung;
@@ -39,7 +41,7 @@ public final class WatchedSubject implements AutoCloseable {
             Isolation isolation,
             Supplier<IsolatedSubjects> killable) {
         this.argument = argument;
-        this.subjects = subjects;
+        this.edited = new EditedSubject(subjects, argument);
         this.loader = loader;
         this.isolation = isolation;
         this.killable = killable;
@@ -49,12 +51,23 @@ public final class WatchedSubject implements AutoCloseable {
         return argument;
     }
 
-    /** As the sources are now. */
+    /** For a {@link SourceWatch}: the sources, or why there are none. The path itself may be gone for a while. */
+    public Object look() {
+        try {
+            return edited.sources();
+        } catch (Ungradable why) {
+            return why.reason();
+        } catch (UsageError gone) {
+            return gone.getMessage();
+        }
+    }
+
+    /** As the sources are now, without the bonus, which is not watched. */
     LoadedSubject load() throws Ungradable {
         if (hasHung && isolated == null) {
             isolated = killable.get();
         }
-        return (hasHung ? isolated : loader).load(subjects.find(argument));
+        return (hasHung ? isolated : loader).load(edited.sources().base());
     }
 
     Isolation isolation() {
