@@ -39,10 +39,11 @@ class CountingBenchmark {
                     throw new IllegalStateException(e);
                 }
             });
-            new Comparison("CPU seconds of a warm grade of the reference")
+            new Comparison<Double>()
                     .with("classes as javac made them", () -> cpuSeconds(plain))
                     .with("classes that count their steps", () -> cpuSeconds(counting))
-                    .print(11);
+                    .measure(11)
+                    .print("CPU seconds of a warm grade of the reference", Double::doubleValue);
         }
     }
 

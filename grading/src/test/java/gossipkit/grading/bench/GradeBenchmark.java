@@ -1,22 +1,84 @@
 package gossipkit.grading.bench;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subjects;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What one grade costs, beside a copy of the same subject that Maven tests with the same checks. */
+/** What one grade in the sandbox costs: that of a copy of the reference of swim, with its bonus. */
 class GradeBenchmark {
 
+    private static final int BUSY_LOOPS = 4;
+
+    @TempDir
+    private Path folder;
+
     @Test
-    void measure(@TempDir Path folder) throws Exception {
-        MeasuredCommand.kit("--version"); // builds the kit
-        new Comparison("CPU seconds of a grade of the reference")
-                .with(
-                        "a copy with mvn -o -q test",
-                        () -> SubjectCopy.mavenTest("solution", folder).cpuSeconds())
-                .with(
-                        "grading/kit grade solution",
-                        () -> MeasuredCommand.kit("grade", "solution").cpuSeconds())
-                .print(3);
+    void idle() throws Exception {
+        grades().measure(Sizes.ROUNDS)
+                .print("Seconds of grade PATH", MeasuredCommand::wallSeconds)
+                .print("Peak megabytes of grade PATH, all processes", MeasuredCommand::peakMegabytes);
+    }
+
+    @Test
+    void busy() throws Exception {
+        Comparison<MeasuredCommand> grades = grades();
+        ExecutorService loops = Executors.newFixedThreadPool(BUSY_LOOPS);
+        try {
+            for (int loop = 0; loop < BUSY_LOOPS; loop++) {
+                loops.execute(GradeBenchmark::spin);
+            }
+            grades.measure(Sizes.ROUNDS)
+                    .print("Seconds of grade PATH beside " + BUSY_LOOPS + " busy loops", MeasuredCommand::wallSeconds);
+        } finally {
+            loops.shutdownNow();
+        }
+    }
+
+    @Test
+    void roundTrips() throws Exception {
+        try (IsolatedSubjects isolated = IsolatedSubjects.start();
+                LoadedSubject reference = isolated.load(new Subjects().find("solution"))) {
+            GradeReport report = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.explaining())
+                    .grade(reference, 1, Optional.empty());
+
+            assertThat(report.isPerfect()).isTrue();
+            System.out.printf("%n%-70s %8d%n", "Round trips through the pipe in a grade", reference.roundTrips());
+        }
+    }
+
+    private Comparison<MeasuredCommand> grades() throws Exception {
+        String subject =
+                SubjectCopy.submission("solution", folder.resolve("subject")).toString();
+        Comparison<MeasuredCommand> grades = new Comparison<>();
+        for (Launcher kit : Launcher.all()) {
+            grades.with(kit.name(), () -> grade(kit, subject));
+        }
+        return grades;
+    }
+
+    private static MeasuredCommand grade(Launcher kit, String subject) throws Exception {
+        // It is the kit's own code: it may run where there is no sandbox.
+        MeasuredCommand grade = kit.run("grade", subject, "--unsafe");
+        assertThat(grade.output()).contains("score 100.0", "bonus 100.0");
+        return grade;
+    }
+
+    private static void spin() {
+        while (!Thread.currentThread().isInterrupted()) {
+            Thread.onSpinWait();
+        }
     }
 }

@@ -20,26 +20,31 @@ class WatchBenchmark {
 
     private static final String ITEM = "fanout_limit";
 
+    /** A save is so short that one measurement says little. */
+    private static final int ROUNDS_MIN = 3;
+
     @ParameterizedTest
     @ValueSource(strings = {"none", "process"})
     void measure(String isolation, @TempDir Path folder) throws Exception {
         String subject =
                 SubjectCopy.submission(MUTANT, folder.resolve("subject")).toString();
-        Process watch = MeasuredCommand.startKit("watch", subject, "--isolation", isolation);
+        Launcher kit = Launcher.current();
+        Process watch = kit.start("watch", subject, "--isolation", isolation);
         try (BufferedReader screen = watch.inputReader()) {
             awaitVerdict(screen);
-            new Comparison("Seconds to the verdict on " + ITEM + ", isolation " + isolation)
-                    .with("grading/kit grade --item", () -> grade(subject, isolation))
+            new Comparison<Double>()
+                    .with("grading/kit grade --item", () -> grade(kit, subject, isolation))
                     .with("a save under grading/kit watch", () -> save(Path.of(subject), screen))
-                    .print(5);
+                    .measure(Math.max(ROUNDS_MIN, Sizes.ROUNDS))
+                    .print("Seconds to the verdict on " + ITEM + ", isolation " + isolation, Double::doubleValue);
         } finally {
             watch.descendants().forEach(ProcessHandle::destroy);
             watch.destroy();
         }
     }
 
-    private static double grade(String subject, String isolation) throws Exception {
-        MeasuredCommand grade = MeasuredCommand.kit("grade", subject, "--item", ITEM, "--isolation", isolation);
+    private static double grade(Launcher kit, String subject, String isolation) throws Exception {
+        MeasuredCommand grade = kit.run("grade", subject, "--item", ITEM, "--isolation", isolation);
         assertThat(grade.output()).contains(ITEM + ".");
         return grade.wallSeconds();
     }

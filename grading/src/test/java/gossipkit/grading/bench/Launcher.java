@@ -1,0 +1,65 @@
+package gossipkit.grading.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.submission.KitFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The script {@code grading/kit} of a checkout that is built, and has its archives of classes.
+ *
+ * @param name what the printed tables call it
+ */
+record Launcher(String name, Path root) {
+
+    /** The system property that names a checkout of the release to compare with. */
+    private static final String RELEASE = "bench.release";
+
+    /** That of this checkout. */
+    static Launcher current() throws IOException, InterruptedException {
+        return new Launcher("this checkout", KitFolder.find().root()).prepared();
+    }
+
+    /** That of the release, if one is named, and then that of this checkout. */
+    static List<Launcher> all() throws IOException, InterruptedException {
+        List<Launcher> all = new ArrayList<>();
+        String release = System.getProperty(RELEASE);
+        if (release != null) {
+            Path root = KitFolder.find().root().resolve(release);
+            assertThat(root.resolve("grading/kit")).as("-D" + RELEASE).isRegularFile();
+            all.add(new Launcher("the release", root).prepared());
+        }
+        all.add(current());
+        return all;
+    }
+
+    MeasuredCommand run(String... arguments) throws IOException, InterruptedException {
+        return MeasuredCommand.run(root, command(arguments));
+    }
+
+    /** The same, while it runs. */
+    Process start(String... arguments) throws IOException {
+        return MeasuredCommand.builder(Stream.of(command(arguments)))
+                .directory(root.toFile())
+                .redirectErrorStream(true)
+                .start();
+    }
+
+    /** After a build, the script writes the archives when it is asked to grade for the second time. */
+    private Launcher prepared() throws IOException, InterruptedException {
+        for (int call = 0; call < 2; call++) {
+            MeasuredCommand help = run("grade", "--help");
+            assertThat(help.status()).as(help.output()).isZero();
+        }
+        return this;
+    }
+
+    private String[] command(String... arguments) {
+        return Stream.concat(Stream.of("bash", root.resolve("grading/kit").toString()), Stream.of(arguments))
+                .toArray(String[]::new);
+    }
+}
