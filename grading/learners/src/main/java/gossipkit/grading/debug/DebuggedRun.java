@@ -8,6 +8,7 @@ import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
@@ -17,20 +18,25 @@ import java.util.Optional;
 /** The program that {@link DebugSession} starts. One run finds the failing call, and a second one stops there. */
 public final class DebuggedRun {
 
-    private final Subjects subjects = new Subjects();
+    private final Subjects subjects;
     private final Token token;
     private final CompiledSubject compiled;
     private final CheckCatalogue checks;
 
-    private DebuggedRun(Token token, String subject) throws Ungradable {
+    private DebuggedRun(Subjects subjects, Token token, String subject) throws Ungradable {
+        this.subjects = subjects;
         this.token = token;
         compiled = StopPoints.in(subjects.compile(subjects.find(subject)));
         checks = CheckCatalogue.of(compiled.lab());
     }
 
-    /** @param arguments a token and a subject */
+    /**
+     * It is a process of its own, so it finds the kit itself.
+     *
+     * @param arguments a token and a subject
+     */
     public static void main(String[] arguments) throws Ungradable {
-        new DebuggedRun(Token.parse(arguments[0]), arguments[1]).run();
+        new DebuggedRun(new Subjects(KitFolder.find()), Token.parse(arguments[0]), arguments[1]).run();
     }
 
     private void run() throws Ungradable {

@@ -37,6 +37,11 @@ public final class Fingerprint {
                 .substring(0, DIGITS);
     }
 
+    /** A hash of that lab's checks and of all that they use, without the grader and the card. A handout has none. */
+    public static String ofChecks(Lab lab) {
+        return sourceHash(lab + SourceHashes.CHECKS);
+    }
+
     /** The text of {@link #RESOURCE} for a grader that has only those labs, with or without their hidden checks. */
     public static String resourceFor(Collection<Lab> labs, boolean withHiddenChecks) {
         SortedMap<String, String> chosen = new TreeMap<>();

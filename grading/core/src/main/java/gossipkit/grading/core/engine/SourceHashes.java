@@ -29,6 +29,9 @@ public final class SourceHashes {
     /** Follows a lab's name in the key of its hash without the hidden checks. */
     static final String SHOWN = ".shown";
 
+    /** Follows a lab's name in the key of its hash without the grader. */
+    static final String CHECKS = ".checks";
+
     private static final List<String> MODULES = List.of("exercise", "tests", "grading/remote", "grading/core");
     private static final Pattern LAB_CARD = Pattern.compile("gossipkit/tests/([a-z]+)/lab\\.yaml");
     /** The package of a lab's vocabulary or checks, as a path or as Java writes it. */
@@ -78,10 +81,17 @@ public final class SourceHashes {
             String hidden = "gossipkit/tests/" + lab + "/hidden/";
             used.keySet().removeIf(path -> HIDDEN.matcher(path).matches() && !path.startsWith(hidden));
             hashes.put(lab, hash(used));
+            hashes.put(lab + CHECKS, hash(withoutGrader(used)));
             used.keySet().removeIf(path -> path.startsWith(hidden));
             hashes.put(lab + SHOWN, hash(used));
         }
         return hashes;
+    }
+
+    private static SortedMap<String, String> withoutGrader(SortedMap<String, String> files) {
+        SortedMap<String, String> rest = new TreeMap<>(files);
+        rest.keySet().removeIf(path -> path.startsWith("gossipkit/grading/") || path.startsWith("grading/"));
+        return rest;
     }
 
     /** What all labs share, the lab's own packages, and those of other labs that any of these name. */

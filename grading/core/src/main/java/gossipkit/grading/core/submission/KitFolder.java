@@ -140,6 +140,11 @@ public record KitFolder(Path root) {
         return root.resolve("mutants/kills.txt");
     }
 
+    /** Which checks each mutant of that lab fails; it need not exist. */
+    public Path failures(Lab lab) {
+        return root.resolve("mutants/failures/" + lab + ".txt");
+    }
+
     /** Where the mutants' diffs are; a learners' kit has none. */
     public Path diffs(Lab lab) {
         return root.resolve("mutants/src/main/resources/gossipkit/mutants/" + lab);

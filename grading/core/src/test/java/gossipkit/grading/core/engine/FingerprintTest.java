@@ -33,17 +33,17 @@ class FingerprintTest {
 
     @ParameterizedTest
     @CsvSource({
-        CHECKS + "tides/Ebb.java, tides tides.shown",
-        CHECKS + "tides/hidden/Flood.java, tides",
+        CHECKS + "tides/Ebb.java, tides tides.checks tides.shown",
+        CHECKS + "tides/hidden/Flood.java, tides tides.checks",
         CHECKS + "tides/viva/Scene.java, ''",
-        CHECKS + "Check.java, tides tides.shown waves waves.shown",
-        VOCABULARY + "tides/Level.java, tides tides.shown waves waves.shown",
-        VOCABULARY + "waves/Height.java, waves waves.shown",
+        CHECKS + "Check.java, tides tides.checks tides.shown waves waves.checks waves.shown",
+        VOCABULARY + "tides/Level.java, tides tides.checks tides.shown waves waves.checks waves.shown",
+        VOCABULARY + "waves/Height.java, waves waves.checks waves.shown",
         VOCABULARY + "exercise/tides/Starter.java, ''",
         "grading/core/src/main/java/gossipkit/grading/core/Rubric.java, tides tides.shown waves waves.shown",
         "grading/remote/src/main/java/gossipkit/grading/remote/Host.java, tides tides.shown waves waves.shown",
         "grading/report/src/main/java/gossipkit/grading/report/Page.java, ''",
-        "pom.xml, tides tides.shown waves waves.shown"
+        "pom.xml, tides tides.checks tides.shown waves waves.checks waves.shown"
     })
     void anEditChangesTheHashesOfTheLabsThatItCanAffect(String file, String affected) {
         Map<String, String> before = SourceHashes.of(root);

@@ -20,30 +20,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** One {@code kit batch}, from the folder to {@code grades.csv} and the class report. */
 public final class Batch {
 
     private final BatchOrder order;
     private final Course course;
+    private final Subjects subjects;
     private final Grader grader;
-    private final Supplier<KnownMistakes> mistakes;
+    private final Function<List<List<String>>, KnownMistakes> mistakes;
     private final Function<ClassReport, Map<String, String>> classFiles;
 
     /**
+     * @param subjects has the starter
      * @param grader writes the reports of those that cannot be graded
-     * @param mistakes what submissions are compared with, if any fails anything
+     * @param mistakes given {@link Gathering#failures}, what submissions are compared with; not asked if there are none
      * @param classFiles makes the files of the class report, by their names
      */
     public Batch(
             BatchOrder order,
             Course course,
+            Subjects subjects,
             Grader grader,
-            Supplier<KnownMistakes> mistakes,
+            Function<List<List<String>>, KnownMistakes> mistakes,
             Function<ClassReport, Map<String, String>> classFiles) {
         this.order = order;
         this.course = course;
+        this.subjects = subjects;
         this.grader = grader;
         this.mistakes = mistakes;
         this.classFiles = classFiles;
@@ -114,14 +117,15 @@ public final class Batch {
     /** What everybody was given. */
     private Collection<String> starter() {
         try {
-            return new Subjects().starter(order.lab()).sources().files().values();
+            return subjects.starter(order.lab()).sources().files().values();
         } catch (Ungradable why) {
             throw new GraderFault("the starter cannot be read: " + why.reason(), why);
         }
     }
 
     private ClassReport classReport(Gathering gathering, Gradebook gradebook) {
-        KnownMistakes known = gathering.hasFailures() ? mistakes.get() : KnownMistakes.of(List.of());
+        List<List<String>> failures = gathering.failures();
+        KnownMistakes known = failures.isEmpty() ? KnownMistakes.of(List.of()) : mistakes.apply(failures);
         Setting setting =
                 new Setting(order.lab(), KitVersion.text(), order.seed().told(), order.isolation(), order.anonymous());
         return ClassReport.of(gathering, known, setting, gradebook.problems(), course.comments());

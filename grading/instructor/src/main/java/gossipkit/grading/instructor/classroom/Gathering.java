@@ -60,9 +60,14 @@ public final class Gathering {
         }
     }
 
-    /** Whether anybody fails anything, and so can be compared with the known mutants. */
-    public synchronized boolean hasFailures() {
-        return !examples.isEmpty();
+    /** The failed checks of the submissions that fail any. Each list is there once, and the order depends on no name. */
+    public synchronized List<List<String>> failures() {
+        return entries.stream()
+                .map(Entry::failed)
+                .filter(failed -> !failed.isEmpty())
+                .distinct()
+                .sorted(Comparator.comparing(List::toString))
+                .toList();
     }
 
     /** All so far, sorted by name. */

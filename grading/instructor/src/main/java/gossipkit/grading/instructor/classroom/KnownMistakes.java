@@ -17,7 +17,7 @@ public record KnownMistakes(List<KnownMistake> all, Optional<String> absence) {
      *
      * @param id the mutant's id
      * @param title the mistake in a few words
-     * @param failed the ids of the checks that it fails with the seed of the batch
+     * @param failed the ids of the checks that it fails
      */
     public record KnownMistake(String id, String title, List<String> failed) {
 

@@ -58,8 +58,8 @@ public record Likeness(List<String> exact, List<Near> near) {
                 .toList();
     }
 
-    /** Jaccard's index. */
-    private static int percent(List<String> some, List<String> others) {
+    /** The checks that are in both lists, in percent of those that are in either, rounded down: Jaccard's index. */
+    public static int percent(List<String> some, List<String> others) {
         Set<String> either = new HashSet<>(some);
         either.addAll(others);
         Set<String> both = new HashSet<>(some);

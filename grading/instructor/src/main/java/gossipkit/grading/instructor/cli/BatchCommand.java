@@ -10,7 +10,6 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.LearnersView;
-import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.batch.Batch;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.BatchResult;
@@ -18,7 +17,6 @@ import gossipkit.grading.instructor.batch.Course;
 import gossipkit.grading.instructor.batch.GradeQueue;
 import gossipkit.grading.instructor.batch.Graders;
 import gossipkit.grading.instructor.batch.Job;
-import gossipkit.grading.instructor.batch.KeptMistakes;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueuedGraders;
 import gossipkit.grading.instructor.batch.WorkerPool;
@@ -31,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -101,9 +100,7 @@ final class BatchCommand implements Callable<Integer> {
     @Option(names = "--anonymous", description = "Replace names with numbers in the class report.")
     private boolean anonymous;
 
-    @Option(
-            names = "--no-mutants",
-            description = "Do not compare submissions with the known mutants. The first comparison takes a while.")
+    @Option(names = "--no-mutants", description = "Do not compare submissions with the known mutants.")
     private boolean withoutMutants;
 
     @Option(
@@ -167,16 +164,14 @@ final class BatchCommand implements Callable<Integer> {
             EarlierQueue earlier = new EarlierQueue(open, this::notice);
             earlier.tellOfJobs();
             Graders queued = new QueuedGraders(
-                    open, jobs -> tellOfWaiting(jobs, address, order.seed()), this::tellOfInterruption);
+                    open, jobs -> notice(waiting(jobs, address, order.seed())), this::tellOfInterruption);
             return run(earlier.announcing(queued), order, known);
         }
     }
 
-    private void tellOfWaiting(int jobs, QueueAddress address, Seed seed) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println("kit: " + jobs + " submissions wait at " + address + " for grading/kit worker, on any machine"
-                + (seed.hidden() ? " with the same --hidden-seed (" + seed + ")" : ""));
-        err.flush();
+    private static String waiting(int jobs, QueueAddress address, Seed seed) {
+        return jobs + " submissions wait at " + address + " for grading/kit worker, on any machine"
+                + (seed.hidden() ? " with the same --hidden-seed (" + seed + ")" : "");
     }
 
     private int run(Graders graders, BatchOrder order, Course known) {
@@ -184,7 +179,12 @@ final class BatchCommand implements Callable<Integer> {
                 ProgressLine mutants = new ProgressLine(spec.commandLine().getErr(), "mutants")) {
             ClassSchema format = ClassSchema.choose(schema, order.out(), this::notice);
             Batch batch = new Batch(
-                    order, known, equipment.grader(order.lab()), () -> mistakes(order, mutants), format::files);
+                    order,
+                    known,
+                    equipment.subjects(),
+                    equipment.grader(order.lab()),
+                    mistakes(order, mutants),
+                    format::files);
             BatchResult result = batch.run(
                     graders, progress -> submissions.show(progress.text(submissions.elapsed())), this::notice);
             submissions.close();
@@ -205,18 +205,10 @@ final class BatchCommand implements Callable<Integer> {
         return course.course(equipment.kit(), order, ids, this::notice);
     }
 
-    private KnownMistakes mistakes(BatchOrder order, Progress progress) {
-        if (withoutMutants) {
-            return KnownMistakes.absent("the batch ran with --no-mutants");
-        }
-        KeptMistakes all = new KeptMistakes(
-                () -> KnownMutants.of(order.lab(), equipment.mutants().get()),
-                equipment.outcomes(order.lab()),
-                progress,
-                this::notice);
-        Map<String, String> names =
-                new LearnersView(hidden.shown(), true).names(equipment.checks().apply(order.lab()));
-        return all.known(order.seed(), order.kept()).named(names);
+    private Function<List<List<String>>, KnownMistakes> mistakes(BatchOrder order, Progress progress) {
+        return withoutMutants
+                ? failures -> KnownMistakes.absent("the batch ran with --no-mutants")
+                : new MutantComparison(equipment, order, progress, this::notice)::mistakes;
     }
 
     private Path out() {
@@ -239,10 +231,8 @@ final class BatchCommand implements Callable<Integer> {
     }
 
     private void tellOfInterruption() {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println();
-        err.println("kit: stopped. All grades so far are saved: run the same command to resume");
-        err.flush();
+        spec.commandLine().getErr().println();
+        notice("stopped. All grades so far are saved: run the same command to resume");
     }
 
     private void show(BatchResult result, BatchOrder order) {
@@ -250,10 +240,8 @@ final class BatchCommand implements Callable<Integer> {
         screen.print(result.summary(order));
         screen.flush();
         if (result.faults() > 0) {
-            spec.commandLine()
-                    .getErr()
-                    .println("kit: the grader itself failed on " + result.faults()
-                            + " submissions: see GRADER_ERROR in grades.csv, and run the command again");
+            notice("the grader itself failed on " + result.faults()
+                    + " submissions: see GRADER_ERROR in grades.csv, and run the command again");
         }
     }
 }

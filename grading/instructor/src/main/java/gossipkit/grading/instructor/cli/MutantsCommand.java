@@ -11,10 +11,13 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.instructor.batch.FailureRecord;
+import gossipkit.grading.instructor.batch.MutantChecks;
 import gossipkit.grading.instructor.mutation.KillMatrix;
 import gossipkit.grading.instructor.mutation.MatrixJson;
 import gossipkit.grading.instructor.mutation.MatrixText;
 import gossipkit.grading.report.text.Paint;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +25,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -72,6 +76,11 @@ final class MutantsCommand implements Callable<Integer> {
             description = "Update all diffs after a change of the reference, and add new mutants to kills.txt.")
     private boolean refresh;
 
+    @Option(
+            names = "--record",
+            description = "Update mutants/failures, which saves kit batch from grading the mutants.")
+    private boolean record;
+
     MutantsCommand(Equipment equipment) {
         this.equipment = equipment;
     }
@@ -79,6 +88,9 @@ final class MutantsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         seeds.requireOne();
+        if (record) {
+            return record().code();
+        }
         if (newId != null || refresh) {
             equipment.kit().requireCheckout(refresh ? "mutants --refresh" : "mutants --new");
         }
@@ -100,6 +112,32 @@ final class MutantsCommand implements Callable<Integer> {
             }
         }
         return (asDeclared ? ExitStatus.OK : ExitStatus.BELOW).code();
+    }
+
+    private ExitStatus record() {
+        for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+            if (!List.of("--record", "--lab", "--debug").contains(option.longestName())) {
+                throw new UsageError(option.longestName() + " does not work with --record: leave it out");
+            }
+        }
+        equipment.kit().requireCheckout("mutants --record");
+        lab.all().forEach(this::record);
+        return ExitStatus.OK;
+    }
+
+    private void record(Lab one) {
+        List<KnownMutant> mutants =
+                KnownMutants.ofBase(KnownMutants.of(one, equipment.mutants().get()));
+        MutantChecks checks =
+                new MutantChecks(equipment.subjects(), equipment.checks().apply(one));
+        int graded;
+        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "mutants of " + one)) {
+            graded = new FailureRecord(equipment.kit().failures(one), checks).update(mutants, progress);
+        }
+        PrintWriter screen = spec.commandLine().getOut();
+        screen.println(
+                "mutants/failures/" + one + ".txt: " + (mutants.size() - graded) + " unchanged, " + graded + " graded");
+        screen.flush();
     }
 
     /** The files of the flagship have no lab in their names. */

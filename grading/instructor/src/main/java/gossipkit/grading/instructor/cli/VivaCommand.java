@@ -114,7 +114,7 @@ final class VivaCommand implements Callable<Integer> {
         Lab asked = named.map(Subject::lab).orElseGet(lab::one);
         try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "submissions");
                 IsolatedSubjects isolated = unsafe.start(equipment.isolated(), !isOfKit())) {
-            Examiner examiner = new Examiner(asked, equipment.mutants().get(), isolated);
+            Examiner examiner = new Examiner(asked, equipment.mutants().get(), equipment.subjects(), isolated);
             for (Submission one : all) {
                 progress.ended(all.indexOf(one), all.size());
                 try {

@@ -45,18 +45,20 @@ public final class Examiner {
     private final List<Scene> scenes;
     private final List<KnownMutant> mutants;
     private final IsolatedSubjects isolated;
-    private final Subjects subjects = new Subjects();
+    private final Subjects subjects;
     private final Map<KnownMutant, LoadedSubject> loaded = new HashMap<>();
     private final KillSwitch killSwitch = new KillSwitch(KillSwitch.limit());
 
     /**
      * @param mutants those of all labs
+     * @param subjects loads the mutants
      * @param isolated where submissions run
      * @throws UsageError if the lab has no scenes
      */
-    public Examiner(Lab lab, List<KnownMutant> mutants, IsolatedSubjects isolated) {
+    public Examiner(Lab lab, List<KnownMutant> mutants, Subjects subjects, IsolatedSubjects isolated) {
         this.scenes = scenes(lab);
         this.mutants = KnownMutants.ofBase(KnownMutants.of(lab, mutants));
+        this.subjects = subjects;
         this.isolated = isolated;
         if (scenes.isEmpty()) {
             throw new UsageError("the lab " + lab + " has no viva; these have one: "

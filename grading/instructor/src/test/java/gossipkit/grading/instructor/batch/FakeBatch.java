@@ -8,6 +8,7 @@ import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.classroom.ClassFiles;
 import gossipkit.grading.instructor.classroom.Comments;
@@ -82,7 +83,13 @@ public final class FakeBatch {
         Submissions found = Submissions.in(order.folder(), order.out());
         Gradebook gradebook = new Gradebook(Roster.of(found.all()), Optional.empty(), found.all(), 70);
         Course course = new Course(found, gradebook, Comments.NONE, List.of());
-        return new Batch(order, course, grader(), () -> KnownMistakes.absent("none"), ClassFiles::of)
+        return new Batch(
+                        order,
+                        course,
+                        new Subjects(),
+                        grader(),
+                        failures -> KnownMistakes.absent("none"),
+                        ClassFiles::of)
                 .run(graders, progress -> {}, notices);
     }
 

@@ -222,6 +222,7 @@ class VivaTest {
     }
 
     private static Examiner examiner(Lab lab) {
-        return new Examiner(lab, Equipment.ofKit().mutants().get(), isolated);
+        Equipment kit = Equipment.ofKit();
+        return new Examiner(lab, kit.mutants().get(), kit.subjects(), isolated);
     }
 }

@@ -1,0 +1,133 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.instructor.classroom.KnownMistakes;
+import gossipkit.grading.instructor.classroom.KnownMistakes.KnownMistake;
+import gossipkit.grading.instructor.classroom.Likeness;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Finds out which checks the mutants fail, for one class report. It starts from the {@link FailureRecord}, and grades
+ * the mutants that are missing there.
+ *
+ * <p>With another seed than the record's, a mutant often fails a check more or less. So if a submission fails the checks
+ * of no mutant, the nearest mutants run the checks in which they differ from it, with the seed of the batch.
+ */
+public final class MistakeSearch {
+
+    /** One failed check more than in the record makes 50 % of a mutant that had only one. */
+    private static final int CANDIDATE_PERCENT_MIN = 50;
+
+    private static final int CANDIDATES_MAX = 3;
+
+    private final List<KnownMutant> mutants;
+    private final MutantChecks checks;
+    private final FailureRecord record;
+    private final Seed seed;
+    private final KeptMistakes kept;
+    private final Map<KnownMutant, List<String>> failed = new HashMap<>();
+
+    /**
+     * @param mutants those of the exercise itself
+     * @param seed that of the batch
+     * @param folder for what later calls need not find out again
+     */
+    public MistakeSearch(
+            List<KnownMutant> mutants, MutantChecks checks, FailureRecord record, Seed seed, KeptFolder folder) {
+        this.mutants = mutants;
+        this.checks = checks;
+        this.record = record;
+        this.seed = seed;
+        this.kept = new KeptMistakes(checks, mutants, seed, folder);
+    }
+
+    /**
+     * All mutants, with the checks that they fail.
+     *
+     * @param failures for each submission, the ids of the checks that it fails, in the catalogue's order
+     * @param progress told about each mutant that is graded, and each submission that is compared
+     * @param notices told if mutants have to be graded
+     * @throws gossipkit.grading.core.base.GraderFault if a mutant cannot be graded
+     */
+    public KnownMistakes find(List<List<String>> failures, Progress progress, Consumer<String> notices) {
+        List<KnownMutant> missing = record.missing(mutants);
+        tellOfGrading(missing, notices);
+        List<KnownMutant> recorded =
+                mutants.stream().filter(mutant -> !missing.contains(mutant)).toList();
+        recorded.forEach(mutant -> failed.put(mutant, record.failedBy(mutant).orElseThrow()));
+        List<List<String>> toCompare = seed.value() == FailureRecord.SEED ? List.of() : failures;
+        int total = missing.size() + toCompare.size();
+        int done = 0;
+        for (KnownMutant mutant : missing) {
+            failed.put(mutant, kept.failed(mutant, all()));
+            progress.ended(++done, total);
+        }
+        for (List<String> submission : toCompare) {
+            lookForMatch(submission, recorded);
+            progress.ended(++done, total);
+        }
+        return KnownMistakes.of(mutants.stream()
+                .map(mutant -> new KnownMistake(mutant.id(), mutant.title(), failed.get(mutant)))
+                .toList());
+    }
+
+    private void tellOfGrading(List<KnownMutant> missing, Consumer<String> notices) {
+        long count = missing.stream().filter(mutant -> !kept.has(mutant)).count();
+        if (count > 0) {
+            notices.accept("grading " + count + " of the " + mutants.size() + " mutants to compare with. To do this"
+                    + " once for all classes, run grading/kit mutants --record --lab "
+                    + checks.catalogue().lab() + " in a checkout");
+        }
+    }
+
+    private void lookForMatch(List<String> submission, List<KnownMutant> recorded) {
+        List<KnownMutant> candidates = recorded.stream()
+                .filter(mutant -> percent(submission, mutant) >= CANDIDATE_PERCENT_MIN)
+                .sorted(Comparator.comparing(mutant -> -percent(submission, mutant)))
+                .limit(CANDIDATES_MAX)
+                .toList();
+        for (KnownMutant candidate : candidates) {
+            if (!failed.containsValue(submission)) {
+                runAgain(candidate, differences(submission, failed.get(candidate)));
+            }
+        }
+    }
+
+    private int percent(List<String> submission, KnownMutant mutant) {
+        return Likeness.percent(submission, failed.get(mutant));
+    }
+
+    /** The check of determinism judges the calls of all others, so it cannot run without them. */
+    private List<CheckInfo> differences(List<String> some, List<String> others) {
+        List<CheckInfo> different = all().stream()
+                .filter(check -> some.contains(check.id()) != others.contains(check.id()))
+                .toList();
+        Optional<String> determinism =
+                checks.catalogue().lab().exercise().determinism().map(Part.Determinism::check);
+        return different.stream().anyMatch(check -> determinism.equals(Optional.of(check.id()))) ? all() : different;
+    }
+
+    private void runAgain(KnownMutant mutant, List<CheckInfo> some) {
+        List<String> before = failed.get(mutant);
+        List<String> now = kept.failed(mutant, some);
+        failed.put(
+                mutant,
+                all().stream()
+                        .filter(check -> (some.contains(check) ? now : before).contains(check.id()))
+                        .map(CheckInfo::id)
+                        .toList());
+    }
+
+    private List<CheckInfo> all() {
+        return checks.catalogue().base();
+    }
+}

@@ -1,0 +1,47 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.result.LearnersView;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.FailureRecord;
+import gossipkit.grading.instructor.batch.KeptFolder;
+import gossipkit.grading.instructor.batch.MistakeSearch;
+import gossipkit.grading.instructor.batch.MutantChecks;
+import gossipkit.grading.instructor.classroom.KnownMistakes;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Gets the mutants that the class report of {@code kit batch} compares submissions with. */
+record MutantComparison(Equipment equipment, BatchOrder order, Progress progress, Consumer<String> notices) {
+
+    /** @param failures the failed checks of each submission, named as in its report */
+    KnownMistakes mistakes(List<List<String>> failures) {
+        List<KnownMutant> mutants;
+        try {
+            mutants = KnownMutants.ofBase(
+                    KnownMutants.of(order.lab(), equipment.mutants().get()));
+        } catch (UsageError none) {
+            return KnownMistakes.absent(none.getMessage());
+        }
+        CheckCatalogue catalogue = equipment.checks().apply(order.lab());
+        Map<String, String> names = new LearnersView(order.hiddenChecks(), true).names(catalogue);
+        List<String> ids = catalogue.base().stream().map(CheckInfo::id).toList();
+        List<List<String>> byIds = failures.stream()
+                .map(named -> ids.stream()
+                        .filter(id -> named.contains(names.getOrDefault(id, id)))
+                        .toList())
+                .toList();
+        MutantChecks checks = new MutantChecks(equipment.subjects(), catalogue);
+        FailureRecord record = new FailureRecord(equipment.kit().failures(order.lab()), checks);
+        return new MistakeSearch(mutants, checks, record, order.seed(), new KeptFolder(order.kept(), notices))
+                .find(byIds, progress, notices)
+                .named(names);
+    }
+}
