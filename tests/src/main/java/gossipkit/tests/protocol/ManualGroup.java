@@ -217,6 +217,8 @@ public final class ManualGroup<P> {
     }
 
     private Envelope sent(int from, int to, Object message) {
+        requireMember(from);
+        requireMember(to);
         return new Envelope(record(from, Optional.of(Nodes.name(to)), message), log.now(), from, to, message);
     }
 
@@ -226,9 +228,13 @@ public final class ManualGroup<P> {
     }
 
     private Node<P> node(int node) {
+        requireMember(node);
+        return members.get(node - 1);
+    }
+
+    private void requireMember(int node) {
         if (node < 1 || node > members.size()) {
             throw new IllegalArgumentException("no member " + node + ": they are 1 to " + members.size());
         }
-        return members.get(node - 1);
     }
 }

@@ -2,7 +2,8 @@ package gossipkit.tests.protocol;
 
 import gossipkit.net.Address;
 import gossipkit.sim.Cluster;
-import java.util.OptionalInt;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The numbers, names and addresses of members. They are the same as in a simulated {@link Cluster}. */
@@ -10,6 +11,8 @@ public final class Nodes {
 
     private static final int NAMED_MAX = 255;
     private static final String NAME_PREFIX = "node";
+    private static final Map<Address, String> NAMES =
+            IntStream.rangeClosed(1, NAMED_MAX).boxed().collect(Collectors.toMap(Nodes::address, node -> name(node)));
 
     private Nodes() {}
 
@@ -25,10 +28,7 @@ public final class Nodes {
 
     /** {@code node3}, or the address itself if none of the first 255 members has it. */
     public static String name(Address address) {
-        OptionalInt node = IntStream.rangeClosed(1, NAMED_MAX)
-                .filter(number -> address(number).equals(address))
-                .findFirst();
-        return node.isPresent() ? name(node.getAsInt()) : address.toString();
+        return NAMES.containsKey(address) ? NAMES.get(address) : address.toString();
     }
 
     /** The number of the member with that name. */
