@@ -214,6 +214,18 @@ public class Cluster<P> {
     }
 
     /**
+     * Puts the members into data centres. From now on, messages between them have the latency and the loss of these.
+     *
+     * @throws IllegalArgumentException if the sites have more or fewer members than the cluster
+     */
+    public void setSites(Sites sites) {
+        if (sites.members() != size()) {
+            throw new IllegalArgumentException("the sites have " + sites.members() + " members, not " + size());
+        }
+        network.setSites(sites);
+    }
+
+    /**
      * Plans an action, such as a crash, for that virtual time. It happens before all other events of that millisecond.
      * Actions for the same time happen in the order in which you planned them, even with {@code shuffleTies}.
      *

@@ -14,19 +14,21 @@ final class Network {
     private final Links links;
     private final Timeline timeline;
     private final Trace trace;
-    private final long latencyMillisMin;
-    private final long latencySpan;
+    private final Latency latency;
     private final double duplication;
     private double loss;
     private long messages;
+
+    // Both are null while all members are in one place.
+    private Sites sites;
+    private Latency latencyBetweenSites;
 
     Network(SimulationSettings settings, Timeline timeline, Trace trace) {
         this.directory = new Directory(settings.members());
         this.links = new Links(settings.members());
         this.timeline = timeline;
         this.trace = trace;
-        this.latencyMillisMin = Millis.roundedUp(settings.latencyMin());
-        this.latencySpan = Millis.roundedUp(settings.latencyMax()) - latencyMillisMin + 1;
+        this.latency = Latency.between(settings.latencyMin(), settings.latencyMax());
         this.loss = settings.loss();
         this.duplication = settings.duplication();
     }
@@ -44,24 +46,31 @@ final class Network {
         loss = newLoss;
     }
 
+    void setSites(Sites newSites) {
+        sites = newSites;
+        latencyBetweenSites = Latency.between(newSites.latencyMin(), newSites.latencyMax());
+    }
+
     /** Carries out what that member sends. */
     void send(Node from, Outgoing send) {
         // Every message draws the same four numbers: more loss, say, leaves the latencies of the others as they were.
         SplittableRandom wire = from.wire();
-        boolean unlucky = isBelow(loss, wire.nextLong());
+        long luck = wire.nextLong();
         boolean doubled = isBelow(duplication, wire.nextLong());
-        long latency = wire.nextLong();
-        long latencyOfCopy = wire.nextLong();
+        long delay = wire.nextLong();
+        long delayOfCopy = wire.nextLong();
 
         Node to = directory.at(send.to());
-        String obstacle = obstacle(from, to, unlucky);
+        boolean far = sites != null && to != null && sites.areApart(from.number(), to.number());
+        String obstacle = obstacle(from, to, luck, far);
         if (obstacle != null) {
             trace.add(sent(from, to, send.message()).lostAt(timeline.nowMillis(), obstacle));
             return;
         }
-        carry(from, to, send.message(), latencyMillis(latency));
+        Latency way = far ? latencyBetweenSites : latency;
+        carry(from, to, send.message(), way.millis(delay));
         if (doubled) {
-            carry(from, to, send.message(), latencyMillis(latencyOfCopy));
+            carry(from, to, send.message(), way.millis(delayOfCopy));
         }
     }
 
@@ -70,23 +79,23 @@ final class Network {
         return probability > 0 && (draw >>> 11) * 0x1.0p-53 < probability;
     }
 
-    /** What {@code nextLong(bound)} makes of that number. Most messages have no copy, and need no division for one. */
-    private long latencyMillis(long draw) {
-        return latencyMillisMin
-                + (Long.bitCount(latencySpan) == 1 ? draw & latencySpan - 1 : (draw >>> 1) % latencySpan);
-    }
-
     private void carry(Node from, Node to, Object message, long latencyMillis) {
         long slownessMillis = links.slownessMillis(from.number(), to.number());
         timeline.schedule(sent(from, to, message), Millis.sum(latencyMillis, slownessMillis));
     }
 
-    private String obstacle(Node from, Node to, boolean unlucky) {
+    private String obstacle(Node from, Node to, long luck, boolean far) {
         if (to == null) {
             return "no such address";
         }
         String obstacle = links.obstacle(from.number(), to.number());
-        return obstacle == null && unlucky ? "loss" : obstacle;
+        if (obstacle != null) {
+            return obstacle;
+        }
+        if (isBelow(loss, luck)) {
+            return "loss";
+        }
+        return far && isBelow(loss + (1 - loss) * sites.loss(), luck) ? "loss between sites" : null;
     }
 
     /** Numbers a message and tells the trace that it was sent. */

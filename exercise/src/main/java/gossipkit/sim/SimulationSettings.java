@@ -44,9 +44,7 @@ public record SimulationSettings(
     public SimulationSettings {
         Objects.requireNonNull(config, "config");
         require(members >= 1 && members <= MEMBERS_MAX, "members must be 1 to " + MEMBERS_MAX, members);
-        require(!latencyMin.isNegative(), "latencyMin must not be negative", latencyMin);
-        require(latencyMax.compareTo(latencyMin) >= 0, "latencyMax must not be below latencyMin", latencyMax);
-        require(latencyMax.compareTo(LATENCY_LIMIT) <= 0, "latencyMax must not be above a day", latencyMax);
+        requireLatency(latencyMin, latencyMax);
         requireProbability("loss", loss);
         requireProbability("duplication", duplication);
         require(eventBudget > 0, "eventBudget must be positive", eventBudget);
@@ -67,6 +65,12 @@ public record SimulationSettings(
                 0,
                 false,
                 DEFAULT_EVENT_BUDGET);
+    }
+
+    static void requireLatency(Duration min, Duration max) {
+        require(!min.isNegative(), "latencyMin must not be negative", min);
+        require(max.compareTo(min) >= 0, "latencyMax must not be below latencyMin", max);
+        require(max.compareTo(LATENCY_LIMIT) <= 0, "latencyMax must not be above a day", max);
     }
 
     static void requireProbability(String field, double value) {

@@ -33,7 +33,8 @@ public sealed interface TraceEvent {
     /**
      * The message with that number never reached its receiver.
      *
-     * @param why {@code loss}, {@code partition}, {@code cut}, {@code crashed}, {@code no such address}
+     * @param why {@code loss}, {@code loss between sites}, {@code partition}, {@code cut}, {@code crashed}, {@code no
+     *     such address}
      */
     record Lost(long atMillis, long number, String why) implements TraceEvent {}
 
