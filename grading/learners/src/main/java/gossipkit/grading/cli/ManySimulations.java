@@ -59,7 +59,7 @@ final class ManySimulations {
                 subject.starter(Labs.flagship()),
                 other,
                 (members, done) -> comparison.rows(members, count, done),
-                comparison.byValue().size() * count,
+                comparison.runs(count),
                 rows -> show(comparison.key(), rows));
     }
 

@@ -67,14 +67,7 @@ final class OneSimulation {
             run = new ClusterRunner<>(members, scenario, lab, recording)
                     .run(now -> progress.ended((int) (now / MILLIS_PER_SECOND), length));
         }
-        recording.ifPresent(film -> OutputFolder.writeFile(
-                html.orElseThrow(),
-                AnimationPage.of(
-                        SimulationText.title(run),
-                        film,
-                        scenario.round().toMillis(),
-                        run.endMillis(),
-                        SimulationText.notes(run))));
+        recording.ifPresent(film -> OutputFolder.writeFile(html.orElseThrow(), AnimationPage.of(run, film)));
         return run;
     }
 }

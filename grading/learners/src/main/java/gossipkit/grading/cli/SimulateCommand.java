@@ -8,8 +8,10 @@ import gossipkit.grading.cluster.simulation.Scenario;
 import gossipkit.grading.cluster.simulation.ScenarioFile;
 import gossipkit.grading.cluster.simulation.ScenarioKey;
 import gossipkit.grading.cluster.simulation.SimulatedLabs;
+import gossipkit.grading.cluster.simulation.SiteKey;
 import gossipkit.grading.compat.OldPlace;
 import gossipkit.grading.compat.Strategy;
+import gossipkit.grading.compat.StrategyChoice;
 import gossipkit.grading.compat.StrategyComparison;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
@@ -59,8 +61,6 @@ final class SimulateCommand implements Callable<Integer> {
             description = "As for kit grade (default: exercise; with --claims, the reference if the kit has it).")
     private Optional<String> argument = Optional.empty();
 
-    private Optional<Subject> subject = Optional.empty();
-
     @Option(
             names = "--scenario",
             paramLabel = "FILE",
@@ -89,8 +89,8 @@ final class SimulateCommand implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = "",
             description = "Instead, run with each of these values of an option, with the same seeds, and compare: "
-                    + "fanout=1,3,5.")
-    private String compared;
+                    + "fanout=1,3,5. With --sites and no value: topology=flat,pools.")
+    private Optional<String> compared = Optional.empty();
 
     @Option(names = "--claims", description = "Instead, measure common claims about gossip.")
     private boolean claims;
@@ -116,17 +116,9 @@ final class SimulateCommand implements Callable<Integer> {
 
     /** Gives the command an option for each {@link Key}. */
     static void addKeys(CommandLine command) {
-        for (Key key : Key.all()) {
-            command.getCommandSpec()
-                    .addOption(OptionSpec.builder("--" + key.word())
-                            .paramLabel(key.form())
-                            .description(key.meaning())
-                            .type(key.isRepeatable() ? List.class : String.class)
-                            .auxiliaryTypes(String.class)
-                            .build());
-        }
+        ScenarioOptions.addTo(command.getCommandSpec());
         if (!Labs.has(Labs.FLAGSHIP)) {
-            List.of("--stack", "--write").forEach(option -> hide(command.getCommandSpec(), option));
+            List.of("--stack", "--write", "--topology").forEach(option -> hide(command.getCommandSpec(), option));
         }
     }
 
@@ -139,53 +131,52 @@ final class SimulateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        boolean compare = compared != null;
+        boolean compare = compared.isPresent();
         exclude(json && csv, "--json or --csv");
         exclude(compare && claims, "--compare or --claims");
         exclude((compare || claims) && csv, "--csv or --compare or --claims");
         exclude((compare || claims) && html != null, "--html or --compare or --claims");
+        exclude(claims && SiteKey.SITES.isIn(ScenarioOptions.said(spec)), "--sites or --claims");
         require(write, "--write", claims, "--claims");
         require(seeds.isPresent(), "--seeds", compare || claims, "--compare or --claims");
         if (seeds.orElse(1) < 1) {
             throw new UsageError("--seeds must be at least 1: " + seeds.get());
         }
-        subject = argument.map(equipment.subjects()::parse);
-        Lab lab = subject.map(Subject::lab).orElseGet(Labs::flagship);
+        SubjectChoice choice = choice();
+        Lab lab = choice.chosen().map(Subject::lab).orElseGet(Labs::flagship);
         try {
-            return (claims ? many().claims(lab, write) : simulate(lab, said())).code();
+            return (claims ? many(choice).claims(lab, write) : simulate(choice, lab, said())).code();
         } catch (Ungradable why) {
             return NotLoaded.tell(spec, why).code();
         }
     }
 
-    private ExitStatus simulate(Lab lab, List<Said> said) throws Ungradable {
-        Optional<Strategy> named = Strategy.in(said);
-        if ("".equals(compared) && lab.id().equals(Labs.FLAGSHIP) && stack == null) {
+    private ExitStatus simulate(SubjectChoice choice, Lab lab, List<Said> said) throws Ungradable {
+        Optional<StrategyChoice> named = StrategyChoice.of(said, choice.chosen(), choice::starter, choice::reference);
+        if (!SiteKey.SITES.isIn(said) && StrategyComparison.isAskedFor(compared, lab, stack != null)) {
             notice(StrategyComparison.NOTICE);
-            return many().compareStrategies(said);
+            return many(choice).compareStrategies(said);
         }
         if (named.isEmpty()) {
-            return run(lab, said);
+            return run(choice, lab, said);
         }
-        Lab spreading = named.get().lab();
-        Subject members = subject.filter(chosen -> chosen.lab().equals(spreading))
-                .orElseGet(() ->
-                        named.get() == Strategy.SWIM ? choice().starter(spreading) : choice().reference(spreading));
-        subject = Optional.of(members);
-        notice(named.get().notice(members.argument(), said));
-        return run(spreading, named.get().applyTo(said));
+        notice(named.get().notice());
+        Subject subject = named.get().subject();
+        return run(choice.choosing(subject), subject.lab(), named.get().said());
     }
 
-    private ExitStatus run(Lab lab, List<Said> said) throws Ungradable {
+    private ExitStatus run(SubjectChoice choice, Lab lab, List<Said> said) throws Ungradable {
         List<Lab> layers = stack == null ? List.of() : layers(lab);
         SimulatedLab<?> simulated =
                 layers.isEmpty() ? SimulatedLabs.of(lab) : SimulatedLabs.of(layers.get(0), layers.get(1));
         Optional<Lab> other =
                 layers.stream().filter(layer -> !layer.equals(lab)).findFirst();
-        return compared != null
-                ? many().compare(Comparison.of(simulated, said, compared), other)
-                : new OneSimulation(spec, choice(), other, scenario(simulated, said), Optional.ofNullable(html))
-                        .show(json, csv);
+        if (compared.isEmpty()) {
+            return new OneSimulation(spec, choice, other, scenario(simulated, said), Optional.ofNullable(html))
+                    .show(json, csv);
+        }
+        String values = compared.get().isEmpty() && SiteKey.SITES.isIn(said) ? Comparison.TOPOLOGIES : compared.get();
+        return many(choice).compare(Comparison.of(simulated, said, values), other);
     }
 
     private Scenario scenario(SimulatedLab<?> simulated, List<Said> said) {
@@ -197,7 +188,7 @@ final class SimulateCommand implements Callable<Integer> {
             return scenario;
         } catch (UsageError tooMany) {
             String where = said.stream()
-                    .filter(one -> one.key() == ScenarioKey.NODES)
+                    .filter(one -> one.key() == ScenarioKey.NODES || one.key() == SiteKey.SITES)
                     .reduce((earlier, later) -> later)
                     .map(one -> " (" + one.where() + ")")
                     .orElse("");
@@ -218,15 +209,15 @@ final class SimulateCommand implements Callable<Integer> {
         return layers;
     }
 
-    private ManySimulations many() {
-        return new ManySimulations(spec, choice(), json, seeds);
+    private ManySimulations many(SubjectChoice choice) {
+        return new ManySimulations(spec, choice, json, seeds);
     }
 
     private SubjectChoice choice() {
         // Both streams are asked for before anything takes what the subject prints on them.
         PrintWriter err = spec.commandLine().getErr();
         spec.commandLine().getOut().flush();
-        return new SubjectChoice(equipment, isolation, subject, err);
+        return new SubjectChoice(equipment, isolation, argument.map(equipment.subjects()::parse), err);
     }
 
     /** What the file says, then what the command line says, which holds where both say something. */
@@ -236,11 +227,7 @@ final class SimulateCommand implements Callable<Integer> {
             said.addAll(ScenarioFile.read(OldPlace.scenario(file, this::notice), Strategy.KEY));
         }
         strategy.ifPresent(name -> said.add(new Said(Strategy.KEY, name, "--strategy")));
-        for (Key key : Key.all()) {
-            String name = "--" + key.word();
-            OptionSpec option = spec.findOption(name);
-            option.originalStringValues().forEach(value -> said.add(new Said(key, value, name)));
-        }
+        said.addAll(ScenarioOptions.said(spec));
         return said;
     }
 

@@ -23,6 +23,11 @@ import java.util.function.Function;
  */
 record SubjectChoice(Equipment equipment, IsolationOption isolation, Optional<Subject> chosen, PrintWriter err) {
 
+    /** The same with another subject. */
+    SubjectChoice choosing(Subject subject) {
+        return new SubjectChoice(equipment, isolation, Optional.of(subject), err);
+    }
+
     /** Loads it, or that one if none was chosen; uses it, and lets it go. */
     <T> T with(Subject usual, Function<LoadedSubject, T> use) throws Ungradable {
         Subject subject = chosen.orElse(usual);

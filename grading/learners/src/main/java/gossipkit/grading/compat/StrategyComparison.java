@@ -15,10 +15,13 @@ import gossipkit.grading.cluster.simulation.Said;
 import gossipkit.grading.cluster.simulation.Scenario;
 import gossipkit.grading.cluster.simulation.ScenarioKey;
 import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.swim.GossipConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
@@ -43,6 +46,16 @@ public final class StrategyComparison {
         this.said = said.stream().filter(one -> !one.key().isRepeatable()).toList();
         this.swim = Strategy.SWIM.scenario(this.said);
         this.seeds = seeds;
+    }
+
+    /**
+     * Whether a command line asks for it.
+     *
+     * @param compared the value of {@code --compare}, if that is given
+     * @param stacked whether {@code --stack} is given
+     */
+    public static boolean isAskedFor(Optional<String> compared, Lab lab, boolean stacked) {
+        return compared.filter(String::isEmpty).isPresent() && lab.id().equals(Labs.FLAGSHIP) && !stacked;
     }
 
     /** How many runs it takes. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each lab's debrief has three experiments, and their commands print the answers that it shows. */
+/** Each lab's debrief has at least three experiments, and their commands print the answers that it shows. */
 @ParameterizedClass
 @MethodSource("labs")
 class DebriefTest {
@@ -35,15 +35,15 @@ class DebriefTest {
 
     @Test
     void hasThreeExperimentsWithAnswersAndLeadsToTheQuiz() {
-        assertThat(blocks("sh")).hasSize(EXPERIMENTS);
-        assertThat(blocks("text")).hasSize(EXPERIMENTS);
+        assertThat(blocks("sh")).hasSizeGreaterThanOrEqualTo(EXPERIMENTS);
+        assertThat(blocks("text")).hasSameSizeAs(blocks("sh"));
         assertThat(page.links()).contains("QUIZ.md");
     }
 
     @Test
     @Tag("exhaustive")
     void theReferencePrintsEachAnswer() {
-        for (int experiment = 0; experiment < EXPERIMENTS; experiment++) {
+        for (int experiment = 0; experiment < blocks("sh").size(); experiment++) {
             String printed = blocks("sh").get(experiment).lines().map(this::run).collect(Collectors.joining());
             List<String> answer = blocks("text")
                     .get(experiment)

@@ -5,6 +5,7 @@ import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.simulation.Pauses;
 import gossipkit.tests.simulation.Watcher;
 import gossipkit.tests.swim.harness.Change;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class ClusterState implements Watcher<MembershipProtocol> {
 
     private final Map<String, Integer> numbers = new HashMap<>();
     private final ProcessState fresh;
-    private Follower follower = new Follower() {};
+    private final List<Follower> followers = new ArrayList<>();
     private final int members;
     private final ProcessState[] processes;
     private final Pauses pauses = new Pauses();
@@ -67,8 +68,8 @@ public final class ClusterState implements Watcher<MembershipProtocol> {
     }
 
     /** From now on, that one hears of each change. */
-    public void follow(Follower newFollower) {
-        follower = newFollower;
+    public void follow(Follower follower) {
+        followers.add(follower);
     }
 
     /** The number of a member, or {@link #NOBODY}. */
@@ -114,6 +115,13 @@ public final class ClusterState implements Watcher<MembershipProtocol> {
     /** How many that take part are wrong about somebody. */
     public int wrongAbout(int about) {
         return wrongAbout[about];
+    }
+
+    /** Whether a member takes part and is wrong about another. */
+    public boolean isWrong(int who, int about) {
+        return who != about
+                && processes[who].takesPart()
+                && !processes[about].agreesWith(Belief.at(beliefs[who][about]));
     }
 
     /** Over how many members news came; in a {@link Follower}, the news that it hears of. */
@@ -181,7 +189,7 @@ public final class ClusterState implements Watcher<MembershipProtocol> {
             count(who, about, -counted);
             beliefs[who][about] = (byte) belief.ordinal();
             count(who, about, counted);
-            follower.belief(atMillis, who, about, belief);
+            followers.forEach(follower -> follower.belief(atMillis, who, about, belief));
         }
     }
 
@@ -197,7 +205,7 @@ public final class ClusterState implements Watcher<MembershipProtocol> {
         countAll(member, -1);
         processes[member] = now;
         countAll(member, 1);
-        follower.process(atMillis, member, now);
+        followers.forEach(follower -> follower.process(atMillis, member, now));
     }
 
     /** Counts what a member believes, and what others believe of it. */

@@ -21,7 +21,16 @@ import java.util.stream.IntStream;
  */
 public final class Joining<P> implements Script {
 
+    /**
+     * The processes that join each other.
+     *
+     * @param nodes their numbers, in order
+     * @param label stands before each call in the trace, if a process is in several pools
+     */
+    record Pool(List<Integer> nodes, String label) {}
+
     private final Cluster<P> cluster;
+    private final Pool pool;
     private final Duration round;
     private final Function<P, MembershipProtocol> swim;
     private final BiFunction<P, List<GossipAction>, List<?>> actions;
@@ -38,7 +47,18 @@ public final class Joining<P> implements Script {
             Duration round,
             Function<P, MembershipProtocol> swim,
             BiFunction<P, List<GossipAction>, List<?>> actions) {
+        this(cluster, new Pool(IntStream.rangeClosed(1, cluster.size()).boxed().toList(), ""), round, swim, actions);
+    }
+
+    /** The same for some of the processes. It ignores what happens to the others. */
+    Joining(
+            Cluster<P> cluster,
+            Pool pool,
+            Duration round,
+            Function<P, MembershipProtocol> swim,
+            BiFunction<P, List<GossipAction>, List<?>> actions) {
         this.cluster = cluster;
+        this.pool = pool;
         this.round = round;
         this.swim = swim;
         this.actions = actions;
@@ -46,21 +66,25 @@ public final class Joining<P> implements Script {
 
     @Override
     public void begin() {
-        IntStream.rangeClosed(2, cluster.size()).forEach(joining::add);
+        pool.nodes().stream().skip(1).forEach(joining::add);
         joinOnceARound();
     }
 
     @Override
     public void restarted(int node) {
-        left.remove(node);
-        joining.add(node);
-        join(node);
+        if (pool.nodes().contains(node)) {
+            left.remove(node);
+            joining.add(node);
+            join(node);
+        }
     }
 
     @Override
     public void leave(int node) {
-        left.add(node);
-        call(node, "leave()", MembershipProtocol::leave);
+        if (pool.nodes().contains(node)) {
+            left.add(node);
+            call(node, "leave()", MembershipProtocol::leave);
+        }
     }
 
     /** As a good host does: whoever still knows nobody, since its request or the answer was lost, asks again. */
@@ -72,7 +96,7 @@ public final class Joining<P> implements Script {
     }
 
     private void join(int node) {
-        IntStream.rangeClosed(1, cluster.size())
+        pool.nodes().stream()
                 .filter(number -> number != node && takesPart(number))
                 .findFirst()
                 .ifPresent(contact -> {
@@ -82,7 +106,7 @@ public final class Joining<P> implements Script {
     }
 
     private void call(int node, String text, Function<MembershipProtocol, List<GossipAction>> call) {
-        cluster.call(node, text, process -> actions.apply(process, call.apply(swim.apply(process))));
+        cluster.call(node, pool.label() + text, process -> actions.apply(process, call.apply(swim.apply(process))));
     }
 
     private boolean takesPart(int node) {

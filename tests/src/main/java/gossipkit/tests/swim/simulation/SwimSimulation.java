@@ -19,7 +19,6 @@ import gossipkit.tests.simulation.Picture.MessageLook;
 import gossipkit.tests.simulation.Picture.Sign;
 import gossipkit.tests.simulation.Script;
 import gossipkit.tests.simulation.SimulatedLab;
-import gossipkit.tests.simulation.Watcher;
 import gossipkit.tests.swim.harness.SwimWords;
 import java.time.Duration;
 import java.util.List;
@@ -68,9 +67,11 @@ public final class SwimSimulation implements SimulatedLab<MembershipProtocol> {
         if (!part.equals("probeInterval")) {
             return SimulatedLab.super.with(settings, part, value);
         }
-        Duration interval = (Duration) value;
-        return ((GossipConfig) settings)
-                .withProbeTimeout(Duration.ofMillis(1))
+        return withRound((GossipConfig) settings, (Duration) value);
+    }
+
+    static GossipConfig withRound(GossipConfig config, Duration interval) {
+        return config.withProbeTimeout(Duration.ofMillis(1))
                 .withProbeInterval(interval)
                 .withProbeTimeout(interval.dividedBy(2));
     }
@@ -100,7 +101,7 @@ public final class SwimSimulation implements SimulatedLab<MembershipProtocol> {
     }
 
     @Override
-    public Watcher<MembershipProtocol> watcher(List<String> members, Board board) {
+    public ClusterState watcher(List<String> members, Board board) {
         ClusterState state = new ClusterState(members, ProcessState.OUTSIDE);
         state.follow(new ClusterState.Follower() {
             @Override
@@ -118,7 +119,7 @@ public final class SwimSimulation implements SimulatedLab<MembershipProtocol> {
 
     /** For tables, a process counts from its start, and not from its first message on. */
     @Override
-    public Watcher<MembershipProtocol> census(List<String> members) {
+    public ClusterState census(List<String> members) {
         return new ClusterState(members, ProcessState.RUNNING);
     }
 

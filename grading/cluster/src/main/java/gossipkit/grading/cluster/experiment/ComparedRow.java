@@ -1,8 +1,10 @@
 package gossipkit.grading.cluster.experiment;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * What came of one value, on all seeds.
@@ -15,6 +17,7 @@ import java.util.function.ToDoubleFunction;
  * @param messagesEach the same for one member
  * @param percentInformed how many of a hundred members knew it in the end
  * @param completeRuns on how many seeds all did
+ * @param sites the figures of data centres, if there are any
  */
 public record ComparedRow(
         String value,
@@ -24,12 +27,18 @@ public record ComparedRow(
         Distribution messages,
         Distribution messagesEach,
         Distribution percentInformed,
-        int completeRuns) {
+        int completeRuns,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SiteFigure> sites) {
 
     private static final int ALL = 100;
 
     /** The figures of those runs. */
     public static ComparedRow of(String value, List<ClusterRun> runs) {
+        return of(value, runs, List.of());
+    }
+
+    /** The same, and after them those of some drills. */
+    static ComparedRow of(String value, List<ClusterRun> runs, List<SiteFigure> drills) {
         return new ComparedRow(
                 value,
                 figures(runs, run -> run.roundsTo(50)),
@@ -38,7 +47,8 @@ public record ComparedRow(
                 figures(runs, ComparedRow::messages),
                 figures(runs, run -> messages(run) / run.members().size()),
                 figures(runs, ClusterRun::percentInformed),
-                (int) runs.stream().filter(run -> run.percentInformed() == ALL).count());
+                (int) runs.stream().filter(run -> run.percentInformed() == ALL).count(),
+                Stream.concat(SiteFigure.of(runs).stream(), drills.stream()).toList());
     }
 
     private static double messages(ClusterRun run) {

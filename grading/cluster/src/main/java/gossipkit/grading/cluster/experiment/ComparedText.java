@@ -30,6 +30,6 @@ public final class ComparedText {
                     Spelling.TENTHS.range(row.messagesEach()),
                     Spelling.PERCENT.range(row.percentInformed()) + ", all on " + row.completeRuns() + " of " + seeds));
         }
-        return new Columns(Set.of()).text(cells) + NOTES.formatted(seeds);
+        return new Columns(Set.of()).text(cells) + NOTES.formatted(seeds) + ComparedSitesText.of(key, rows);
     }
 }

@@ -6,13 +6,17 @@ import gossipkit.grading.cluster.simulation.Key;
 import gossipkit.grading.cluster.simulation.MemberGuard;
 import gossipkit.grading.cluster.simulation.Said;
 import gossipkit.grading.cluster.simulation.Scenario;
+import gossipkit.grading.cluster.simulation.SiteKey;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.tests.simulation.SimulatedLab;
+import gossipkit.tests.swim.simulation.SwimSimulation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
@@ -21,8 +25,12 @@ import java.util.stream.Stream;
  *
  * @param key as it is written
  * @param byValue the scenario with each value, in the order in which they were given
+ * @param drills for each value, the crashes to try besides; only a comparison of topologies has any
  */
-public record Comparison(String key, Map<String, Scenario> byValue) {
+public record Comparison(String key, Map<String, Scenario> byValue, Map<String, List<CrashDrill>> drills) {
+
+    /** What {@code --compare} without a value means in a scenario with sites. */
+    public static final String TOPOLOGIES = SiteKey.TOPOLOGY.word() + "=" + SiteKey.FLAT + "," + SiteKey.POOLS;
 
     private static final String OPTION = "--compare";
 
@@ -41,15 +49,27 @@ public record Comparison(String key, Map<String, Scenario> byValue) {
                 .orElseThrow(
                         () -> new UsageError(OPTION + ": name an option that can be given once, and its values, such"
                                 + " as loss=0%,5%,20%, and not '" + compared + "'"));
+        if (key == SiteKey.SITES) {
+            throw new UsageError(OPTION + ": sites cannot be compared. To compare sizes, use --sites east,west "
+                    + OPTION + " nodes=10,40");
+        }
         Map<String, Scenario> byValue = new LinkedHashMap<>();
+        Map<String, List<CrashDrill>> drills = new HashMap<>();
         for (String value : parts[1].split(",", -1)) {
             Said one = new Said(key, value, OPTION + ": " + key.word());
-            byValue.put(
-                    value,
-                    Scenario.of(
-                            lab, Stream.concat(said.stream(), Stream.of(one)).toList()));
+            List<Said> all = Stream.concat(said.stream(), Stream.of(one)).toList();
+            Scenario scenario = Scenario.of(lab, all);
+            byValue.put(value, scenario);
+            boolean drilled = key == SiteKey.TOPOLOGY && lab instanceof SwimSimulation;
+            drills.put(
+                    value, drilled ? CrashDrill.all(lab, all, scenario.sites().orElseThrow()) : List.of());
         }
-        return new Comparison(key.word(), byValue);
+        return new Comparison(key.word(), byValue, drills);
+    }
+
+    /** How many runs it takes with so many seeds. */
+    public int runs(int seeds) {
+        return drills.values().stream().mapToInt(some -> 1 + some.size()).sum() * seeds;
     }
 
     /**
@@ -65,17 +85,48 @@ public record Comparison(String key, Map<String, Scenario> byValue) {
                 .mapToInt(scenario -> scenario.settings().members())
                 .max()
                 .orElseThrow());
+        Series series = new Series(subjects, guard, seeds, done);
         List<ComparedRow> rows = new ArrayList<>();
         byValue.forEach((value, scenario) -> {
-            List<ClusterRun> runs = new ArrayList<>();
-            for (long seed = scenario.settings().seed(); runs.size() < seeds; seed++) {
-                runs.add(ClusterRunner.of(subjects, scenario.withSeed(seed), guard)
-                        .run(now -> {})
-                        .complete(key + "=" + value));
-                done.accept(rows.size() * seeds + runs.size());
+            String which = key + "=" + value;
+            List<ClusterRun> runs = series.run(which, scenario, runner -> runner.run(now -> {}));
+            List<SiteFigure> figures = new ArrayList<>();
+            for (CrashDrill drill : drills.get(value)) {
+                List<ClusterRun> crashes = series.run(
+                        which + ", " + drill.title(),
+                        drill.scenario(),
+                        runner -> runner.runUntilAllKnowAfter(CrashDrill.CRASH_AT));
+                figures.addAll(SiteFigure.of(drill, crashes));
             }
-            rows.add(ComparedRow.of(value, runs));
+            rows.add(ComparedRow.of(value, runs, figures));
         });
         return rows;
+    }
+
+    /** Runs scenarios on all seeds, and counts the runs. */
+    private static final class Series {
+
+        private final List<LoadedSubject> subjects;
+        private final MemberGuard guard;
+        private final int seeds;
+        private final IntConsumer done;
+        private int count;
+
+        Series(List<LoadedSubject> subjects, MemberGuard guard, int seeds, IntConsumer done) {
+            this.subjects = subjects;
+            this.guard = guard;
+            this.seeds = seeds;
+            this.done = done;
+        }
+
+        List<ClusterRun> run(String which, Scenario scenario, Function<ClusterRunner<?>, ClusterRun> how) {
+            List<ClusterRun> runs = new ArrayList<>();
+            for (long seed = scenario.settings().seed(); runs.size() < seeds; seed++) {
+                runs.add(how.apply(ClusterRunner.of(subjects, scenario.withSeed(seed), guard))
+                        .complete(which));
+                done.accept(++count);
+            }
+            return runs;
+        }
     }
 }

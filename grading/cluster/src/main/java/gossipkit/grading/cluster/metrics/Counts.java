@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param agreements after each thing that happened
  * @param spread of the last news
  * @param swim what only SWIM members do
+ * @param sites what passed between data centres, if there are any
  * @param outcome what the lab says of the end of the run, in sentences
  */
 public record Counts(
@@ -18,6 +19,7 @@ public record Counts(
         Spread spread,
         Traffic traffic,
         Optional<SwimCounts> swim,
+        Optional<SiteCounts> sites,
         List<String> outcome) {
 
     /** Copies the lists. */

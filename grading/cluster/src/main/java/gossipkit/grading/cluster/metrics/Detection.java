@@ -1,6 +1,8 @@
 package gossipkit.grading.cluster.metrics;
 
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /**
  * How a crash was noticed. Times are virtual milliseconds since the start of the run; what did not happen before the
@@ -24,6 +26,26 @@ public record Detection(
     static Detection of(String member, long crashedAt) {
         OptionalLong not = OptionalLong.empty();
         return new Detection(member, crashedAt, not, not, not, not);
+    }
+
+    /** Those of the crashes that count: whoever starts again at once was not there to be found missing. */
+    public static List<Detection> lasting(List<Detection> crashes) {
+        return crashes.stream()
+                .filter(crash ->
+                        crash.restartedAt().isEmpty() || crash.knownAt().isPresent())
+                .toList();
+    }
+
+    /** Milliseconds from the middle one of some crashes until then; one that never got there counts as the slowest. */
+    public static OptionalLong medianDelay(List<Detection> crashes, Function<Detection, OptionalLong> when) {
+        long never = Long.MAX_VALUE;
+        long[] delays = crashes.stream()
+                .mapToLong(crash ->
+                        when.apply(crash).isPresent() ? when.apply(crash).getAsLong() - crash.crashedAt() : never)
+                .sorted()
+                .toArray();
+        long median = delays.length == 0 ? never : delays[(delays.length - 1) / 2];
+        return median == never ? OptionalLong.empty() : OptionalLong.of(median);
     }
 
     Detection suspect(long atMillis) {

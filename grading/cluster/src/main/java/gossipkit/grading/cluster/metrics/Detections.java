@@ -12,13 +12,38 @@ import java.util.function.UnaryOperator;
 /** How the crashes of a run are noticed. */
 final class Detections implements ClusterState.Follower {
 
-    private final ClusterState state;
+    /** Whose beliefs count. */
+    interface Observers {
+
+        /** Whether that member's belief about the other one counts. */
+        boolean include(int who, int about);
+
+        /** Whether all of them are right about that member. */
+        boolean areRightAbout(int member);
+    }
+
+    private final Observers observers;
     private final List<Detection> all = new ArrayList<>();
     /** Where in the list the crash of a member stands that is being noticed. */
     private final Map<Integer, Integer> open = new HashMap<>();
 
+    /** By all members. */
     Detections(ClusterState state) {
-        this.state = state;
+        this(new Observers() {
+            @Override
+            public boolean include(int who, int about) {
+                return true;
+            }
+
+            @Override
+            public boolean areRightAbout(int member) {
+                return state.wrongAbout(member) == 0;
+            }
+        });
+    }
+
+    Detections(Observers observers) {
+        this.observers = observers;
     }
 
     @Override
@@ -36,6 +61,9 @@ final class Detections implements ClusterState.Follower {
 
     @Override
     public void belief(long atMillis, int who, int about, Belief now) {
+        if (!observers.include(who, about)) {
+            return;
+        }
         if (now == Belief.SUSPECT) {
             update(about, detection -> detection.suspect(atMillis));
         } else if (now == Belief.DEAD) {
@@ -45,7 +73,7 @@ final class Detections implements ClusterState.Follower {
     }
 
     private void look(int member, long nowMillis) {
-        if (open.containsKey(member) && state.wrongAbout(member) == 0) {
+        if (open.containsKey(member) && observers.areRightAbout(member)) {
             update(member, detection -> detection.know(nowMillis));
             open.remove(member);
         }

@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.metrics;
 
+import gossipkit.sim.Sites;
 import gossipkit.sim.TraceEvent;
 import gossipkit.sim.TraceEvent.Called;
 import gossipkit.sim.TraceEvent.Crashed;
@@ -9,6 +10,7 @@ import gossipkit.sim.TraceEvent.Sent;
 import gossipkit.tests.TracedRun;
 import gossipkit.tests.simulation.Watcher;
 import gossipkit.tests.swim.simulation.ClusterState;
+import gossipkit.tests.swim.simulation.PoolWatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,7 @@ public final class RunCount implements Consumer<TraceEvent> {
 
     private final Watcher<?> census;
     private final Optional<SwimCount> swim;
+    private final Optional<SiteCount> sites;
     private final Traffic traffic;
     private final Spread spread = new Spread();
     private final Rounds rounds;
@@ -32,15 +35,27 @@ public final class RunCount implements Consumer<TraceEvent> {
      * @param words name the kinds of messages
      */
     public RunCount(Watcher<?> census, long periodMillis, TracedRun.Words words) {
+        this(census, periodMillis, words, Optional.empty());
+    }
+
+    /** The same for members that may be in several data centres. */
+    public RunCount(Watcher<?> census, long periodMillis, TracedRun.Words words, Optional<Sites> sites) {
         this.census = census;
         traffic = new Traffic(words);
-        swim = Optional.of(census)
-                .filter(ClusterState.class::isInstance)
-                .map(state -> new SwimCount((ClusterState) state));
+        Optional<ClusterState> beliefs = beliefsOf(census);
+        this.sites = sites.map(all -> new SiteCount(all, beliefs, periodMillis));
+        swim = beliefs.map(SwimCount::new);
         rounds = new Rounds(
                 periodMillis, census, () -> swim.map(SwimCount::doubts).orElse(List.of()));
         agreements.add(new Agreement(List.of(), 0, OptionalLong.empty()));
         look(0);
+    }
+
+    private static Optional<ClusterState> beliefsOf(Watcher<?> census) {
+        if (census instanceof PoolWatcher pools) {
+            return Optional.of(pools.state());
+        }
+        return census instanceof ClusterState state ? Optional.of(state) : Optional.empty();
     }
 
     @Override
@@ -48,8 +63,10 @@ public final class RunCount implements Consumer<TraceEvent> {
         rounds.until(event.atMillis());
         census.accept(event);
         swim.ifPresent(count -> count.see(event, split));
+        sites.ifPresent(count -> count.see(event));
         if (event instanceof Sent sent) {
-            traffic.send(sent.message());
+            long bytes = traffic.send(sent.message());
+            sites.ifPresent(count -> count.send(sent, bytes));
             rounds.send();
         } else if (event instanceof Lost lost) {
             traffic.lose(lost.why());
@@ -73,7 +90,13 @@ public final class RunCount implements Consumer<TraceEvent> {
     /** All that was counted, once the run is over. */
     public Counts end(long endMillis) {
         return new Counts(
-                rounds.end(endMillis), agreements, spread, traffic, swim.map(SwimCount::end), census.outcome());
+                rounds.end(endMillis),
+                agreements,
+                spread,
+                traffic,
+                swim.map(SwimCount::end),
+                sites.map(count -> count.end(endMillis)),
+                census.outcome());
     }
 
     private void note(Noted noted) {

@@ -3,7 +3,6 @@ package gossipkit.grading.cluster.metrics;
 import gossipkit.grading.cluster.metrics.Round.Doubt;
 import gossipkit.sim.TraceEvent;
 import gossipkit.swim.MemberState;
-import gossipkit.tests.swim.harness.Change;
 import gossipkit.tests.swim.simulation.Belief;
 import gossipkit.tests.swim.simulation.ClusterState;
 import java.util.Comparator;
@@ -24,12 +23,12 @@ final class SwimCount {
 
     /** @param split whether the network is split now */
     void see(TraceEvent event, boolean split) {
-        Change.of(event).ifPresent(change -> {
-            int about = state.numberOf(change.about().value());
-            MemberState after = change.after();
-            boolean alarm = after == MemberState.SUSPECT || after == MemberState.DEAD;
-            if (alarm && about != ClusterState.NOBODY && state.process(about).takesPart()) {
-                falseAlarms.add(after, state.hops().teller() != ClusterState.NOBODY, split);
+        Alarm.of(event, state).ifPresent(alarm -> {
+            if (alarm.isFalse()) {
+                falseAlarms.add(alarm.state(), alarm.adopted(), split);
+            } else if (alarm.state() == MemberState.SUSPECT) {
+                // A suspicion in the slow pool is no belief of the process, but it is the crash being noticed.
+                detections.belief(event.atMillis(), alarm.who(), alarm.about(), Belief.SUSPECT);
             }
         });
     }

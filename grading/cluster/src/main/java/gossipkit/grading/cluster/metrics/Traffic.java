@@ -3,6 +3,7 @@ package gossipkit.grading.cluster.metrics;
 import gossipkit.grading.remote.host.Codec;
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.tests.TracedRun;
+import gossipkit.tests.simulation.Envelope;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -42,18 +43,23 @@ public final class Traffic {
         this.words = words;
     }
 
-    void send(Object message) {
+    /** Counts a message, and returns its size in bytes. */
+    long send(Object sentMessage) {
+        Object message = sentMessage instanceof Envelope envelope ? envelope.content() : sentMessage;
         Class<?> kind = message.getClass();
         if (kind.getInterfaces().length == 0) {
-            sentPlain.merge(words.kind(message), measured(kind, message), Sum::plus);
-            return;
+            Sum one = measured(kind, message);
+            sentPlain.merge(words.kind(message), one, Sum::plus);
+            return one.bytes();
         }
         // It is nested in the sealed interface that is the type of all of them.
         Class<?> type = kind.getInterfaces()[0];
         if (!sent.containsKey(kind)) {
             Stream.of(type.getPermittedSubclasses()).forEach(each -> sent.put(each, Sum.NONE));
         }
-        sent.merge(kind, measured(type, message), Sum::plus);
+        Sum one = measured(type, message);
+        sent.merge(kind, one, Sum::plus);
+        return one.bytes();
     }
 
     private Sum measured(Class<?> type, Object message) {

@@ -2,6 +2,7 @@ package gossipkit.grading.cluster.output;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.cluster.simulation.Recording;
@@ -50,6 +51,9 @@ final class Animation {
     private final Marks marks;
     private final Partitions partitions;
 
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    private List<SiteLayout> sites = List.of();
+
     private Animation(Recording<?> recording, long periodMillis, long endMillis) {
         names = recording.members().stream()
                 .map(member -> Harmless.part(member, NAME_CHARS_MAX))
@@ -95,6 +99,16 @@ final class Animation {
             throw new UsageError("too much for a page: " + found + " " + what + ", at most " + max
                     + "; take fewer members or a shorter time");
         }
+    }
+
+    /** Draws a ring for each of those sites, in place of one for all members. */
+    Animation in(List<SiteLayout> rings) {
+        sites = rings;
+        return this;
+    }
+
+    boolean hasSites() {
+        return !sites.isEmpty();
     }
 
     Picture picture() {

@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.output;
 
+import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.report.html.Asset;
@@ -22,9 +23,15 @@ import java.util.stream.Stream;
  * @param picture how members are shown
  * @param data what the scripts play, as JSON that can stand in a script element
  * @param replay the check whose run it is, if it is a check's
+ * @param withSites whether each data centre has a ring of its own
  */
 public record AnimationPage(
-        String title, List<String> notes, Picture picture, String data, Optional<ReplayPage> replay) {
+        String title,
+        List<String> notes,
+        Picture picture,
+        String data,
+        Optional<ReplayPage> replay,
+        boolean withSites) {
 
     private static final List<String> SCRIPTS = List.of(
             "data",
@@ -35,6 +42,7 @@ public record AnimationPage(
             "messages",
             "tallies",
             "ring",
+            "sites",
             "charts",
             "telling",
             "panel",
@@ -57,17 +65,17 @@ public record AnimationPage(
      */
     public static String of(
             String title, Recording<?> recording, long periodMillis, long endMillis, List<String> notes) {
-        return html(title, recording, periodMillis, endMillis, notes, Optional.empty());
+        return html(title, Animation.of(recording, periodMillis, endMillis), notes, Optional.empty());
     }
 
-    private static String html(
-            String title,
-            Recording<?> recording,
-            long periodMillis,
-            long endMillis,
-            List<String> notes,
-            Optional<ReplayPage> replay) {
-        Animation animation = Animation.of(recording, periodMillis, endMillis);
+    /** The page of a run of {@code simulate}, with its settings and figures. */
+    public static String of(ClusterRun run, Recording<?> recording) {
+        Animation animation = Animation.of(recording, run.scenario().round().toMillis(), run.endMillis())
+                .in(SiteLayout.of(run.scenario()));
+        return html(SimulationText.title(run), animation, SimulationText.notes(run), Optional.empty());
+    }
+
+    private static String html(String title, Animation animation, List<String> notes, Optional<ReplayPage> replay) {
         Stream<String> left = animation.withContents() ? Stream.of() : Stream.of(WITHOUT_CONTENTS);
         List<String> shown = Stream.concat(notes.stream(), left)
                 .map(note -> Harmless.part(note, Harmless.CHARS_MAX))
@@ -79,7 +87,8 @@ public record AnimationPage(
                         shown,
                         animation.picture(),
                         animation.json(),
-                        replay));
+                        replay,
+                        animation.hasSites()));
     }
 
     /** The same of what a trace still knows. Who takes part is whoever is named in it. */
@@ -93,7 +102,7 @@ public record AnimationPage(
         Recording<?> recording = Recording.of(lab.forReplay(), trace);
         long periodMillis = Math.max(1, lab.roundOf(trace.header()).toMillis());
         long endMillis = Math.max(trace.endMillis(), recording.lastMillis());
-        return html(replay.title(), recording, periodMillis, endMillis, notes, Optional.of(replay));
+        return html(replay.title(), Animation.of(recording, periodMillis, endMillis), notes, Optional.of(replay));
     }
 
     /** @throws gossipkit.grading.core.base.UsageError if so many members are too much for a page */
@@ -103,7 +112,8 @@ public record AnimationPage(
 
     /** What the layout needs to know. */
     public Page page() {
-        Page page = Page.of(title).withStyle(Asset.text("simulate.css")).withScript(script());
+        String style = Asset.text("simulate.css") + (withSites ? Asset.text("simulate-sites.css") : "");
+        Page page = Page.of(title).withStyle(style).withScript(script());
         return replay.map(check -> check.addTo(page)).orElse(page);
     }
 
@@ -112,8 +122,9 @@ public record AnimationPage(
         return replay.filter(run -> !run.check().passed()).isPresent();
     }
 
-    private static String script() {
+    private String script() {
         return SCRIPTS.stream()
+                .filter(name -> withSites || !name.equals("sites"))
                 .map(name -> Asset.text("simulate-" + name + ".js"))
                 .collect(Collectors.joining());
     }

@@ -3,8 +3,12 @@ package gossipkit.grading.cluster.output;
 import gossipkit.grading.cluster.metrics.Happening;
 import gossipkit.grading.cluster.metrics.Round;
 import gossipkit.grading.cluster.metrics.Round.Doubt;
+import gossipkit.grading.cluster.metrics.SiteCounts;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.grading.core.base.CsvLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The rounds of a run for a spreadsheet: a line each. */
@@ -14,10 +18,13 @@ public final class SimulationCsv {
 
     /** With a head. */
     public static String of(ClusterRun run) {
-        StringBuilder text = new StringBuilder(
-                CsvLine.of("round", "end_ms", "up", "informed", "sent", "lost", "suspicions", "deaths", "happened"));
+        Optional<SiteCounts> sites = run.counts().sites();
+        List<Object> head = new ArrayList<>(
+                List.of("round", "end_ms", "up", "informed", "sent", "lost", "suspicions", "deaths", "happened"));
+        sites.ifPresent(counts -> head.add("bytes_between_sites"));
+        StringBuilder text = new StringBuilder(CsvLine.of(head.toArray()));
         for (Round round : run.counts().rounds()) {
-            text.append(CsvLine.of(
+            List<Object> cells = new ArrayList<>(List.of(
                     round.number(),
                     round.endMillis(),
                     round.up(),
@@ -27,6 +34,8 @@ public final class SimulationCsv {
                     round.doubts().stream().mapToInt(Doubt::suspecting).sum(),
                     round.doubts().stream().mapToInt(Doubt::burying).sum(),
                     CsvLine.text(round.happened().stream().map(Happening::text).collect(Collectors.joining("; ")))));
+            sites.ifPresent(counts -> cells.add(counts.bytesByRound().get(round.number() - 1)));
+            text.append(CsvLine.of(cells.toArray()));
         }
         return text.toString();
     }

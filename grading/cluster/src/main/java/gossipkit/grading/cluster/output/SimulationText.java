@@ -33,6 +33,7 @@ public final class SimulationText {
         SimulationText text = new SimulationText(run, paint);
         text.line(paint.strong(title(run)));
         text.line(settings(run));
+        SiteText.lines(run.scenario()).forEach(text::line);
         text.line("");
         if (!run.counts().rounds().isEmpty()) {
             text.rounds();
@@ -59,6 +60,7 @@ public final class SimulationText {
     /** What else rules the run, and each figure: a line each, as a page shows them beside the run. */
     public static List<String> notes(ClusterRun run) {
         List<String> notes = new ArrayList<>(List.of(settings(run)));
+        notes.addAll(SiteText.lines(run.scenario()));
         notes.addAll(run.counts().outcome());
         Statistics.of(run).forEach(statistic -> notes.add(note(statistic)));
         return notes;
@@ -164,11 +166,11 @@ public final class SimulationText {
         text.append(line).append('\n');
     }
 
-    private static String seconds(long millis) {
+    static String seconds(long millis) {
         return String.format(Locale.ROOT, "%.1f s", millis / MILLIS_PER_SECOND);
     }
 
-    private static String percent(double share) {
+    static String percent(double share) {
         String number = String.format(Locale.ROOT, "%.2f", share * PERCENT);
         return number.replaceFirst("\\.?0+$", "") + " %";
     }

@@ -1,11 +1,14 @@
 package gossipkit.grading.cluster.output;
 
+import gossipkit.grading.cluster.metrics.Detection;
 import gossipkit.grading.cluster.metrics.Traffic;
 import gossipkit.grading.cluster.simulation.ClusterRun;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /**
  * One figure of a run.
@@ -25,6 +28,7 @@ record Statistic(String id, String title, Unit unit, OptionalDouble measured, Op
         MESSAGES("%,.0f"),
         TIMES("%,.0f"),
         BYTES("%,.0f"),
+        MEMBERS("%,.0f"),
         MESSAGES_EACH("%,.2f"),
         HOPS("%,.1f"),
         ROUNDS("%,.1f"),
@@ -71,6 +75,12 @@ record Statistic(String id, String title, Unit unit, OptionalDouble measured, Op
         return new Statistic(id, title, Unit.SECONDS, seconds, Optional.empty());
     }
 
+    /** Seconds from the middle one of the crashes until then. */
+    static Statistic median(String id, String title, List<Detection> crashes, Function<Detection, OptionalLong> when) {
+        String which = crashes.size() == 1 ? "the crash " : "the median crash ";
+        return after("detection." + id, which + title, 0, Detection.medianDelay(crashes, when));
+    }
+
     /** Messages of that kind. */
     static Statistic sent(String kind, Traffic.Sum sum) {
         return of("messages." + id(kind), "  " + kind, Unit.MESSAGES, sum.messages());
@@ -106,6 +116,10 @@ record Statistic(String id, String title, Unit unit, OptionalDouble measured, Op
     /** Theory has nothing to say of what never ends. */
     Statistic with(Expected theory) {
         return Double.isFinite(theory.value()) ? new Statistic(id, title, unit, measured, Optional.of(theory)) : this;
+    }
+
+    Statistic withoutTheory() {
+        return new Statistic(id, title, unit, measured, Optional.empty());
     }
 
     String measuredText() {

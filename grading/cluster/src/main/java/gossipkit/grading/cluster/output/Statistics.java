@@ -15,9 +15,8 @@ import gossipkit.swim.MemberState;
 import gossipkit.tests.swim.simulation.Hops;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The figures of a run, with what theory expects beside them. */
 final class Statistics {
@@ -35,7 +34,15 @@ final class Statistics {
     }
 
     static List<Statistic> of(ClusterRun run) {
-        return run.counts().swim().map(swim -> new Statistics(run, swim).all()).orElseGet(() -> NewsStatistics.of(run));
+        List<Statistic> usual = run.counts()
+                .swim()
+                .map(swim -> new Statistics(run, swim).all())
+                .orElseGet(() -> NewsStatistics.of(run));
+        // The formulas assume one cluster on one network.
+        return run.counts().sites().isEmpty()
+                ? usual
+                : Stream.concat(usual.stream().map(Statistic::withoutTheory), SiteStatistics.of(run).stream())
+                        .toList();
     }
 
     private List<Statistic> all() {
@@ -101,11 +108,7 @@ final class Statistics {
     }
 
     private List<Statistic> detections() {
-        // Whoever starts again at once was not there to be found missing.
-        List<Detection> crashes = swim.detections().stream()
-                .filter(crash ->
-                        crash.restartedAt().isEmpty() || crash.knownAt().isPresent())
-                .toList();
+        List<Detection> crashes = Detection.lasting(swim.detections());
         if (crashes.isEmpty()) {
             return List.of();
         }
@@ -113,27 +116,12 @@ final class Statistics {
         double declared = suspicion + theory.timeoutSeconds();
         double known = declared + theory.seconds(theory.spreadRounds());
         return List.of(
-                median("suspected", "first suspected", crashes, Detection::suspectedAt)
+                Statistic.median("suspected", "first suspected", crashes, Detection::suspectedAt)
                         .about(suspicion, "a round until it is probed, one until that has failed"),
-                median("declared", "first declared dead", crashes, Detection::declaredAt)
+                Statistic.median("declared", "first declared dead", crashes, Detection::declaredAt)
                         .about(declared, "and the suspicion timeout"),
-                median("known", "known dead to all", crashes, Detection::knownAt)
+                Statistic.median("known", "known dead to all", crashes, Detection::knownAt)
                         .about(known, "and at most the spreading of the suspicion"));
-    }
-
-    /** The middle one of the crashes; one that was not detected so far counts as the slowest. */
-    private static Statistic median(
-            String id, String title, List<Detection> crashes, Function<Detection, OptionalLong> when) {
-        long never = Long.MAX_VALUE;
-        long[] delays = crashes.stream()
-                .mapToLong(crash ->
-                        when.apply(crash).isPresent() ? when.apply(crash).getAsLong() - crash.crashedAt() : never)
-                .sorted()
-                .toArray();
-        long median = delays[(delays.length - 1) / 2];
-        String which = delays.length == 1 ? "the crash " : "the median crash ";
-        OptionalLong detected = median == never ? OptionalLong.empty() : OptionalLong.of(median);
-        return Statistic.after("detection." + id, which + title, 0, detected);
     }
 
     private List<Statistic> falseAlarms(String id, String title, MemberState state, Expected expected) {

@@ -65,7 +65,7 @@ public final class ClusterRunner<P> {
         this.guard = guard;
         members = names(size);
         census = lab.census(members);
-        count = new RunCount(census, scenario.round().toMillis(), lab.words());
+        count = new RunCount(census, scenario.round().toMillis(), lab.words(), scenario.sites());
     }
 
     /**
@@ -104,6 +104,11 @@ public final class ClusterRunner<P> {
         return runWhile(() -> !count.allKnow(), now -> {});
     }
 
+    /** The same, but only a round that ends after that time counts. */
+    public ClusterRun runUntilAllKnowAfter(Duration time) {
+        return runWhile(() -> nowMillis <= time.toMillis() || !count.allKnow(), now -> {});
+    }
+
     private ClusterRun runWhile(BooleanSupplier wanted, LongConsumer progress) {
         Optional<Failure> failure = guard.run(this::start);
         while (failure.isEmpty()
@@ -121,6 +126,7 @@ public final class ClusterRunner<P> {
         List<Invariant<P>> observers = census.looksInside() ? List.of(new Observer()) : List.of();
         cluster = new Cluster<>(
                 lab.adapter(scenario.config(), members.size(), this::make), scenario.settings(), observers);
+        scenario.sites().ifPresent(cluster::setSites);
         cluster.trace().follow(this::happened);
         Cast.play(scenario, cluster, lab.script(cluster, scenario.config()));
     }

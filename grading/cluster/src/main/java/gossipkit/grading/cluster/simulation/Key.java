@@ -30,6 +30,7 @@ public interface Key {
     static List<Key> all() {
         List<Key> all = new ArrayList<>();
         Stream.of(ScenarioKey.values()).filter(key -> !key.isRepeatable()).forEach(all::add);
+        all.addAll(List.of(SiteKey.values()));
         all.addAll(SettingKey.all());
         Stream.of(ScenarioKey.values()).filter(Key::isRepeatable).forEach(all::add);
         return all;

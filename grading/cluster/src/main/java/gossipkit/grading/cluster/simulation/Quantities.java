@@ -73,6 +73,15 @@ final class Quantities {
         return new Range(min, max);
     }
 
+    /** A {@link #range} that a message can take. */
+    static Range latency(String text) {
+        Range range = range(text);
+        if (range.max().compareTo(Duration.ofDays(1)) > 0) {
+            throw new IllegalArgumentException("'" + text + "' is too long: at most 24h");
+        }
+        return range;
+    }
+
     /** {@code 5%} or {@code 0.05}: a probability. */
     static double share(String text) {
         Matcher percent = PERCENT.matcher(text);

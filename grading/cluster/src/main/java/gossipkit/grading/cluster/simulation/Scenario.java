@@ -2,7 +2,9 @@ package gossipkit.grading.cluster.simulation;
 
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.sim.SimulationSettings;
+import gossipkit.sim.Sites;
 import gossipkit.tests.simulation.SimulatedLab;
+import gossipkit.tests.swim.simulation.PoolSimulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +18,10 @@ import java.util.stream.Stream;
  * @param settings of the cluster, its network and its members, with the seed
  * @param faults what happens in the course of it, in the order of the keys and as given
  * @param length how long it lasts
+ * @param sites the data centres, if the members are not all in one place
  */
-public record Scenario(SimulatedLab<?> lab, SimulationSettings settings, List<Fault> faults, Duration length) {
+public record Scenario(
+        SimulatedLab<?> lab, SimulationSettings settings, List<Fault> faults, Duration length, Optional<Sites> sites) {
 
     /** The most members: each may know each, and what each believes of each is counted, which takes memory. */
     public static final int MEMBERS_MAX = 5_000;
@@ -40,12 +44,14 @@ public record Scenario(SimulatedLab<?> lab, SimulationSettings settings, List<Fa
      */
     public static Scenario of(SimulatedLab<?> lab, List<Said> said) {
         SimulationSettings usual = lab.network(SimulationSettings.of(MEMBERS, 1).withEventBudget(Long.MAX_VALUE));
-        Scenario scenario = new Scenario(lab, usual.withConfig(lab.settings()), List.of(), lab.length(LENGTH));
+        Scenario scenario =
+                new Scenario(lab, usual.withConfig(lab.settings()), List.of(), lab.length(LENGTH), Optional.empty());
         for (Key key : Key.all()) {
             for (Said one : holding(key, said)) {
                 scenario = scenario.with(one, said);
             }
         }
+        holding(ScenarioKey.NODES, said).forEach(scenario::requireSameSize);
         return scenario.fitted();
     }
 
@@ -54,6 +60,15 @@ public record Scenario(SimulatedLab<?> lab, SimulationSettings settings, List<Fa
             return with(all -> all.withConfig(lab.fitted(config(), all.members())));
         } catch (IllegalArgumentException e) {
             throw new UsageError(e.getMessage());
+        }
+    }
+
+    /** Sites with sizes of their own decide how many members there are. */
+    private void requireSameSize(Said nodes) {
+        int count = Quantities.whole(nodes.value().strip());
+        if (count != settings.members()) {
+            throw new UsageError(nodes.where() + ": " + count + ", but the sites have " + settings.members()
+                    + " members: leave out either this number or the sizes of the sites");
         }
     }
 
@@ -97,6 +112,11 @@ public record Scenario(SimulatedLab<?> lab, SimulationSettings settings, List<Fa
         return with(all -> all.withSeed(seed));
     }
 
+    /** Whether each site is a pool of its own, with bridges to the others. */
+    public boolean hasPools() {
+        return lab instanceof PoolSimulation;
+    }
+
     /** One round. */
     public Duration round() {
         return lab.round(config());
@@ -108,7 +128,16 @@ public record Scenario(SimulatedLab<?> lab, SimulationSettings settings, List<Fa
     }
 
     Scenario with(UnaryOperator<SimulationSettings> change) {
-        return new Scenario(lab, change.apply(settings), faults, length);
+        return new Scenario(lab, change.apply(settings), faults, length, sites);
+    }
+
+    Scenario withSites(Sites value) {
+        return new Scenario(lab, settings.withMembers(value.members()), faults, length, Optional.of(value));
+    }
+
+    /** With the members of another simulation, and the settings that are usual there. */
+    Scenario withLab(SimulatedLab<?> other) {
+        return new Scenario(other, settings.withConfig(other.settings()), faults, length, sites);
     }
 
     Scenario withConfig(String part, Object value) {
@@ -122,12 +151,12 @@ public record Scenario(SimulatedLab<?> lab, SimulationSettings settings, List<Fa
         if (value.compareTo(LENGTH_MAX) > 0) {
             throw new IllegalArgumentException("the run is too long: at most " + LENGTH_MAX.toHours() + "h");
         }
-        return new Scenario(lab, settings, faults, value);
+        return new Scenario(lab, settings, faults, value, sites);
     }
 
     Scenario with(Fault fault) {
         fault.requireWithin(settings.members(), length);
         List<Fault> more = Stream.concat(faults.stream(), Stream.of(fault)).toList();
-        return new Scenario(lab, settings, more, length);
+        return new Scenario(lab, settings, more, length, sites);
     }
 }

@@ -1,7 +1,6 @@
 package gossipkit.grading.cluster.simulation;
 
 import gossipkit.grading.cluster.simulation.Fault.Blow;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -15,10 +14,7 @@ public enum ScenarioKey implements Key {
             "Length of the run in virtual time (default 60s).",
             (run, text) -> run.withLength(Quantities.duration(text))),
     LATENCY("MIN..MAX", "How long a message takes, such as 10..50ms (default 1..20ms).", (run, text) -> {
-        Quantities.Range range = Quantities.range(text);
-        if (range.max().compareTo(Duration.ofDays(1)) > 0) {
-            throw new IllegalArgumentException("'" + text + "' is too long: at most 24h");
-        }
+        Quantities.Range range = Quantities.latency(text);
         return run.with(all -> all.withLatency(range.min(), range.max()));
     }),
     LOSS(
@@ -54,7 +50,11 @@ public enum ScenarioKey implements Key {
     }
 
     ScenarioKey(String form, String meaning, Function<String, Fault> fault) {
-        this(form, meaning + " Repeatable.", true, (run, text) -> run.with(fault.apply(text)));
+        this(
+                form,
+                meaning + " Repeatable.",
+                true,
+                (run, text) -> run.with(fault.apply(SiteList.expand(text, run.sites()))));
     }
 
     ScenarioKey(String form, String meaning, boolean repeatable, BiFunction<Scenario, String, Scenario> reader) {

@@ -1,0 +1,57 @@
+package gossipkit.grading.cluster.experiment;
+
+import gossipkit.grading.cluster.simulation.Said;
+import gossipkit.grading.cluster.simulation.Scenario;
+import gossipkit.grading.cluster.simulation.ScenarioKey;
+import gossipkit.sim.Sites;
+import gossipkit.sim.Sites.Site;
+import gossipkit.tests.simulation.SimulatedLab;
+import gossipkit.tests.story.Names;
+import gossipkit.tests.swim.simulation.PoolSimulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * A crash that a comparison of topologies tries in runs of its own: on the network of the scenario, without its faults.
+ *
+ * @param id for programs: {@code bridge}
+ * @param title for people
+ */
+public record CrashDrill(String id, String title, Scenario scenario) {
+
+    /** By then, the members know each other. */
+    static final Duration CRASH_AT = Duration.ofSeconds(20);
+
+    /** Long enough for the slow pool to declare a bridge dead. */
+    static final Duration LENGTH = Duration.ofSeconds(120);
+
+    /**
+     * The crashes in the largest site: a plain member, one bridge, and both bridges, as far as it has them. In a flat
+     * cluster, the same members crash.
+     */
+    static List<CrashDrill> all(SimulatedLab<?> lab, List<Said> said, Sites sites) {
+        Site site = Collections.max(sites.all(), Comparator.comparingInt(Site::size));
+        List<Integer> bridges = PoolSimulation.bridgesOf(site);
+        List<CrashDrill> all = new ArrayList<>();
+        if (site.size() > bridges.size()) {
+            all.add(of("member", "a member of " + site.name() + " crashes", List.of(site.last()), lab, said));
+        }
+        all.add(of("bridge", "a bridge of " + site.name() + " crashes", bridges.subList(0, 1), lab, said));
+        if (bridges.size() > 1) {
+            all.add(of("bridges", "both bridges of " + site.name() + " crash", bridges, lab, said));
+        }
+        return all;
+    }
+
+    private static CrashDrill of(String id, String what, List<Integer> nodes, SimulatedLab<?> lab, List<Said> said) {
+        List<String> names = nodes.stream().map(node -> "node" + node).toList();
+        List<Said> all = new ArrayList<>(said);
+        all.removeIf(one -> one.key().isRepeatable());
+        all.add(new Said(ScenarioKey.FOR, LENGTH.toSeconds() + "s", what));
+        all.add(new Said(ScenarioKey.CRASH, String.join(",", names) + "@" + CRASH_AT.toSeconds() + "s", what));
+        return new CrashDrill(id, "if " + what + " (" + Names.of(names) + ")", Scenario.of(lab, all));
+    }
+}

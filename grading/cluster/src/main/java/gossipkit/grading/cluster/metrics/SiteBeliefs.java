@@ -1,0 +1,78 @@
+package gossipkit.grading.cluster.metrics;
+
+import gossipkit.sim.Sites;
+import gossipkit.sim.Sites.Site;
+import gossipkit.sim.TraceEvent;
+import gossipkit.swim.MemberState;
+import gossipkit.tests.swim.simulation.Belief;
+import gossipkit.tests.swim.simulation.ClusterState;
+import gossipkit.tests.swim.simulation.PoolSimulation;
+import gossipkit.tests.swim.simulation.ProcessState;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Counts what SWIM members believe about other sites. Members are numbers from 0 here, and from 1 in {@link Sites}. */
+final class SiteBeliefs implements ClusterState.Follower, Detections.Observers {
+
+    private final Sites sites;
+    private final ClusterState state;
+    private final Detections detections = new Detections(this);
+    private final Map<String, Long> millisWithoutBridge = new LinkedHashMap<>();
+    private final Map<Site, Long> withoutBridgeSince = new HashMap<>();
+    private long falseSuspicions;
+
+    SiteBeliefs(Sites sites, ClusterState state) {
+        this.sites = sites;
+        this.state = state;
+        sites.all().forEach(site -> millisWithoutBridge.put(site.name(), 0L));
+        state.follow(detections);
+        state.follow(this);
+    }
+
+    @Override
+    public boolean include(int who, int about) {
+        return sites.areApart(who + 1, about + 1);
+    }
+
+    @Override
+    public boolean areRightAbout(int member) {
+        Site home = sites.of(member + 1);
+        return IntStream.concat(IntStream.range(0, home.first() - 1), IntStream.range(home.last(), sites.members()))
+                .noneMatch(who -> state.isWrong(who, member));
+    }
+
+    void see(TraceEvent event) {
+        Alarm.of(event, state)
+                .filter(alarm -> alarm.state() == MemberState.SUSPECT && alarm.isFalse() && !alarm.adopted())
+                .filter(alarm -> include(alarm.who(), alarm.about()))
+                .ifPresent(alarm -> falseSuspicions++);
+    }
+
+    @Override
+    public void process(long atMillis, int member, ProcessState now) {
+        Site site = sites.of(member + 1);
+        if (PoolSimulation.bridgesOf(site).stream()
+                .anyMatch(node -> state.process(node - 1).takesPart())) {
+            endOutage(site, atMillis);
+        } else {
+            withoutBridgeSince.putIfAbsent(site, atMillis);
+        }
+    }
+
+    private void endOutage(Site site, long atMillis) {
+        Long since = withoutBridgeSince.remove(site);
+        if (since != null) {
+            millisWithoutBridge.merge(site.name(), atMillis - since, Long::sum);
+        }
+    }
+
+    SiteCounts.Beliefs end(long endMillis) {
+        sites.all().forEach(site -> endOutage(site, endMillis));
+        long believedDead = state.members()
+                .filter(about -> state.process(about).takesPart() && state.believers(about, Belief.DEAD) > 0)
+                .count();
+        return new SiteCounts.Beliefs(detections.all(), falseSuspicions, believedDead, millisWithoutBridge);
+    }
+}
