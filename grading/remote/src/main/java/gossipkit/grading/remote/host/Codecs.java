@@ -115,7 +115,8 @@ final class Codecs {
         } else if (type == Set.class) {
             return new Simple(
                     (to, value) -> writeSet(to, (Set<?>) value, element),
-                    from -> new LinkedHashSet<>(Lists.read(from, element::read)));
+                    // Unmodifiable, as in the grader's own process: a change to a copy would go unnoticed.
+                    from -> Collections.unmodifiableSet(new LinkedHashSet<>(Lists.read(from, element::read))));
         } else if (type == Map.class) {
             return map(element, elements[1]);
         }

@@ -115,6 +115,15 @@ class CodecTest {
         assertThat(read).isEqualTo(new HashSet<>(Arrays.asList("a", "bc", null)));
     }
 
+    @Test
+    void aSetThatArrivesCannotBeChanged() throws IOException, NoSuchMethodException {
+        Codec ids = Codec.of(View.class.getDeclaredMethod("ids").getGenericReturnType());
+        ids.write(frame, Set.of("a"));
+        Set<?> read = (Set<?>) ids.read(received());
+
+        assertThatThrownBy(read::clear).isInstanceOf(UnsupportedOperationException.class);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "node1", "\u00ff", "\u0100", "\ud83d\ude00", "half \ud83d pair", "\u0000"})
     void anyTextComesOutAsItWentIn(String text) throws IOException {
