@@ -2,7 +2,7 @@
 # with the checks, the instructions and the mutants.
 
 id: repair
-place: 6
+place: 7
 title: Replicas that repair their differences, with hash trees
 hours: {pass: 4, all: 6}
 

@@ -2,7 +2,7 @@
 # with the checks, the instructions and the mutants.
 
 id: seal
-place: 7
+place: 8
 title: A gate that keeps forged, repeated and too many messages out of a cluster
 hours: {pass: 2, all: 4}
 

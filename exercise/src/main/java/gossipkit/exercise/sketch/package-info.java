@@ -1,0 +1,2 @@
+/** Your code: {@link gossipkit.exercise.sketch.SetSketch} and your helper classes. */
+package gossipkit.exercise.sketch;

@@ -1,0 +1,202 @@
+package gossipkit.tests.sketch;
+
+import static gossipkit.tests.Demands.demand;
+import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.Demands.demandRefused;
+
+import gossipkit.net.Bytes;
+import gossipkit.sketch.Filter;
+import gossipkit.sketch.Registers;
+import gossipkit.sketch.Shape;
+import gossipkit.sketch.Sketch;
+import gossipkit.tests.Awkward;
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import gossipkit.tests.sketch.history.DigestHistories;
+import gossipkit.tests.sketch.model.Differences;
+import gossipkit.tests.sketch.model.Digests;
+import gossipkit.tests.sketch.model.History;
+import gossipkit.tests.sketch.model.Item;
+import gossipkit.tests.sketch.model.Step;
+import gossipkit.tests.sketch.model.Task;
+import gossipkit.tests.sketch.model.Texts;
+import gossipkit.tests.sketch.model.Transcript;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/** Task 6: a digest shows a peer what this member lacks, sooner or later. */
+@Checks("digest")
+public class DigestChecks {
+
+    /** With chosen hashes, no salt can make y a false positive. */
+    private static final List<Item> X_AND_Y = List.of(Item.chosen("x", 0, 0), Item.chosen("y", 25, 0));
+
+    private static final Set<Bytes> X = Item.setOf(X_AND_Y.subList(0, 1));
+    private static final Set<Bytes> Y = Item.setOf(X_AND_Y.subList(1, 2));
+    private static final Set<Bytes> BOTH = Item.setOf(X_AND_Y);
+    private static final Set<Bytes> MEALS = Item.setOf(Item.named("cake", "soup", "tea", "milk", "fish"));
+    private static final double RATE = 1e-6;
+    private static final int ROUNDS = 40;
+
+    @Example
+    @Check(rules = {"D1", "D3"})
+    void whatIsNotInTheDigestIsLacking() {
+        Transcript run = begin();
+        Filter digest = run.sketch("a").digest(X, RATE);
+        demand("D1", digest != null, "a digest", "null");
+        Set<Bytes> found = run.sketch("b").lacking(digest, BOTH);
+        demand("D3", Y.equals(found), "lacking({x, y}) against a digest of x: {y}", Texts.items(found));
+    }
+
+    /** Classic mistake D. */
+    @Example
+    @Check(rules = {"D1", "D2"})
+    void theNextDigestHasAnotherSalt() {
+        demandNewSalts(2, MEALS);
+    }
+
+    @Example
+    @Check(rules = {"D1", "D2"})
+    void noSaltEverComesBack() {
+        demandNewSalts(Awkward.SIZES.get(Awkward.SIZES.size() - 1), X);
+    }
+
+    /**
+     * At most 300 of a digest's 480 bits are set, and an item's first two positions are a random pair. So each digest
+     * hides the item with a probability below 0.625^2, and 40 in a row with one below 5e-17.
+     */
+    @Example
+    @Check(
+            rules = {"D2", "D3"},
+            falseAlarm = 5e-17)
+    void aHiddenItemShowsInALaterDigest() {
+        Transcript run = Transcript.begin(Step.SMALL);
+        Sketch a = run.sketch("a");
+        Sketch b = run.sketch("b");
+        Set<Bytes> held = Item.setOf(Item.numbered("item", 100));
+        Set<Bytes> others = Item.setOf(Item.numbered("other", 100));
+        Set<Bytes> shown = answer(b, a.digest(held, 0.1), others);
+        demand("D3", !shown.isEmpty(), "most of 100 other items to be lacking", "none");
+        Optional<Bytes> hidden =
+                others.stream().filter(item -> !shown.contains(item)).findFirst();
+        for (int round = 0;
+                hidden.isPresent()
+                        && answer(b, a.digest(held, 0.1), Set.of(hidden.get())).isEmpty(); ) {
+            String expected = Texts.item(hidden.get()) + " to be lacking in one of the next " + ROUNDS + " digests";
+            demand("D2", ++round < ROUNDS, expected, "it is a false positive in all of them: a never gets it");
+        }
+    }
+
+    @Example
+    @Check(rules = "R1")
+    void nullIsRefusedAndChangesNothing() {
+        Transcript run = begin();
+        Sketch a = run.sketch("a");
+        Filter filterBefore = a.filter();
+        Registers registersBefore = a.registers();
+        demandRefused("digest(null, rate)", () -> a.digest(null, RATE));
+        Filter digest = a.digest(X, RATE);
+        Differences.demandEqual(
+                "R1",
+                "the same digest as without the call with null",
+                run.sketch("b").digest(X, RATE),
+                digest);
+        for (Set<Bytes> items : Arrays.asList(BOTH, Set.<Bytes>of(), null)) {
+            demandRefused("lacking(null, " + Texts.items(items) + ")", () -> a.lacking(null, items));
+        }
+        for (String content : List.of("00", "01", "03")) {
+            Filter other = new Filter(new Shape(2, 1), 0, Bytes.parse(content));
+            demandRefused("lacking(digest, null)", () -> a.lacking(other, null));
+        }
+        Set<Bytes> withNull = new LinkedHashSet<>(Arrays.asList(null, Bytes.utf8("y")));
+        demandRefused("digest({null, y}, rate)", () -> a.digest(withNull, RATE));
+        demandRefused("lacking(digest, {null, y})", () -> a.lacking(digest, withNull));
+        Differences.demandEqual("R1", "filter() unchanged by the calls with null", filterBefore, a.filter());
+        Differences.demandEqual("R1", "registers() unchanged by the calls with null", registersBefore, a.registers());
+    }
+
+    @Example
+    @Check(rules = {"D1", "D3", "R2"})
+    void equalCallsGiveEqualDigestsAndAnswers() {
+        whatIsNotInTheDigestIsLacking();
+        Transcript run = begin();
+        Sketch a = run.sketch("a");
+        Sketch b = run.sketch("b");
+        List<Set<Bytes>> sets = List.of(MEALS, BOTH, MEALS, X);
+        List<Filter> digests = sets.stream().map(items -> a.digest(items, RATE)).toList();
+        for (int index = 0; index < sets.size(); index++) {
+            String what = "digest number " + (index + 1) + " of b, as that of a";
+            Differences.demandEqual("R2", what, digests.get(index), b.digest(sets.get(index), RATE));
+        }
+        Set<Bytes> first = answer(b, digests.get(3), BOTH);
+        String then = Texts.items(first);
+        b.lacking(digests.get(3), MEALS);
+        demandEqual("R2", "the first answer of lacking, read again after the second", then, Texts.items(first));
+    }
+
+    private static Transcript begin() {
+        return Transcript.begin(Step.SMALL, Item.hasherOf(X_AND_Y));
+    }
+
+    private static Set<Bytes> answer(Sketch sketch, Filter digest, Set<Bytes> items) {
+        Set<Bytes> answer = sketch.lacking(digest, items);
+        demand("D3", answer != null, "a set from lacking", "null");
+        return answer;
+    }
+
+    private static void demandNewSalts(int digests, Set<Bytes> items) {
+        Sketch a = Transcript.begin(Step.SMALL).sketch("a");
+        List<Long> salts = new ArrayList<>();
+        while (salts.size() < digests) {
+            Digests.judgeSalt(a.digest(items, 0.1), salts).ifPresent(broken -> {
+                throw broken;
+            });
+        }
+    }
+
+    @Property(tries = DigestHistories.TRIES)
+    @Check(rules = {"D1", "D2", "D3", "D4"})
+    void anyHistoryOfDigests(@ForAll("digests") List<Step> steps) {
+        play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> digests() {
+        return DigestHistories.digests();
+    }
+
+    @Property(tries = DigestHistories.TRIES)
+    @Check(rules = {"D1", "D2", "D3", "D4"})
+    void anyHistoryOfAnswers(@ForAll("answers") List<Step> steps) {
+        play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> answers() {
+        return DigestHistories.answers();
+    }
+
+    @Property(tries = DigestHistories.LARGE)
+    @Check(rules = {"D1", "D2", "D3", "D4"})
+    void largeSets(@ForAll("large") List<Step> steps) {
+        play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> large() {
+        return DigestHistories.large();
+    }
+
+    private void play(List<Step> steps) {
+        History.demand(Task.DIGEST, steps, this::whatIsNotInTheDigestIsLacking);
+    }
+}

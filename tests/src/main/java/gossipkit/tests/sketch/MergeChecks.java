@@ -1,0 +1,163 @@
+package gossipkit.tests.sketch;
+
+import static gossipkit.tests.Demands.demand;
+import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.Demands.demandRefused;
+
+import gossipkit.net.Bytes;
+import gossipkit.sketch.Filter;
+import gossipkit.sketch.Registers;
+import gossipkit.sketch.Shape;
+import gossipkit.sketch.Sketch;
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import gossipkit.tests.sketch.history.MergeHistories;
+import gossipkit.tests.sketch.model.Differences;
+import gossipkit.tests.sketch.model.History;
+import gossipkit.tests.sketch.model.Item;
+import gossipkit.tests.sketch.model.Step;
+import gossipkit.tests.sketch.model.Task;
+import gossipkit.tests.sketch.model.Transcript;
+import java.util.Arrays;
+import java.util.List;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/** Task 4: a merged sketch equals one that was given all the items itself. */
+@Checks("merge")
+public class MergeChecks {
+
+    private static final Filter EMPTY = new Filter(Step.SMALL.shape(), Step.SMALL.salt(), Bytes.parse("000000"));
+
+    @Example
+    @Check(rules = {"M1", "M2", "M3"})
+    void twoSketchesMergeIntoThatOfTheUnion() {
+        Transcript run = Transcript.begin(Step.SMALL);
+        Sketch a = holding(run.sketch("a"), "cake", "soup");
+        Sketch b = holding(run.sketch("b"), "soup", "tea");
+        Sketch union = holding(run.sketch("union"), "cake", "soup", "tea");
+        demandEqual("M3", "the result of merge", true, a.merge(b.filter(), b.registers()));
+        Filter merged = a.filter();
+        demand("M1", !EMPTY.equals(merged), "a filter with the bits of three items", "no bits set");
+        Differences.demandEqual("M1", "filter() of a, as that of union", union.filter(), merged);
+        Differences.demandEqual("M2", "registers() of a, as those of union", union.registers(), a.registers());
+    }
+
+    /** Classic mistake B. The ranks 3 and 6 have a sum that no other mistake gives. */
+    @Example
+    @Check(rules = {"M2", "M3"})
+    void ranksAreNotSummed() {
+        Sketch a = Transcript.begin(Step.SMALL).sketch("a");
+        demandEqual("M3", "the result of merge", true, a.merge(EMPTY, onlyInRegisterZero(3)));
+        a.merge(EMPTY, onlyInRegisterZero(6));
+        boolean summed = onlyInRegisterZero(9).equals(a.registers());
+        demand("M2", !summed, "6 in register 0, the higher of 3 and 6", "9, their sum");
+    }
+
+    /** A check of its own, since a wrong rank may be too high for {@code Registers}, and a crash blames every rule. */
+    @Example
+    @Check(rules = "M2")
+    void theHighestRanksAreKept() {
+        for (int precision : List.of(4, 7)) {
+            int highest = Long.SIZE + 1 - precision;
+            int[] ranks = {0, 31, 32, highest};
+            byte[] first = new byte[1 << precision];
+            byte[] second = first.clone();
+            byte[] higher = first.clone();
+            for (int register = 0; register < 1 << precision; register++) {
+                // All pairs of these ranks; in further registers, all other ranks.
+                first[register] = (byte) ranks[register % 4];
+                second[register] = (byte) (register < 16 ? ranks[register / 4] : register % highest);
+                higher[register] = (byte) Math.max(first[register], second[register]);
+            }
+            Sketch a = Transcript.begin(Step.SMALL.withPrecision(precision)).sketch("a");
+            a.merge(EMPTY, new Registers(Bytes.of(first)));
+            a.merge(EMPTY, new Registers(Bytes.of(second)));
+            Differences.demandEqual(
+                    "M2", "registers() after both merges", new Registers(Bytes.of(higher)), a.registers());
+        }
+    }
+
+    @Example
+    @Check(rules = "R1")
+    void nullIsRefusedAndChangesNothing() {
+        Sketch a = Transcript.begin(Step.SMALL).sketch("a");
+        Filter full = new Filter(EMPTY.shape(), EMPTY.salt(), Bytes.parse("ffff0f"));
+        List<Filter> filters = List.of(
+                full, new Filter(full.shape(), 1, full.content()), new Filter(new Shape(2, 1), 0, Bytes.parse("03")));
+        for (String item : List.of("cake", "soup")) {
+            Filter filterBefore = a.filter();
+            Registers registersBefore = a.registers();
+            demandRefused("merge(null, null)", () -> a.merge(null, null));
+            filters.forEach(filter -> demandRefused("merge(filter, null)", () -> a.merge(filter, null)));
+            for (int count : List.of(16, 32)) {
+                Registers registers = new Registers(Bytes.parse("09".repeat(count)));
+                demandRefused("merge(null, registers)", () -> a.merge(null, registers));
+            }
+            Differences.demandEqual("R1", "filter() unchanged by the calls with null", filterBefore, a.filter());
+            Differences.demandEqual(
+                    "R1", "registers() unchanged by the calls with null", registersBefore, a.registers());
+            a.add(Bytes.utf8(item));
+        }
+    }
+
+    private static Sketch holding(Sketch sketch, String... items) {
+        Item.named(items).forEach(item -> sketch.add(item.bytes()));
+        return sketch;
+    }
+
+    private static Registers onlyInRegisterZero(int rank) {
+        return new Registers(Bytes.of(Arrays.copyOf(new byte[] {(byte) rank}, 1 << Step.SMALL.precision())));
+    }
+
+    @Property(tries = MergeHistories.TRIES)
+    @Check(rules = {"M1", "M2", "M3"})
+    void anyHistory(@ForAll("histories") List<Step> steps) {
+        play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> histories() {
+        return MergeHistories.ordinary();
+    }
+
+    @Property(tries = MergeHistories.TRIES)
+    @Check(rules = {"M1", "M2", "M3"})
+    void anyBitsAndRanks(@ForAll("noise") List<Step> steps) {
+        play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> noise() {
+        return MergeHistories.noise();
+    }
+
+    @Property(tries = MergeHistories.MISFIT_TRIES)
+    @Check(rules = {"M1", "M2", "M3"})
+    void whatDoesNotFitIsRefused(@ForAll("misfits") List<Step> steps) {
+        play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> misfits() {
+        return MergeHistories.misfits();
+    }
+
+    @Property(tries = MergeHistories.LARGE)
+    @Check(rules = {"M1", "M2", "M3"})
+    void largeSketchesAndManyMerges(@ForAll("large") List<Step> steps) {
+        play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> large() {
+        return MergeHistories.large();
+    }
+
+    private void play(List<Step> steps) {
+        History.demand(Task.MERGE, steps, this::twoSketchesMergeIntoThatOfTheUnion);
+    }
+}

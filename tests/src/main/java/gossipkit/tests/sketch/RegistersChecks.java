@@ -1,0 +1,118 @@
+package gossipkit.tests.sketch;
+
+import static gossipkit.tests.Demands.demand;
+import static gossipkit.tests.Demands.demandEqual;
+
+import gossipkit.net.Bytes;
+import gossipkit.sketch.Registers;
+import gossipkit.sketch.Sketch;
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import gossipkit.tests.sketch.history.RegisterHistories;
+import gossipkit.tests.sketch.model.Differences;
+import gossipkit.tests.sketch.model.History;
+import gossipkit.tests.sketch.model.Item;
+import gossipkit.tests.sketch.model.Step;
+import gossipkit.tests.sketch.model.Task;
+import gossipkit.tests.sketch.model.Transcript;
+import java.util.Arrays;
+import java.util.List;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/** Task 3: each register keeps the highest rank that it has seen. */
+@Checks("registers")
+public class RegistersChecks {
+
+    @Example
+    @Check(rules = {"H1", "H2"})
+    void anItemPutsItsRankIntoItsRegister() {
+        Registers found = afterAdding(4, 0x5200_0000_0000_0000L);
+        boolean elsewhere = found != null && rankIn(found, 5) == 0;
+        Registers expected = new Registers(Bytes.parse("00".repeat(5) + "03" + "00".repeat(10)));
+        String what = "registers() after add(x), whose first begins with the bits 0101 0010";
+        Differences.demandEqual(elsewhere ? "H1" : "H2", what, expected, found);
+    }
+
+    /** Classic mistake A. In register 0, both ways to make it give a rank that is exactly p too high. */
+    @Example
+    @Check(rules = {"H2", "H3"})
+    void theRankBeginsAfterTheBitsOfTheRegister() {
+        Registers found = afterAdding(4, 0x0200_0000_0000_0000L);
+        demand("H3", found != null && found.ranks().hex().matches(".*[^0].*"), "a register above 0", "none");
+        demand(
+                "H2",
+                rankIn(found, 0) != 3 + 4,
+                "rank 3 in register 0 for x, whose first begins with the bits 0000 0010",
+                "rank 7: the 4 bits that number the register are counted too");
+    }
+
+    /** A check of its own, since a wrong rank may be too high for {@code Registers}, and a crash blames every rule. */
+    @Example
+    @Check(rules = "H2")
+    void nothingButZerosGivesTheHighestRank() {
+        for (int precision : List.of(4, 5, 10, 16)) {
+            for (long first : List.of(0L, -1L << (Long.SIZE - precision))) {
+                Registers found = afterAdding(precision, first);
+                demand("H2", found != null, "registers", "null");
+                byte[] ranks = found.ranks().toArray();
+                Arrays.sort(ranks);
+                String what =
+                        "the rank of x, whose first has only zeros after the " + precision + " bits of its register";
+                demandEqual("H2", what, Long.SIZE + 1 - precision, (int) ranks[ranks.length - 1]);
+            }
+        }
+    }
+
+    private static Registers afterAdding(int precision, long first) {
+        Item x = Item.chosen("x", first, 1);
+        Sketch a = Transcript.begin(Step.SMALL.withPrecision(precision), Item.hasherOf(List.of(x)))
+                .sketch("a");
+        a.add(x.bytes());
+        return a.registers();
+    }
+
+    private static int rankIn(Registers registers, int register) {
+        return registers.ranks().toArray()[register];
+    }
+
+    @Property(tries = RegisterHistories.ORDINARY)
+    @Check(rules = {"H1", "H2", "H3"})
+    void anyHistory(@ForAll("histories") List<Step> steps) {
+        play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> histories() {
+        return RegisterHistories.ordinary();
+    }
+
+    @Property(tries = RegisterHistories.PRECISIONS)
+    @Check(rules = {"H1", "H2", "H3"})
+    void everyPrecision(@ForAll("precisions") List<Step> steps) {
+        play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> precisions() {
+        return RegisterHistories.everyPrecision();
+    }
+
+    @Property(tries = RegisterHistories.SWEEPS)
+    @Check(rules = {"H1", "H2", "H3"})
+    void everyRankAndALongLife(@ForAll("ranks") List<Step> steps) {
+        play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> ranks() {
+        return RegisterHistories.everyRank();
+    }
+
+    private void play(List<Step> steps) {
+        History.demand(Task.REGISTERS, steps, this::anItemPutsItsRankIntoItsRegister);
+    }
+}

@@ -1,0 +1,77 @@
+package gossipkit.tests.sketch.history;
+
+import gossipkit.sketch.Shape;
+import gossipkit.sketch.SketchSettings;
+import gossipkit.tests.Awkward;
+import gossipkit.tests.sketch.model.Item;
+import gossipkit.tests.sketch.model.Step;
+import java.util.List;
+import net.jqwik.api.Arbitrary;
+
+/** Histories of {@code add} and {@code mightContain}. */
+public final class FilterHistories {
+
+    /** How many histories {@link #ordinary} needs to go through all its settings and items. */
+    public static final int ORDINARY = 34;
+
+    /** How many {@link #large} has. */
+    public static final int LARGE = 4;
+
+    private static final List<Shape> LARGE_SHAPES =
+            List.of(new Shape(12_007, 3), new Shape(70_001, 32), new Shape(1 << 20, 32), new Shape((1 << 20) - 3, 9));
+
+    private FilterHistories() {}
+
+    /** Small filters, some of which fill up. */
+    public static Arbitrary<List<Step>> ordinary() {
+        return Script.all("filter", script -> {
+            SketchSettings drawn = script.choices().settings();
+            boolean odd = script.number() >= ORDINARY - Choices.ODD_PAIRS;
+            // In a full filter, two items that are taken for one would go unnoticed.
+            Shape roomy = new Shape(500 + script.number(), drawn.shape().hashes());
+            SketchSettings settings = script.begin(odd ? drawn.withShape(roomy) : drawn);
+            if (odd) {
+                List<Item> pair = script.choices().oddPair(script.number());
+                script.then(Step.add(pair.get(0)), Step.ask(pair.get(1)), Step.add(pair.get(1)), Step.ask(pair.get(1)));
+            }
+            script.fillTo(15, () -> episode(script, settings));
+        });
+    }
+
+    /** One long life, and filters of up to 2^20 bits. */
+    public static Arbitrary<List<Step>> large() {
+        return Script.all("large filter", script -> {
+            Shape shape = LARGE_SHAPES.get(script.number() % LARGE);
+            SketchSettings settings = script.begin(
+                    Step.SMALL.withShape(shape).withSalt(script.choices().anySalt()));
+            if (script.number() == 0) {
+                List<Item> items = Item.numbered("item", Awkward.SIZES.get(Awkward.SIZES.size() - 1));
+                items.forEach(item -> script.then(Step.add(item)));
+                script.then(Step.ask(items.get(0)), Step.ask(items.get(items.size() - 1)));
+            }
+            Item last = Item.chosen("last", shape.bits() - 1, shape.bits() - 2);
+            script.then(Step.ask(last), Step.add(last), Step.ask(last));
+            script.fillTo(script.steps().size() + 5, () -> episode(script, settings));
+        });
+    }
+
+    private static void episode(Script script, SketchSettings settings) {
+        Choices choices = script.choices();
+        Item item = switch (script.draw().below(6)) {
+            case 0, 1 -> choices.plain();
+            case 2, 3 -> choices.awkward(settings.shape());
+            case 4 -> choices.twinOf(choices.known());
+            default -> choices.known();
+        };
+        switch (script.draw().below(5)) {
+            case 0 -> script.then(Step.add(item));
+            case 1 -> script.then(Step.ask(item));
+            case 2 -> script.then(Step.ask(item), Step.add(item), Step.ask(item));
+            case 3 -> script.then(Step.add(item), Step.ask(choices.nearMiss(item, settings)));
+            default -> {
+                Item neighbour = choices.nearMiss(item, settings);
+                script.then(Step.ask(neighbour), Step.add(item), Step.add(neighbour), Step.ask(neighbour));
+            }
+        }
+    }
+}

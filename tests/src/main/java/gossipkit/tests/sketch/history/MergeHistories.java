@@ -1,0 +1,147 @@
+package gossipkit.tests.sketch.history;
+
+import gossipkit.sketch.Shape;
+import gossipkit.sketch.SketchSettings;
+import gossipkit.tests.Awkward;
+import gossipkit.tests.Draw;
+import gossipkit.tests.sketch.model.Item;
+import gossipkit.tests.sketch.model.Step;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import net.jqwik.api.Arbitrary;
+
+/** Histories of {@code merge}. They add plain items only, so that a rare crash in {@code add} costs no points here. */
+public final class MergeHistories {
+
+    /** How many histories a check of {@link #ordinary} or {@link #noise} should take. */
+    public static final int TRIES = 21;
+
+    /** How many {@link #misfits} has. */
+    public static final int MISFIT_TRIES = 3;
+
+    /** How many {@link #large} has. */
+    public static final int LARGE = 3;
+
+    /** Changes that a sloppy comparison overlooks: by bytes, by product, by hash code, as an int, or as a double. */
+    private static final List<UnaryOperator<SketchSettings>> MISFITS = List.of(
+            own -> own.withSalt(own.salt() + 1),
+            own -> own.withPrecision(own.precision() + 1),
+            own -> own.withPrecision(own.precision() == 4 ? 6 : own.precision() - 1),
+            own -> reshaped(own, 1, 0),
+            own -> reshaped(own, -1, 0),
+            own -> reshaped(own, 8, 0),
+            own -> reshaped(own, -8, 0),
+            own -> reshaped(own, own.shape().bits(), 0),
+            own -> reshaped(own, own.shape().bits(), -own.shape().hashes() / 2),
+            own -> reshaped(own, 0, 1),
+            own -> reshaped(own, 0, -1),
+            own -> reshaped(own, 1, -1),
+            own -> reshaped(own, 1, -31),
+            own -> own.withSalt(own.salt() - 1),
+            own -> own.withSalt(own.salt() + (1L << 32)),
+            own -> own.withSalt(own.salt() ^ (1L << 32 | 1)),
+            own -> own.withSalt(own.salt() ^ Long.MIN_VALUE),
+            own -> own.withSalt(-own.salt()),
+            own -> own.withSalt(0),
+            own -> reshaped(own, 1, 0).withSalt(own.salt() + 1),
+            own -> reshaped(own, 8, 1).withSalt(own.salt() + 1).withPrecision(own.precision() + 1),
+            own -> SketchSettings.defaults());
+
+    private static final List<SketchSettings> TO_BE_MISSED = List.of(
+            Step.SMALL,
+            new SketchSettings(new Shape(128, 4), (1L << 53) + 4, 5),
+            new SketchSettings(new Shape(1001, 32), -1000, 6));
+
+    private MergeHistories() {}
+
+    /** Merges of sketches that share items with this one, among other calls. */
+    public static Arbitrary<List<Step>> ordinary() {
+        return Script.all("merge", script -> {
+            Draw draw = script.draw();
+            Choices choices = script.choices();
+            SketchSettings settings = script.begin(choices.settings());
+            script.fillTo(14, () -> {
+                Item item = choices.plain();
+                List<Item> items =
+                        choices.some(draw.between(1, 6), () -> draw.oneIn(2) ? choices.known() : choices.plain());
+                Step merge = Step.merge(settings, items);
+                switch (draw.below(7)) {
+                    case 0 -> script.then(Step.add(item), Step.merge(settings, List.of(item)));
+                    case 1 -> script.then(Step.add(item), merge, Step.ask(item));
+                    case 2 -> script.then(Step.ask(items.get(0)), merge, Step.ask(items.get(0)));
+                    case 3 -> script.then(merge, Step.add(item), Step.ask(choices.plain()));
+                    case 4 -> script.then(Step.merge(misfit(draw, settings), items), Step.ask(items.get(0)));
+                    case 5 -> script.then(Step.merge(settings, List.of()));
+                    default -> script.then(draw.of(script.steps()), merge, merge);
+                }
+            });
+        });
+    }
+
+    /** Random bits and ranks, also news in only the filter or only the registers. */
+    public static Arbitrary<List<Step>> noise() {
+        return Script.all("noise", script -> {
+            Draw draw = script.draw();
+            Choices choices = script.choices();
+            SketchSettings settings = script.begin(choices.settings());
+            Step bits = Step.mergeBits(settings, choices.anyLong(), 0.1);
+            script.then(
+                    draw.oneIn(2) ? Step.add(choices.plain()) : Step.mergeBits(settings, choices.anyLong(), 0.1), bits);
+            script.then(
+                    draw.oneIn(2)
+                            ? Step.mergeLoad(settings, choices.anyLong(), 3)
+                            : Step.mergeEqual(settings, draw.of(1, 12, 24)));
+            for (double share : List.of(0.1, 0.5, 0.5, 1.0, 1.0)) {
+                script.then(Step.mergeNoise(settings, choices.anyLong(), share));
+            }
+        });
+    }
+
+    /** Every kind of misfit: for a new sketch or a used one, with items or without. After them, a merge that fits. */
+    public static Arbitrary<List<Step>> misfits() {
+        return Script.all("misfits", script -> {
+            Choices choices = script.choices();
+            SketchSettings settings = script.begin(TO_BE_MISSED.get(script.number() % MISFIT_TRIES));
+            for (int round = 0; round < 2; round++) {
+                for (UnaryOperator<SketchSettings> misfit : MISFITS) {
+                    int items = (script.number() + round) % MISFIT_TRIES == 2 ? 0 : 3;
+                    SketchSettings other = misfit.apply(settings);
+                    if (!other.equals(settings)) {
+                        script.then(Step.merge(other, choices.some(items, choices::plain)));
+                    }
+                }
+                script.then(Step.add(choices.plain()), Step.merge(settings, List.of(choices.plain())));
+            }
+        });
+    }
+
+    /** Many merges, many registers, and many bits. */
+    public static Arbitrary<List<Step>> large() {
+        return Script.all("large merge", script -> {
+            Choices choices = script.choices();
+            if (script.number() == 0) {
+                SketchSettings settings = script.begin(new SketchSettings(new Shape(2000, 2), 7, 9));
+                script.fillTo(Awkward.MANY, () -> script.then(Step.merge(settings, List.of(choices.plain()))));
+            } else {
+                SketchSettings settings = script.begin(
+                        script.number() == 1
+                                ? Step.SMALL.withPrecision(16)
+                                : Step.SMALL.withShape(new Shape(600_001, 3)));
+                script.then(
+                        Step.add(choices.plain()),
+                        Step.mergeNoise(settings, choices.anyLong(), 0.5),
+                        Step.merge(settings, choices.some(20, choices::plain)));
+            }
+        });
+    }
+
+    /** Settings that differ a little from those, or now and then not at all. */
+    static SketchSettings misfit(Draw draw, SketchSettings own) {
+        return draw.of(MISFITS).apply(own);
+    }
+
+    private static SketchSettings reshaped(SketchSettings own, int moreBits, int moreHashes) {
+        int hashes = Math.max(1, Math.min(32, own.shape().hashes() + moreHashes));
+        return own.withShape(new Shape(Math.max(2, own.shape().bits() + moreBits), hashes));
+    }
+}

@@ -1,0 +1,70 @@
+package gossipkit.tests.sketch.history;
+
+import static gossipkit.tests.sketch.model.Sizing.LN2;
+
+import gossipkit.sketch.Shape;
+import gossipkit.tests.Awkward;
+import gossipkit.tests.Draw;
+import gossipkit.tests.sketch.model.Step;
+import java.util.List;
+import net.jqwik.api.Arbitrary;
+
+/** Histories of {@code shapeFor}. */
+public final class SizeHistories {
+
+    /** How many histories a check should take. */
+    public static final int TRIES = 10;
+
+    static final double LEAST_RATE = 1e-9;
+    static final double MOST_RATE = 0.5;
+    static final List<Double> RATES = List.of(0.01, 0.1, MOST_RATE, LEAST_RATE, 0.3, 0.001, 0.25, 0.05, 1e-6, 0.4);
+
+    /** Just outside the distance from a border in which rounding is free. */
+    private static final double NEAR = 1e-5;
+
+    private SizeHistories() {}
+
+    /** Any numbers, in sketches with any settings. In the last two, the sketch has items, and must keep them. */
+    public static Arbitrary<List<Step>> ordinary() {
+        return Script.all("size", script -> {
+            Draw draw = script.draw();
+            Choices choices = script.choices();
+            script.begin(choices.settings());
+            double rate = RATES.get(script.number() % RATES.size());
+            script.then(Step.size(1, rate), Step.size(2, rate), Step.size(0, rate));
+            script.fillTo(30, () -> {
+                long items = draw.oneIn(2) ? draw.between(1, 20) : (long) choices.anyMagnitude(1, 2e7);
+                double other = choices.anyMagnitude(LEAST_RATE, MOST_RATE);
+                script.then(Step.size(items, rate), Step.size(items, other), Step.size(items + 1, other));
+                if (script.number() >= TRIES - 2) {
+                    script.then(Step.add(choices.plain()), Step.ask(choices.known()));
+                }
+            });
+        });
+    }
+
+    /** Sizes next to the borders of rounding, next to the limit, and far beyond it. */
+    public static Arbitrary<List<Step>> borders() {
+        return Script.all("borders of size", script -> {
+            Draw draw = script.draw();
+            long items = (long) script.choices().anyMagnitude(10, 500_000);
+            long bits = items * draw.between(2, 30) + draw.below(10);
+            script.then(wanting(items, bits - NEAR), wanting(items, bits + NEAR));
+            // With these bits, S2 gives a whole number and a half, as nearly as it can.
+            long half = (long) ((draw.between(1, 20) + 0.5) * items / LN2);
+            script.then(wanting(items, half - 0.5), wanting(items, half + 0.5));
+            long many = draw.between(400_000, 11_000_000);
+            for (int beyond = -1; beyond <= 1; beyond++) {
+                script.then(wanting(many, Shape.MAX_BITS + beyond - 0.5));
+            }
+            double rate = RATES.get(script.number() % RATES.size());
+            Awkward.NUMBERS.forEach(number -> script.then(Step.size(number, rate)));
+            script.then(Step.size(3_000_000, rate), Step.size(30_000_000, rate), Step.size(Long.MAX_VALUE, rate));
+        });
+    }
+
+    /** The call for which S1 gives so many bits before rounding. */
+    private static Step wanting(long items, double bits) {
+        return Step.size(items, StrictMath.exp(-bits * LN2 * LN2 / items));
+    }
+}

@@ -1,0 +1,114 @@
+package gossipkit.tests.sketch.model;
+
+import gossipkit.net.Bytes;
+import gossipkit.sketch.Filter;
+import gossipkit.sketch.Hash;
+import gossipkit.sketch.Hasher;
+import gossipkit.sketch.Registers;
+import gossipkit.sketch.Shape;
+import gossipkit.sketch.SketchSettings;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
+
+/** The bits and the registers that a sketch should hold. Nobody changes them once they are made. */
+record Contents(SketchSettings settings, BitSet bits, byte[] ranks) {
+
+    /** What a sketch holds that was given those items (F2, H3). */
+    static Contents of(SketchSettings settings, Hasher hasher, Collection<Bytes> items) {
+        BitSet bits = new BitSet();
+        byte[] ranks = new byte[1 << settings.precision()];
+        for (Bytes item : items) {
+            Hash hash = hasher.hash(settings.salt(), item);
+            positions(settings.shape(), hash).forEach(bits::set);
+            int register = register(settings.precision(), hash);
+            ranks[register] = (byte) Math.max(ranks[register], rank(settings.precision(), hash));
+        }
+        return new Contents(settings, bits, ranks);
+    }
+
+    /** F1. */
+    static List<Integer> positions(Shape shape, Hash hash) {
+        long start = Long.remainderUnsigned(hash.first(), shape.bits());
+        List<Integer> positions = new ArrayList<>();
+        for (int i = 0; i < shape.hashes(); i++) {
+            positions.add((int) ((start + i * step(shape, hash)) % shape.bits()));
+        }
+        return positions;
+    }
+
+    static long step(Shape shape, Hash hash) {
+        return 1 + Long.remainderUnsigned(hash.second(), shape.bits() - 1);
+    }
+
+    /** H1. */
+    static int register(int precision, Hash hash) {
+        return (int) (hash.first() >>> (Long.SIZE - precision));
+    }
+
+    /** H2. */
+    static int rank(int precision, Hash hash) {
+        int rank = 1;
+        for (int bit = Long.SIZE - precision - 1; bit >= 0 && (hash.first() >>> bit & 1) == 0; bit--) {
+            rank++;
+        }
+        return rank;
+    }
+
+    static int highestRank(int precision) {
+        return Long.SIZE + 1 - precision;
+    }
+
+    static BitSet bitsOf(Filter filter) {
+        return BitSet.valueOf(filter.content().toArray());
+    }
+
+    /** M1 and M2. */
+    Contents plus(Contents other) {
+        BitSet union = (BitSet) bits.clone();
+        union.or(other.bits);
+        byte[] higher = ranks.clone();
+        for (int register = 0; register < higher.length; register++) {
+            higher[register] = (byte) Math.max(higher[register], other.ranks[register]);
+        }
+        return new Contents(settings, union, higher);
+    }
+
+    Filter filter() {
+        Shape shape = settings.shape();
+        return new Filter(shape, settings.salt(), Bytes.of(Arrays.copyOf(bits.toByteArray(), shape.bytes())));
+    }
+
+    Registers registers() {
+        return new Registers(Bytes.of(ranks));
+    }
+
+    /** Whether that filter has the shape and the salt of the settings. */
+    boolean fits(Filter filter) {
+        return filter != null && filter.shape().equals(settings.shape()) && filter.salt() == settings.salt();
+    }
+
+    boolean fits(Registers registers) {
+        return registers != null && registers.precision() == settings.precision();
+    }
+
+    boolean matches(Filter filter) {
+        return fits(filter) && bitsOf(filter).equals(bits);
+    }
+
+    boolean matches(Registers registers) {
+        return fits(registers) && Arrays.equals(registers.ranks().toArray(), ranks);
+    }
+
+    /** The same with the bits of that filter, if it fits. */
+    Contents with(Filter filter) {
+        return fits(filter) ? new Contents(settings, bitsOf(filter), ranks) : this;
+    }
+
+    /** The same with those registers, if they fit. */
+    Contents with(Registers registers) {
+        return fits(registers) ? new Contents(settings, bits, registers.ranks().toArray()) : this;
+    }
+}

@@ -1,0 +1,89 @@
+package gossipkit.tests.sketch.model;
+
+import gossipkit.sketch.Filter;
+import gossipkit.sketch.Registers;
+import gossipkit.tests.RuleBroken;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+
+/** Says how a filter or registers differ from what they should be, and draws both. */
+public final class Differences {
+
+    private Differences() {}
+
+    /** @throws RuleBroken if the two filters are not equal */
+    public static void demandEqual(String rule, String what, Filter expected, Filter found) {
+        if (expected == null || !expected.equals(found)) {
+            throw between(rule, what, expected, found, List.of(), "");
+        }
+    }
+
+    /** @throws RuleBroken if the two are not equal */
+    public static void demandEqual(String rule, String what, Registers expected, Registers found) {
+        if (expected == null || !expected.equals(found)) {
+            throw between(rule, what, expected, found, List.of(), "");
+        }
+    }
+
+    /**
+     * @param context further rows of the drawing, each with its label
+     * @param notes lines between the message and the drawing, each after a line break
+     */
+    static RuleBroken between(
+            String rule,
+            String what,
+            Filter expected,
+            Filter found,
+            List<Map.Entry<String, Contents>> context,
+            String notes) {
+        if (expected == null) {
+            return new RuleBroken(rule, "a filter", "null");
+        }
+        if (!Texts.kind(expected).equals(Texts.kind(found))) {
+            return new RuleBroken(rule, what + ": " + Texts.kind(expected), Texts.kind(found));
+        }
+        BitSet right = Contents.bitsOf(expected);
+        BitSet actual = Contents.bitsOf(found);
+        Drawing drawing = Drawing.ofBits(expected.shape().bits());
+        context.forEach(row -> drawing.row(row.getKey(), row.getValue().bits()));
+        String picture =
+                drawing.row("expected", right).row("found", actual).marking(bit -> right.get(bit) != actual.get(bit));
+        String summary = "missing: " + onlyIn(right, actual) + "; wrongly set: " + onlyIn(actual, right);
+        return new RuleBroken(rule, what + ": " + Texts.bits(right), summary + notes + picture);
+    }
+
+    /** The same for registers. */
+    static RuleBroken between(
+            String rule,
+            String what,
+            Registers expected,
+            Registers found,
+            List<Map.Entry<String, Contents>> context,
+            String notes) {
+        if (expected == null || found == null) {
+            return new RuleBroken(rule, "registers", "null");
+        }
+        if (expected.precision() != found.precision()) {
+            return new RuleBroken(rule, what + ": precision " + expected.precision(), "precision " + found.precision());
+        }
+        byte[] right = expected.ranks().toArray();
+        byte[] actual = found.ranks().toArray();
+        Drawing drawing = Drawing.ofRegisters(right.length);
+        context.forEach(row -> drawing.row(row.getKey(), row.getValue().ranks()));
+        String picture = drawing.row("expected", right)
+                .row("found", actual)
+                .marking(register -> right[register] != actual[register]);
+        int first = Arrays.mismatch(right, actual);
+        return new RuleBroken(
+                rule,
+                what + ": " + right[first] + " in register " + first,
+                actual[first] + " in register " + first + notes + picture);
+    }
+
+    private static String onlyIn(BitSet one, BitSet other) {
+        List<Integer> bits = one.stream().filter(bit -> !other.get(bit)).boxed().toList();
+        return bits.isEmpty() ? "none" : Texts.list(bits);
+    }
+}

@@ -1,0 +1,146 @@
+package gossipkit.tests.sketch.model;
+
+import gossipkit.net.Bytes;
+import gossipkit.sketch.Filter;
+import gossipkit.sketch.Hasher;
+import gossipkit.sketch.Shape;
+import gossipkit.sketch.Sketch;
+import gossipkit.sketch.SketchSettings;
+import gossipkit.tests.Referee;
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Subject;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Rules D1 to D3 for one sketch. The {@link Model} notices if these calls change it (D4). */
+public final class Digests {
+
+    private final Referee referee;
+    private final Sketch sketch;
+    private final SketchSettings settings;
+    private final Hasher hasher;
+    private final List<Long> salts = new ArrayList<>();
+    private Sketch sizer;
+    private Filter last;
+
+    Digests(Referee referee, Sketch sketch, SketchSettings settings, Hasher hasher) {
+        this.referee = referee;
+        this.sketch = sketch;
+        this.settings = settings;
+        this.hasher = hasher;
+    }
+
+    /**
+     * Rule D2. It adds the digest's salt to the earlier ones.
+     *
+     * @return the broken rule, if the salt is among them
+     */
+    public static Optional<RuleBroken> judgeSalt(Filter digest, List<Long> earlier) {
+        if (digest == null) {
+            return Optional.of(new RuleBroken("D1", "a digest", "null"));
+        }
+        int same = earlier.indexOf(digest.salt());
+        earlier.add(digest.salt());
+        return same < 0
+                ? Optional.empty()
+                : Optional.of(new RuleBroken(
+                        "D2",
+                        "a new salt in digest number " + earlier.size(),
+                        "salt " + digest.salt() + ", as in digest number " + (same + 1)));
+    }
+
+    void play(Step step) {
+        List<Item> numbered = Item.numbered("item", (int) step.number());
+        Set<Bytes> asked = union(step.asked(), numbered);
+        if (step.action() == Step.Action.DIGEST) {
+            digest(union(step.items(), numbered), step.rate());
+        } else if (step.action() == Step.Action.LACKING) {
+            Set<Bytes> held = union(step.items(), numbered.subList(0, numbered.size() / 5));
+            lacking(Contents.of(step.settings(), hasher, held).filter(), asked);
+        } else if (last != null) {
+            lacking(last, asked);
+        }
+    }
+
+    private void digest(Set<Bytes> items, double rate) {
+        Shape shape = ownShapeFor(items.size(), rate);
+        last = sketch.digest(items, rate);
+        judgeSalt(last, salts).ifPresent(this::stop);
+        if (!last.shape().equals(shape)) {
+            String call = "shapeFor(" + items.size() + ", " + rate + ")";
+            stop(new RuleBroken(
+                    "D1",
+                    "the shape that your " + call + " gives: " + shape,
+                    last.shape().toString()));
+        }
+        Contents right = Contents.of(settingsOf(last), hasher, items);
+        if (!right.matches(last) && arePositionsRight(last, items)) {
+            String what = "the digest of " + Texts.items(items) + " with " + Texts.kind(last);
+            stop(Differences.between("D1", what, right.filter(), last, List.of(), ""));
+        }
+    }
+
+    /** Asks another sketch, so that the call cannot prepare this one for the digest. */
+    private Shape ownShapeFor(int items, double rate) {
+        referee.begins(Task.SIZE.number());
+        if (sizer == null) {
+            sizer = Subject.make(Sketch.class, settings, hasher);
+        }
+        Shape shape = sizer.shapeFor(items, rate);
+        referee.begins(Task.DIGEST.number());
+        return shape;
+    }
+
+    private void lacking(Filter digest, Set<Bytes> items) {
+        Set<Bytes> answer = sketch.lacking(digest, items);
+        if (answer == null || !items.containsAll(answer)) {
+            stop(new RuleBroken("D3", "only items of " + Texts.items(items), Texts.items(answer)));
+        }
+        Set<Bytes> found = new LinkedHashSet<>(answer);
+        BitSet bits = Contents.bitsOf(digest);
+        for (Bytes item : items) {
+            LoneItem lone = new LoneItem(settingsOf(digest), hasher, item);
+            boolean lacks = !lone.isIn(bits);
+            if (lacks != found.contains(item)) {
+                if (arePositionsRight(digest, Set.of(item))) {
+                    String expected = lacks
+                            ? " in the answer of lacking: one of its positions is clear"
+                            : " not in the answer of lacking: all its positions are set";
+                    String notes = "\ndigest    " + Texts.kind(digest) + lone.drawnAbove("digest", bits);
+                    stop(new RuleBroken("D3", Texts.item(item) + expected, Texts.items(found) + notes));
+                }
+                return;
+            }
+        }
+    }
+
+    /** A mistake that {@code add} makes too counts for task 1 alone. */
+    private boolean arePositionsRight(Filter digest, Set<Bytes> items) {
+        Sketch other = Subject.make(Sketch.class, settingsOf(digest), hasher);
+        items.forEach(other::add);
+        Filter right = Contents.of(settingsOf(digest), hasher, items).filter();
+        Filter found = other.filter();
+        if (right.equals(found)) {
+            return true;
+        }
+        referee.note(Task.FILTER.number(), Differences.between("F1", "filter()", right, found, List.of(), ""));
+        return false;
+    }
+
+    private static Set<Bytes> union(List<Item> some, List<Item> more) {
+        return Item.setOf(Stream.concat(some.stream(), more.stream()).toList());
+    }
+
+    private static SketchSettings settingsOf(Filter digest) {
+        return Step.SMALL.withShape(digest.shape()).withSalt(digest.salt());
+    }
+
+    private void stop(RuleBroken broken) {
+        referee.stop(Task.DIGEST.number(), broken);
+    }
+}

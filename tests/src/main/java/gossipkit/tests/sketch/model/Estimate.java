@@ -1,0 +1,126 @@
+package gossipkit.tests.sketch.model;
+
+import gossipkit.sketch.Hasher;
+import gossipkit.sketch.Sketch;
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Subject;
+import java.util.BitSet;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/** Rules E1 to E3 for the registers that a sketch holds. */
+final class Estimate {
+
+    static final double SMALL_RANGE = 2.5;
+
+    /** So near to 2.5 r, a raw estimate may count as small or not. */
+    private static final double FREE = 1e-6;
+
+    private static final double RELATIVE_ERROR = 1e-9;
+
+    /** From here on, the paper corrects for hashes of 32 bits. E3 does not. */
+    private static final double LARGE_RANGE = 0x1p32 / 30;
+
+    /** With p + rank at this sum, equal registers give a large estimate that is still below the large range. */
+    private static final int PLAIN_MAGNITUDE = 26;
+
+    /** A drawing shows so many registers in full. */
+    private static final int DRAWN_WHOLE = 16;
+
+    private final Contents held;
+    private final int r;
+
+    /** How many registers hold each rank. */
+    private final int[] counts = new int[Long.SIZE];
+
+    private final double sum;
+    private final double raw;
+
+    Estimate(Contents held) {
+        this.held = held;
+        this.r = held.ranks().length;
+        for (byte rank : held.ranks()) {
+            counts[rank]++;
+        }
+        this.sum = IntStream.range(0, counts.length)
+                .mapToDouble(rank -> Math.scalb((double) counts[rank], -rank))
+                .sum();
+        this.raw = alpha(r) * r * r / sum;
+    }
+
+    static double alpha(int registers) {
+        return switch (registers) {
+            case 16 -> 0.673;
+            case 32 -> 0.697;
+            case 64 -> 0.709;
+            default -> 0.7213 / (1 + 1.079 / registers);
+        };
+    }
+
+    boolean allows(long found) {
+        return isNear(found, exact(-FREE), 0.5) || isNear(found, exact(FREE), 0.5);
+    }
+
+    /** Explains an answer that is not allowed. */
+    RuleBroken broken(long found) {
+        String working = String.format(
+                Locale.ROOT,
+                "\nr = %d, alpha = %.6f, sum of 2^-rank = %.9g, z = %d\nraw estimate = %.6f, 2.5 r = %.0f",
+                r,
+                alpha(r),
+                sum,
+                counts[0],
+                raw,
+                SMALL_RANGE * r);
+        String small = counts[0] == 0 ? "" : String.format(Locale.ROOT, ", r ln(r / z) = %.3f", fromZeros());
+        String ranks = Texts.list(IntStream.range(0, counts.length)
+                .filter(rank -> counts[rank] > 0)
+                .mapToObj(rank -> counts[rank] + " x " + rank)
+                .toList());
+        String drawing = Drawing.ofRegisters(r).row("holds", held.ranks()).marking(register -> false);
+        return new RuleBroken(
+                ruleBrokenBy(found),
+                "estimate(): " + Math.round(exact(0)),
+                found + working + small + (r > DRAWN_WHOLE ? "\nthe registers hold " + ranks : "") + drawing);
+    }
+
+    /** All three rules lead to one number. New sketches of the class show which of them is at fault. */
+    private String ruleBrokenBy(long found) {
+        if (allows(estimateOfNewSketch(held))) {
+            return "E3";
+        }
+        Contents plain =
+                Given.equal(held.settings(), PLAIN_MAGNITUDE - held.settings().precision());
+        if (!isNear(estimateOfNewSketch(plain), new Estimate(plain).raw, 1)) {
+            return "E1";
+        }
+        boolean shiftOverflows =
+                IntStream.range(Integer.SIZE - 1, counts.length).anyMatch(rank -> counts[rank] > 0);
+        if (isNear(found, exact(0), 1) || raw >= Long.MAX_VALUE || raw > LARGE_RANGE && !shiftOverflows) {
+            return "E3";
+        }
+        boolean usedZeros = counts[0] > 0 && isNear(found, fromZeros(), 1);
+        return usedZeros || raw <= SMALL_RANGE * r && !shiftOverflows ? "E2" : "E1";
+    }
+
+    private static long estimateOfNewSketch(Contents contents) {
+        Sketch sketch = Subject.make(Sketch.class, contents.settings(), Hasher.plain());
+        // With a bit, since a wrong merge may skip the registers if the filter brings nothing.
+        BitSet oneBit = BitSet.valueOf(new long[] {1});
+        sketch.merge(new Contents(contents.settings(), oneBit, contents.ranks()).filter(), contents.registers());
+        return sketch.estimate();
+    }
+
+    private double exact(double borderShift) {
+        boolean small = raw <= SMALL_RANGE * r + borderShift && counts[0] > 0;
+        return small ? fromZeros() : Math.min(raw, Long.MAX_VALUE);
+    }
+
+    private double fromZeros() {
+        return r * StrictMath.log((double) r / counts[0]);
+    }
+
+    private static boolean isNear(long found, double exact, double distance) {
+        return Math.abs(found - exact) <= distance + RELATIVE_ERROR * exact;
+    }
+}

@@ -1,0 +1,84 @@
+package gossipkit.tests.sketch.model;
+
+import gossipkit.net.Bytes;
+import gossipkit.sketch.Filter;
+import gossipkit.sketch.Hash;
+import gossipkit.sketch.Hasher;
+import gossipkit.sketch.Registers;
+import gossipkit.sketch.Sketch;
+import gossipkit.sketch.SketchSettings;
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Subject;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * One item in a new sketch of the class under test. After a failure, this tells a mistake in where the item goes (F1,
+ * H1, H2) from a mistake in what the sketch does there.
+ */
+record LoneItem(SketchSettings settings, Hasher hasher, Bytes item) {
+
+    /** F1 or F2, if the item alone gives a wrong filter. */
+    Optional<RuleBroken> wrongPositions() {
+        Contents right = Contents.of(settings, hasher, List.of(item));
+        Filter found = sketch().filter();
+        if (right.matches(found)) {
+            return Optional.empty();
+        }
+        String rule = right.fits(found) && !Contents.bitsOf(found).isEmpty() ? "F1" : "F2";
+        String notes = Texts.positions(settings.shape(), hash());
+        return Optional.of(Differences.between(rule, what("filter"), right.filter(), found, List.of(), notes));
+    }
+
+    /** H1, H2 or H3, if the item alone gives wrong registers. */
+    Optional<RuleBroken> wrongRank() {
+        Contents right = Contents.of(settings, hasher, List.of(item));
+        Registers found = sketch().registers();
+        if (right.matches(found)) {
+            return Optional.empty();
+        }
+        String rule = right.fits(found) ? ruleForRanks(found.ranks().toArray()) : "H3";
+        String notes = Texts.rank(settings.precision(), hash());
+        return Optional.of(Differences.between(rule, what("registers"), right.registers(), found, List.of(), notes));
+    }
+
+    /** Whether all its positions are among those bits (F3, D3). */
+    boolean isIn(BitSet bits) {
+        return Contents.positions(settings.shape(), hash()).stream().allMatch(bits::get);
+    }
+
+    /** Its positions above those bits. The marks are at the clear ones, or at all if none is clear. */
+    String drawnAbove(String label, BitSet bits) {
+        BitSet own = Contents.of(settings, hasher, List.of(item)).bits();
+        boolean allAreSet = isIn(bits);
+        return Texts.positions(settings.shape(), hash())
+                + Drawing.ofBits(settings.shape().bits())
+                        .row("item", own)
+                        .row(label, bits)
+                        .marking(bit -> own.get(bit) && (allAreSet || !bits.get(bit)));
+    }
+
+    private String ruleForRanks(byte[] found) {
+        int own = Contents.register(settings.precision(), hash());
+        long others = IntStream.range(0, found.length)
+                .filter(register -> register != own && found[register] != 0)
+                .count();
+        return others == 0 ? "H2" : others == 1 ? "H1" : "H3";
+    }
+
+    private String what(String view) {
+        return view + "() after only add(" + Texts.item(item) + ")";
+    }
+
+    private Hash hash() {
+        return hasher.hash(settings.salt(), item);
+    }
+
+    private Sketch sketch() {
+        Sketch sketch = Subject.make(Sketch.class, settings, hasher);
+        sketch.add(item);
+        return sketch;
+    }
+}

@@ -1,0 +1,172 @@
+package gossipkit.tests.sketch.model;
+
+import gossipkit.net.Bytes;
+import gossipkit.sketch.Filter;
+import gossipkit.sketch.Hasher;
+import gossipkit.sketch.Registers;
+import gossipkit.sketch.Sketch;
+import gossipkit.sketch.SketchSettings;
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.sketch.model.Step.Action;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Calls one sketch, follows what it must hold, and reports each broken rule with its task. After a difference it goes on
+ * from what the sketch really holds. So a merge is compared with the class's own {@code add}, and an estimate with its
+ * own registers.
+ */
+final class Model {
+
+    private final Sketch sketch;
+    private final SketchSettings settings;
+    private final Hasher hasher;
+    private final BiConsumer<Task, Supplier<RuleBroken>> findings;
+    private Step last;
+    private Contents before;
+    private Contents given;
+    private Contents expected;
+
+    /** @param findings gets each finding as a supplier, because an explanation takes further calls */
+    Model(Sketch sketch, SketchSettings settings, Hasher hasher, BiConsumer<Task, Supplier<RuleBroken>> findings) {
+        this.sketch = sketch;
+        this.settings = settings;
+        this.hasher = hasher;
+        this.findings = findings;
+        this.expected = Contents.of(settings, hasher, List.of());
+    }
+
+    /** Makes the step's call, unless that is one for {@link Digests}. */
+    void play(Step step) {
+        last = step;
+        before = expected;
+        if (step.action() == Action.ADD) {
+            sketch.add(step.item());
+            expected = expected.plus(Contents.of(settings, hasher, List.of(step.item())));
+        } else if (step.action() == Action.ASK) {
+            ask(step.item());
+        } else if (step.task() == Task.SIZE) {
+            new Sizing(step.number(), step.rate())
+                    .judge(sketch.shapeFor(step.number(), step.rate()))
+                    .ifPresent(broken -> findings.accept(Task.SIZE, () -> broken));
+        } else if (step.task() == Task.MERGE) {
+            merge(step);
+        } else if (step.task() == Task.ESTIMATE) {
+            estimate();
+        }
+    }
+
+    private void ask(Bytes item) {
+        LoneItem lone = new LoneItem(settings, hasher, item);
+        boolean right = lone.isIn(expected.bits());
+        if (sketch.mightContain(item) != right) {
+            String why = right ? "true, since all its positions are set" : "false, since one of its positions is clear";
+            findings.accept(
+                    Task.FILTER,
+                    () -> lone.wrongPositions()
+                            .orElseGet(() -> new RuleBroken(
+                                    "F3",
+                                    "mightContain(" + Texts.item(item) + "): " + why,
+                                    !right + lone.drawnAbove("filter", expected.bits()))));
+        }
+    }
+
+    private void merge(Step step) {
+        given = Given.by(step, hasher);
+        boolean fits = step.settings().equals(settings);
+        if (sketch.merge(given.filter(), given.registers()) != fits) {
+            String notes = "\nown       " + Texts.settings(settings) + "\ngiven     " + Texts.settings(step.settings());
+            findings.accept(Task.MERGE, () -> new RuleBroken("M3", "merge to return " + fits, !fits + notes));
+        }
+        if (fits) {
+            expected = expected.plus(given);
+        }
+    }
+
+    private void estimate() {
+        long found = sketch.estimate();
+        Estimate estimate = new Estimate(expected);
+        if (!estimate.allows(found)) {
+            findings.accept(Task.ESTIMATE, () -> estimate.broken(found));
+        }
+    }
+
+    void lookAtFilter() {
+        Filter found = sketch.filter();
+        if (!expected.matches(found)) {
+            findings.accept(
+                    taskOfChange(Task.FILTER),
+                    () -> aloneAfterAdd(LoneItem::wrongPositions)
+                            .orElseGet(() -> Differences.between(
+                                    ruleOfChange("F2", "M1"),
+                                    what("filter"),
+                                    expected.filter(),
+                                    found,
+                                    context(),
+                                    "")));
+            expected = expected.with(found);
+        }
+    }
+
+    void lookAtRegisters() {
+        Registers found = sketch.registers();
+        if (!expected.matches(found)) {
+            findings.accept(
+                    taskOfChange(Task.REGISTERS),
+                    () -> aloneAfterAdd(LoneItem::wrongRank)
+                            .orElseGet(() -> Differences.between(
+                                    ruleOfChange("H3", "M2"),
+                                    what("registers"),
+                                    expected.registers(),
+                                    found,
+                                    context(),
+                                    "")));
+            expected = expected.with(found);
+        }
+    }
+
+    private Optional<RuleBroken> aloneAfterAdd(Function<LoneItem, Optional<RuleBroken>> examine) {
+        return last.action() == Action.ADD
+                ? examine.apply(new LoneItem(settings, hasher, last.item()))
+                : Optional.empty();
+    }
+
+    private Task taskOfChange(Task ofView) {
+        return last.task() == Task.MERGE ? Task.MERGE : ofView;
+    }
+
+    private String ruleOfChange(String ofView, String ofMerge) {
+        if (last.task() != Task.MERGE) {
+            return ofView;
+        }
+        return hasMerged() ? ofMerge : "M3";
+    }
+
+    private boolean hasMerged() {
+        return last.task() == Task.MERGE && last.settings().equals(settings);
+    }
+
+    private String what(String view) {
+        String when = switch (last.action()) {
+            case BEGIN -> "of a new sketch";
+            case ADD -> "after add(" + Texts.item(last.item()) + ")";
+            default -> hasMerged() ? "after the merge" : "unchanged by the call before";
+        };
+        return view + "() " + when;
+    }
+
+    private List<Map.Entry<String, Contents>> context() {
+        if (hasMerged()) {
+            return List.of(Map.entry("before", before), Map.entry("given", given));
+        }
+        return last.action() == Action.ADD
+                ? List.of(
+                        Map.entry("before", before),
+                        Map.entry("item", Contents.of(settings, hasher, List.of(last.item()))))
+                : List.of();
+    }
+}

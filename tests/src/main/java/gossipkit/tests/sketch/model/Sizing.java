@@ -1,0 +1,46 @@
+package gossipkit.tests.sketch.model;
+
+import gossipkit.sketch.Shape;
+import gossipkit.tests.RuleBroken;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Rules S1 and S2 for one call of {@code shapeFor}. */
+public record Sizing(long items, double rate) {
+
+    /** The natural logarithm of 2, the same on every JVM. */
+    public static final double LN2 = StrictMath.log(2);
+
+    /** So near to a border, a class may round either way. */
+    private static final double FREE = 1e-6;
+
+    /** The rule that this answer breaks, if any. */
+    public Optional<RuleBroken> judge(Shape found) {
+        double n = Math.max(items, 1);
+        double bits = -n * StrictMath.log(rate) / LN2 / LN2;
+        if (found == null || found.bits() < capped(bits - FREE) || found.bits() > capped(bits + FREE)) {
+            return broken("S1", capped(bits) + " bits", found, "-n ln(rate) / (ln 2)^2", bits);
+        }
+        double hashes = found.bits() / n * LN2;
+        if (found.hashes() < rounded(hashes - FREE) || found.hashes() > rounded(hashes + FREE)) {
+            String expected = new Shape(found.bits(), rounded(hashes)).toString();
+            return broken("S2", expected, found, "(bits / n) ln 2", hashes);
+        }
+        return Optional.empty();
+    }
+
+    private static int capped(double bits) {
+        return (int) Math.min(Shape.MAX_BITS, Math.ceil(bits));
+    }
+
+    private static int rounded(double hashes) {
+        return (int) Math.max(1, Math.round(hashes));
+    }
+
+    private Optional<RuleBroken> broken(String rule, String expected, Shape found, String formula, double exact) {
+        return Optional.of(new RuleBroken(
+                rule,
+                "shapeFor(" + items + ", " + rate + "): " + expected,
+                found + String.format(Locale.ROOT, "\nbefore rounding and limits, %s is %.6f", formula, exact)));
+    }
+}

@@ -1,0 +1,91 @@
+package gossipkit.tests.sketch.model;
+
+import gossipkit.sketch.Hasher;
+import gossipkit.sketch.Sketch;
+import gossipkit.sketch.SketchSettings;
+import gossipkit.tests.Run;
+import gossipkit.tests.Subject;
+import gossipkit.tests.story.Event;
+import gossipkit.tests.story.Moment;
+import gossipkit.tests.story.Story;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The calls of a run, for its report. The grader's own record would not do: it cannot tell sketches with equal settings
+ * apart, and it prints every byte of a filter.
+ */
+public final class Transcript implements Run {
+
+    private final SketchSettings settings;
+    private final Hasher hasher;
+    private final List<Supplier<Event>> calls = new ArrayList<>();
+
+    private Transcript(SketchSettings settings, Hasher hasher) {
+        this.settings = settings;
+        this.hasher = hasher;
+    }
+
+    /** Begins a run whose sketches have those settings and that hasher. */
+    public static Transcript begin(SketchSettings settings, Hasher hasher) {
+        Transcript transcript = new Transcript(settings, hasher);
+        Subject.began(transcript);
+        return transcript;
+    }
+
+    /** Begins a run with the plain hasher. */
+    public static Transcript begin(SketchSettings settings) {
+        return begin(settings, Hasher.plain());
+    }
+
+    /** A new sketch of the class under test, whose calls are recorded under that name. */
+    public Sketch sketch(String name) {
+        Sketch sketch = Subject.make(Sketch.class, settings, hasher);
+        return (Sketch) Proxy.newProxyInstance(
+                Sketch.class.getClassLoader(),
+                new Class<?>[] {Sketch.class},
+                (proxy, method, arguments) ->
+                        call(name, sketch, method, arguments == null ? new Object[0] : arguments));
+    }
+
+    private Object call(String name, Sketch sketch, Method method, Object[] arguments) throws Throwable {
+        int number = calls.size() + 1;
+        Supplier<String> call = () -> Stream.of(arguments)
+                .map(argument -> Texts.value(argument, settings))
+                .collect(Collectors.joining(", ", method.getName() + "(", ")"));
+        Supplier<String> outcome = () -> " threw an exception";
+        try {
+            Object result = method.invoke(sketch, arguments);
+            // The sketch may change a set that it has returned.
+            Object kept = result instanceof Set<?> items ? new LinkedHashSet<>(items) : result;
+            outcome = () -> method.getReturnType() == void.class ? "" : " -> " + Texts.value(kept, settings);
+            return result;
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        } finally {
+            Supplier<String> ending = outcome;
+            calls.add(() -> new Event.Called(number, name, call.get() + ending.get(), false));
+        }
+    }
+
+    @Override
+    public Story story() {
+        List<Event> events = calls.stream().map(Supplier::get).toList();
+        return new Story(Texts.settings(settings), "call", events, 0, events.size(), Story.Prelude.NONE);
+    }
+
+    /** The grader asks during a call, which is recorded only when it ends. */
+    @Override
+    public Supplier<Moment> bookmark() {
+        int number = calls.size() + 1;
+        return () -> new Moment(Math.min(number, calls.size()), Math.min(number, calls.size()));
+    }
+}
