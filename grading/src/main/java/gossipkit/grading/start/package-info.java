@@ -1,2 +1,2 @@
-/** What {@code java -jar} starts, in a checkout and in the package. */
+/** What the launcher starts: the entry point of the jar, and the quick build after an edit of a lab. */
 package gossipkit.grading.start;

@@ -1,0 +1,161 @@
+package gossipkit.grading.start;
+
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.engine.SourceHashes;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Brings the built kit up to date after an edit of labs, without Maven. It compiles the packages that have changed and
+ * those that use them, and updates the kit's jars. So all that reads these jars, such as the hash of kept grades, sees
+ * the change as it would after a full build. {@code grading/kit} runs this first, and Maven if this declines.
+ */
+public final class LabBuild {
+
+    /** The exit statuses. 1 is that of a JVM that fails, and the launcher takes it for {@link #NEEDS_MAVEN}. */
+    enum Result {
+        BUILT(0),
+        DOES_NOT_COMPILE(2),
+        NEEDS_MAVEN(3);
+
+        private final int status;
+
+        Result(int status) {
+            this.status = status;
+        }
+    }
+
+    private static final Pattern CARD = Pattern.compile("gossipkit/tests/([a-z]+)/lab\\.yaml");
+    private static final Pattern LAB_FOLDER = Pattern.compile("gossipkit/(?:tests/|mutants/)?([a-z]+)(/.*)?");
+
+    private final Path root;
+    private final FileTime built;
+    private final StagedJars jars;
+    private final PrintWriter out;
+    private final ModuleSources vocabularies;
+    private final ModuleSources checks;
+    private final ModuleSources cards;
+    private final ModuleSources diffs;
+    private final Set<String> labs;
+
+    private LabBuild(Path root, Path work, PrintWriter out) throws IOException {
+        this.root = root;
+        this.built = Files.getLastModifiedTime(root.resolve("grading/target/kit.stamp"));
+        this.jars = new StagedJars(root.resolve("grading/target/lib"), work);
+        this.out = out;
+        this.vocabularies = tree("exercise", "java");
+        this.checks = tree("tests", "java");
+        this.cards = tree("tests", "resources");
+        this.diffs = tree("mutants", "resources");
+        this.labs = cards.names()
+                .map(CARD::matcher)
+                .filter(Matcher::matches)
+                .map(card -> card.group(1))
+                .collect(Collectors.toSet());
+    }
+
+    /** The argument is the root of the checkout. */
+    public static void main(String[] arguments) throws IOException {
+        System.exit(run(Path.of(arguments[0]), new PrintWriter(System.out, true)).status);
+    }
+
+    /**
+     * Builds what is newer than the launcher's stamp. Unless the result is {@code BUILT}, no jar has changed.
+     *
+     * @param out gets the compiler's errors
+     */
+    static Result run(Path root, PrintWriter out) throws IOException {
+        // Beside the jars, so that each is replaced in one step.
+        try (TemporaryFolder work =
+                new TemporaryFolder(Files.createTempDirectory(root.resolve("grading/target"), "lab-build"))) {
+            return new LabBuild(root, work.path(), out).build();
+        }
+    }
+
+    private ModuleSources tree(String module, String kind) throws IOException {
+        return new ModuleSources(module, root.resolve(module + "/src/main/" + kind), jars.current(module));
+    }
+
+    private Result build() throws IOException {
+        List<ModuleSources> trees = List.of(vocabularies, checks, cards, diffs);
+        Map<ModuleSources, Set<String>> changed = new HashMap<>();
+        trees.forEach(tree -> changed.put(tree, tree.changedFolders(built, this::isOfALab)));
+        if (!changed.values().stream().flatMap(Set::stream).allMatch(this::isOfALab) || hasOtherChanges(trees)) {
+            return Result.NEEDS_MAVEN;
+        }
+        Set<String> packages = new TreeSet<>(changed.get(vocabularies));
+        packages.addAll(changed.get(checks));
+        Result result = packages.isEmpty()
+                ? Result.BUILT
+                : new LabCompiler(vocabularies, checks, jars, new PackageUses(inputs(), this::isOfALab))
+                        .compile(packages, out);
+        if (result == Result.BUILT) {
+            copy(cards, changed.get(cards));
+            copy(diffs, changed.get(diffs));
+            if (!packages.isEmpty() || !changed.get(cards).isEmpty()) {
+                updateFingerprints();
+            }
+            jars.commit();
+        }
+        return result;
+    }
+
+    private boolean isOfALab(String folder) {
+        Matcher lab = LAB_FOLDER.matcher(folder);
+        return lab.matches() && labs.contains(lab.group(1));
+    }
+
+    /** The poms and the main sources of the modules that the launcher builds. */
+    private List<Path> inputs() throws IOException {
+        List<Path> modules = new ArrayList<>();
+        Stream.of("", "exercise", "tests", "mutants", "grading")
+                .map(root::resolve)
+                .forEach(modules::add);
+        try (Stream<Path> ofGrader = Files.list(root.resolve("grading"))) {
+            ofGrader.forEach(modules::add);
+        }
+        return modules.stream()
+                .flatMap(module -> Stream.of(module.resolve("pom.xml"), module.resolve("src/main")))
+                .filter(Files::exists)
+                .toList();
+    }
+
+    private boolean hasOtherChanges(List<ModuleSources> trees) throws IOException {
+        for (Path input : inputs()) {
+            try (Stream<Path> newer = Files.find(
+                    input,
+                    Integer.MAX_VALUE,
+                    (path, attributes) -> attributes.lastModifiedTime().compareTo(built) > 0)) {
+                if (newer.anyMatch(path -> trees.stream().noneMatch(tree -> path.startsWith(tree.root())))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private void copy(ModuleSources resources, Set<String> folders) throws IOException {
+        jars.remove(resources.module(), resources.outdatedIn(folders));
+        jars.add(resources.module(), resources.sourcesIn(folders));
+    }
+
+    private void updateFingerprints() throws IOException {
+        Path folder = jars.newFolder();
+        SourceHashes.main(new String[] {root.toString(), folder.toString()});
+        jars.add("core", Map.of(Fingerprint.RESOURCE, folder.resolve(Fingerprint.RESOURCE)));
+    }
+}

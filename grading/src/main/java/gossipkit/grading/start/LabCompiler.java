@@ -1,0 +1,115 @@
+package gossipkit.grading.start;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.start.LabBuild.Result;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+
+/** Compiles packages of labs into the staged jars. */
+final class LabCompiler {
+
+    /** The libraries of {@code tests/pom.xml}: a check that compiles here must compile with Maven too. */
+    private static final Pattern LIBRARY_OF_CHECKS =
+            Pattern.compile("(jqwik-api|opentest4j|junit-platform-commons|apiguardian-api|asm)-.*");
+
+    private final ModuleSources vocabularies;
+    private final ModuleSources checks;
+    private final StagedJars jars;
+    private final PackageUses uses;
+    private final StringWriter errors = new StringWriter();
+
+    LabCompiler(ModuleSources vocabularies, ModuleSources checks, StagedJars jars, PackageUses uses) {
+        this.vocabularies = vocabularies;
+        this.checks = checks;
+        this.jars = jars;
+        this.uses = uses;
+    }
+
+    /**
+     * Compiles those packages alone, which is enough after an edit of a check; or else with all that use them.
+     *
+     * @param out gets the compiler's errors
+     */
+    Result compile(Set<String> changed, PrintWriter out) throws IOException {
+        Result result = compileOnly(changed);
+        Set<String> withUsers = uses.withUsersInLabs(changed);
+        if (result != Result.BUILT && !withUsers.equals(changed)) {
+            jars.discard();
+            errors.getBuffer().setLength(0);
+            result = compileOnly(withUsers);
+        }
+        out.append(errors.getBuffer()).flush();
+        return result;
+    }
+
+    private Result compileOnly(Set<String> packages) throws IOException {
+        for (ModuleSources tree : List.of(vocabularies, checks)) {
+            // First, so that nothing compiles against a class whose source is gone.
+            Map<String, byte[]> before = jars.remove(tree.module(), tree.outdatedIn(packages));
+            Path classes = jars.newFolder();
+            if (!javac(tree, tree.sourcesIn(packages).values(), classes)) {
+                return Result.DOES_NOT_COMPILE;
+            }
+            SortedMap<String, Path> after = CodeSources.filesIn(classes);
+            if (!packages.containsAll(uses.affectedBy(classesThatDiffer(before, after)))) {
+                return Result.NEEDS_MAVEN;
+            }
+            jars.add(tree.module(), after);
+        }
+        return Result.BUILT;
+    }
+
+    private static Set<String> classesThatDiffer(Map<String, byte[]> before, Map<String, Path> after)
+            throws IOException {
+        Set<String> names = new TreeSet<>(before.keySet());
+        names.addAll(after.keySet());
+        for (Map.Entry<String, Path> file : after.entrySet()) {
+            if (Arrays.equals(before.get(file.getKey()), Files.readAllBytes(file.getValue()))) {
+                names.remove(file.getKey());
+            }
+        }
+        return names;
+    }
+
+    /** With the options of the root pom, so that the same sources give the same classes. */
+    private boolean javac(ModuleSources tree, Collection<Path> sources, Path classes) throws IOException {
+        List<String> files = sources.stream()
+                .map(Path::toString)
+                .filter(file -> file.endsWith(".java"))
+                .toList();
+        if (files.isEmpty()) {
+            return true;
+        }
+        List<Path> classPath = new ArrayList<>(List.of(jars.current(vocabularies.module())));
+        if (tree == checks) {
+            classPath.add(jars.current(checks.module()));
+            classPath.addAll(jars.named(LIBRARY_OF_CHECKS));
+        }
+        List<String> arguments = new ArrayList<>(
+                List.of("-g", "-parameters", "-proc:none", "-XDstringConcat=inline", "-encoding", "UTF-8", "-nowarn"));
+        // If Java 17 is told to compile for its own release, it is only slower.
+        if (Runtime.version().feature() != 17) {
+            arguments.addAll(List.of("--release", "17"));
+        }
+        arguments.addAll(List.of("-d", classes.toString(), "-cp"));
+        arguments.add(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        arguments.addAll(files);
+        PrintWriter out = new PrintWriter(errors);
+        return ToolProvider.findFirst("javac").orElseThrow().run(out, out, arguments.toArray(String[]::new)) == 0;
+    }
+}

@@ -1,0 +1,144 @@
+package gossipkit.grading.start;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** The Java sources or the resources of a module, beside what its jar has of them. Paths are written as in a jar. */
+final class ModuleSources {
+
+    /** The learner's classes are no part of the kit. */
+    static final String STARTERS = "gossipkit/exercise";
+
+    /** What editors and file managers leave behind. */
+    private static final Pattern LEFTOVER = Pattern.compile("(.*/)?([.#][^/]*|[^/]*~)");
+
+    private final String module;
+    private final Path root;
+    private final boolean isJava;
+    private final SortedMap<String, Path> sources = new TreeMap<>();
+    private final Map<String, FileTime> times = new HashMap<>();
+    private final List<String> entries;
+
+    ModuleSources(String module, Path root, Path jar) throws IOException {
+        this.module = module;
+        this.root = root;
+        this.isJava = root.endsWith("java");
+        try (Stream<Path> paths = Files.walk(root)) {
+            for (Path path : paths.toList()) {
+                add(root.relativize(path).toString().replace('\\', '/'), path);
+            }
+        }
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            entries = zip.stream()
+                    .map(ZipEntry::getName)
+                    .filter(name -> !name.endsWith("/") && name.endsWith(".class") == isJava && belongs(name))
+                    .toList();
+        }
+    }
+
+    private void add(String name, Path path) throws IOException {
+        if (belongs(name)) {
+            times.put(name, Files.getLastModifiedTime(path));
+            if (Files.isRegularFile(path)) {
+                sources.put(name, path);
+            }
+        }
+    }
+
+    private static boolean belongs(String name) {
+        return !(name + "/").startsWith(STARTERS + "/")
+                && !LEFTOVER.matcher(name).matches();
+    }
+
+    static String folderOf(String name) {
+        return name.substring(0, Math.max(0, name.lastIndexOf('/')));
+    }
+
+    /** A Java source and its class files have the same stem. */
+    static String stemOf(String name) {
+        return name.replaceFirst("[.$][^/]*$", "");
+    }
+
+    String module() {
+        return module;
+    }
+
+    Path root() {
+        return root;
+    }
+
+    /** Those of the sources and those in the jar. */
+    Stream<String> names() {
+        return Stream.concat(sources.keySet().stream(), entries.stream());
+    }
+
+    /** The folders in which something was saved, renamed or removed after that time, or is not as in the jar. */
+    Set<String> changedFolders(FileTime built, Predicate<String> isOfALab) {
+        Set<String> unlike = foldersUnlikeTheJar();
+        // A lab that comes or goes changes the time of a folder that all labs share.
+        Set<String> explained = unlike.stream()
+                .filter(isOfALab)
+                .map(ModuleSources::folderOf)
+                .filter(isOfALab.negate())
+                .collect(Collectors.toSet());
+        Set<String> changed = new TreeSet<>(unlike);
+        times.forEach((name, time) -> {
+            if (time.compareTo(built) > 0 && !explained.contains(name)) {
+                changed.add(sources.containsKey(name) ? folderOf(name) : name);
+            }
+        });
+        return changed;
+    }
+
+    /** Times do not show this: a folder that is moved keeps those of its files. */
+    private Set<String> foldersUnlikeTheJar() {
+        Set<String> inSources = stems(sources.keySet());
+        Set<String> inJar = stems(entries);
+        return Stream.concat(inSources.stream(), inJar.stream())
+                .filter(stem -> !inSources.contains(stem) || !inJar.contains(stem))
+                .map(ModuleSources::folderOf)
+                .collect(Collectors.toSet());
+    }
+
+    private Set<String> stems(Collection<String> names) {
+        return names.stream()
+                .filter(name -> name.startsWith("gossipkit/") && !isPackageInfo(name))
+                .filter(name -> !isJava || name.endsWith(".java") || name.endsWith(".class"))
+                .map(name -> isJava ? stemOf(name) : name)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isPackageInfo(String name) {
+        return name.contains("/package-info.");
+    }
+
+    SortedMap<String, Path> sourcesIn(Set<String> folders) {
+        SortedMap<String, Path> chosen = new TreeMap<>(sources);
+        chosen.keySet().removeIf(name -> !folders.contains(folderOf(name)));
+        return chosen;
+    }
+
+    /** What the jar has in those folders. Only Maven writes a class for a package's comment, so that one stays. */
+    List<String> outdatedIn(Set<String> folders) {
+        return entries.stream()
+                .filter(name -> folders.contains(folderOf(name)))
+                .filter(name -> !isPackageInfo(name) || !sources.containsKey(name.replace(".class", ".java")))
+                .toList();
+    }
+}

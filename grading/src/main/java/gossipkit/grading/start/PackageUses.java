@@ -1,0 +1,84 @@
+package gossipkit.grading.start;
+
+import gossipkit.grading.core.base.CodeSources;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Which packages of the kit use which others, read from their sources. Packages are written as folders. */
+final class PackageUses {
+
+    private static final Pattern SOURCE = Pattern.compile("(?:java|jte)/(.*)\\.(?:java|jte)");
+    private static final Pattern PACKAGE = Pattern.compile("gossipkit(?:\\.[a-z]\\w*)+(?=\\.[A-Z*])");
+
+    private final Predicate<String> isOfALab;
+    /** The text of each source, by its path without the extension. */
+    private final Map<String, String> texts = new HashMap<>();
+
+    private final Map<String, Set<String>> users = new HashMap<>();
+
+    /** @param places the folders {@code src/main}; files among them are ignored */
+    PackageUses(List<Path> places, Predicate<String> isOfALab) throws IOException {
+        this.isOfALab = isOfALab;
+        for (Path place : places) {
+            for (Map.Entry<String, Path> file : CodeSources.filesIn(place).entrySet()) {
+                Matcher source = SOURCE.matcher(file.getKey());
+                if (source.matches() && !source.group(1).startsWith(ModuleSources.STARTERS + "/")) {
+                    add(source.group(1), Files.readString(file.getValue(), StandardCharsets.ISO_8859_1));
+                }
+            }
+        }
+    }
+
+    private void add(String source, String text) {
+        texts.merge(source, text, String::concat);
+        PACKAGE.matcher(text)
+                .results()
+                .map(named -> named.group().replace('.', '/'))
+                .forEach(used ->
+                        users.computeIfAbsent(used, first -> new HashSet<>()).add(ModuleSources.folderOf(source)));
+    }
+
+    /** Those packages, the packages of labs that use them, those that use these, and so on. */
+    Set<String> withUsersInLabs(Set<String> packages) {
+        Set<String> all = new TreeSet<>(packages);
+        all.addAll(usersOf(packages).filter(isOfALab).toList());
+        return all.equals(packages) ? all : withUsersInLabs(all);
+    }
+
+    /** The packages to compile again after those class files have changed. A class that nobody names affects none. */
+    Set<String> affectedBy(Set<String> classFiles) {
+        Set<String> packages = classFiles.stream()
+                .map(ModuleSources::stemOf)
+                .distinct()
+                .filter(this::isNamedElsewhere)
+                .map(ModuleSources::folderOf)
+                .collect(Collectors.toSet());
+        Set<String> affected = withUsersInLabs(packages);
+        usersOf(packages).forEach(affected::add);
+        return affected;
+    }
+
+    private boolean isNamedElsewhere(String source) {
+        String name = source.substring(source.lastIndexOf('/') + 1);
+        return texts.entrySet().stream()
+                .anyMatch(other ->
+                        !other.getKey().equals(source) && other.getValue().contains(name));
+    }
+
+    private Stream<String> usersOf(Set<String> packages) {
+        return packages.stream().flatMap(used -> users.getOrDefault(used, Set.of()).stream());
+    }
+}

@@ -1,0 +1,118 @@
+package gossipkit.grading.start;
+
+import gossipkit.grading.core.base.KitVersion;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Changes copies of the kit's jars, and puts them in place once all went well. */
+final class StagedJars {
+
+    /** Maven replaces a jar in {@code lib} only if it is older than the module's own. It must replace a changed one. */
+    private static final Duration BACKDATED_BY = Duration.ofDays(3650);
+
+    private final Path lib;
+    private final Path work;
+    private final Map<Path, Path> copies = new LinkedHashMap<>();
+
+    StagedJars(Path lib, Path work) {
+        this.lib = lib;
+        this.work = work;
+    }
+
+    /** The jars whose file names match. */
+    List<Path> named(Pattern name) throws IOException {
+        try (Stream<Path> jars = Files.list(lib)) {
+            return jars.filter(jar -> name.matcher(jar.getFileName().toString()).matches())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** The jar of that module, with the changes so far. */
+    Path current(String module) {
+        return copies.getOrDefault(original(module), original(module));
+    }
+
+    private Path original(String module) {
+        return lib.resolve("gossipkit-" + module + "-" + KitVersion.text() + ".jar");
+    }
+
+    /** Removes entries, and the folders that are empty then. Returns what the entries held. */
+    Map<String, byte[]> remove(String module, List<String> names) throws IOException {
+        Map<String, byte[]> removed = new HashMap<>();
+        if (!names.isEmpty()) {
+            try (FileSystem jar = open(module)) {
+                for (String name : names) {
+                    removed.put(name, Files.readAllBytes(jar.getPath(name)));
+                    deleteWithEmptyFolders(jar.getPath(name));
+                }
+            }
+        }
+        return removed;
+    }
+
+    private static void deleteWithEmptyFolders(Path entry) throws IOException {
+        Files.delete(entry);
+        if (entry.getParent() != null && isEmpty(entry.getParent())) {
+            deleteWithEmptyFolders(entry.getParent());
+        }
+    }
+
+    private static boolean isEmpty(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.findAny().isEmpty();
+        }
+    }
+
+    /** Adds or replaces entries. */
+    void add(String module, Map<String, Path> files) throws IOException {
+        if (!files.isEmpty()) {
+            try (FileSystem jar = open(module)) {
+                for (Map.Entry<String, Path> file : files.entrySet()) {
+                    Path entry = jar.getPath(file.getKey());
+                    Files.createDirectories(entry.getParent());
+                    Files.write(entry, Files.readAllBytes(file.getValue()));
+                }
+            }
+        }
+    }
+
+    private FileSystem open(String module) throws IOException {
+        Path jar = original(module);
+        if (!copies.containsKey(jar)) {
+            copies.put(jar, Files.copy(jar, newFolder().resolve(jar.getFileName())));
+        }
+        return FileSystems.newFileSystem(copies.get(jar));
+    }
+
+    /** An empty folder for files that are to be added. */
+    Path newFolder() throws IOException {
+        return Files.createTempDirectory(work, "");
+    }
+
+    /** Forgets the changes so far. */
+    void discard() {
+        copies.clear();
+    }
+
+    void commit() throws IOException {
+        for (Map.Entry<Path, Path> jar : copies.entrySet()) {
+            Files.setLastModifiedTime(
+                    jar.getValue(), FileTime.from(Instant.now().minus(BACKDATED_BY)));
+            Files.move(jar.getValue(), jar.getKey(), StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+}
