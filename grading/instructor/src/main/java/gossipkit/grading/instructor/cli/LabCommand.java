@@ -4,11 +4,14 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.authoring.LabTemplate;
 import gossipkit.grading.instructor.authoring.NewLab;
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -37,18 +40,32 @@ final class LabCommand implements Callable<Integer> {
     @Command(
             name = "new",
             description = {
-                "Write a complete tiny lab: two methods, two items, three checks, a reference, a variant, two mutants"
-                        + " and instructions.",
-                "All tests pass. Then change one thing at a time: see grading/docs/WRITING-A-LAB.md."
+                "Write a small, complete lab: two items, a model with histories, a reference, a variant, two mutants,"
+                        + " instructions, a debrief and a quiz.",
+                "It passes kit verify. Then change one thing at a time: see grading/docs/WRITING-A-LAB.md."
             })
-    int write(@Parameters(paramLabel = "NAME", description = "One word of small letters.") String name) {
+    int write(
+            @Parameters(paramLabel = "NAME", description = "One word of small letters.") String name,
+            @Option(
+                            names = "--class",
+                            paramLabel = "CLASS",
+                            description = "Name of the class that learners write (default: NameMember).")
+                    Optional<String> className,
+            @Option(
+                            names = "--kind",
+                            paramLabel = "KIND",
+                            defaultValue = "data",
+                            description =
+                                    "data (default): the class is a plain object. protocol: it exchanges messages.")
+                    String kind) {
+        LabTemplate template = LabTemplate.ofKind(kind);
         KitFolder kit = equipment.kit();
         kit.requireCheckout("lab new");
         if (kit.isLearners()) {
             throw new UsageError("this kit has no solution, so it cannot hold a new lab");
         }
         PrintWriter out = spec.commandLine().getOut();
-        new NewLab(kit.root(), name).write().keySet().forEach(out::println);
+        new NewLab(kit.root(), name, className, template).write().forEach(out::println);
         out.println("\nNext: grading/kit verify --lab " + name + ", and then grading/docs/WRITING-A-LAB.md");
         out.flush();
         return ExitStatus.OK.code();

@@ -1,0 +1,93 @@
+package gossipkit.grading.instructor.authoring;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.UsageError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The files of a new lab, with {@code @lab@} for its name, {@code @Lab@} for its interface and {@code @Class@}. */
+public enum LabTemplate {
+    /** The learner's class is a plain object. */
+    DATA,
+    /** The learner's class is a member that exchanges messages. */
+    PROTOCOL;
+
+    private static final String FOLDER = "gossipkit/grading/instructor/authoring/";
+    private static final Pattern IMPORTS = Pattern.compile("(?m)(^import (?!static).*;\n)+");
+    private static final Pattern IMPORTED = Pattern.compile("(?m)^import [\\w.@]+\\.(\\w+);");
+    private static final Pattern CREATED = Pattern.compile("new ([A-Z]\\w*)[(<]");
+    private static final Pattern JAVA_FILE = Pattern.compile(".*/(\\w+)\\.java");
+
+    /** @throws UsageError if there is no such kind of lab */
+    public static LabTemplate ofKind(String kind) {
+        return Stream.of(values())
+                .filter(template -> template.name().equalsIgnoreCase(kind))
+                .findFirst()
+                .orElseThrow(() ->
+                        new UsageError("--kind must be data or protocol, not \"" + Harmless.part(kind, 60) + "\""));
+    }
+
+    /** The text of each file by its path from the root of the kit. */
+    SortedMap<String, String> fill(String lab, String interfaceName, String className) {
+        UnaryOperator<String> named = text ->
+                text.replace("@lab@", lab).replace("@Lab@", interfaceName).replace("@Class@", className);
+        SortedMap<String, String> files = new TreeMap<>();
+        read().forEach((path, text) -> files.put(named.apply(path), withSortedImports(named.apply(text))));
+        return files;
+    }
+
+    /** Where the lab's own packages stand among the others depends on its name. */
+    private static String withSortedImports(String text) {
+        return IMPORTS.matcher(text)
+                .replaceAll(imports -> imports.group()
+                        .lines()
+                        .sorted(Comparator.comparing(line -> line.replace(";", "")))
+                        .collect(Collectors.joining("\n", "", "\n")));
+    }
+
+    /** The simple names of the lab's own types, and of those that the files with that placeholder use. */
+    Set<String> typesBeside(String placeholder) {
+        Set<String> types = new TreeSet<>();
+        read().forEach((path, text) -> {
+            if (text.contains(placeholder)) {
+                IMPORTED.matcher(text).results().forEach(imported -> types.add(imported.group(1)));
+                CREATED.matcher(text).results().forEach(created -> types.add(created.group(1)));
+            }
+            JAVA_FILE.matcher(path).results().forEach(file -> types.add(file.group(1)));
+        });
+        return types;
+    }
+
+    private Map<String, String> read() {
+        Map<String, String> files = new TreeMap<>();
+        try {
+            CodeSources.read(CodeSources.of(LabTemplate.class), root -> {
+                for (String folder : List.of("common", name().toLowerCase(Locale.ROOT))) {
+                    for (Map.Entry<String, Path> file :
+                            CodeSources.filesIn(root.resolve(FOLDER + folder)).entrySet()) {
+                        files.put(
+                                file.getKey(), Files.readString(file.getValue()).replace("\r\n", "\n"));
+                    }
+                }
+            });
+        } catch (IOException e) {
+            throw new GraderFault("the templates of a lab cannot be read: " + e.getMessage(), e);
+        }
+        return files;
+    }
+}

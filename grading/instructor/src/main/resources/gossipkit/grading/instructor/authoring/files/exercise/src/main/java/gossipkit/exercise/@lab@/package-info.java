@@ -1,2 +1,0 @@
-/** Your code: {@link gossipkit.exercise.@lab@.@Lab@Member} and your helper classes. */
-package gossipkit.exercise.@lab@;
