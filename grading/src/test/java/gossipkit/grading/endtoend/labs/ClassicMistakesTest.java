@@ -7,8 +7,6 @@ import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
-import gossipkit.grading.core.lab.ClassicMistake;
-import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Subjects;
@@ -18,26 +16,11 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nobody passes with one of the classic mistakes. */
 class ClassicMistakesTest {
 
     private final CheckCatalogue checks = CheckCatalogue.of(Swim.LAB);
-
-    @ParameterizedTest
-    @MethodSource("gossipkit.grading.core.lab.Labs#all")
-    void eachIsNoticedByChecksOfItsRule(Lab lab) {
-        CheckCatalogue ofLab = CheckCatalogue.of(lab);
-        for (ClassicMistake mistake : lab.classicMistakes()) {
-            assertThat(mistake.checks())
-                    .isNotEmpty()
-                    .allSatisfy(id -> assertThat(ofLab.check(id))
-                            .as(id)
-                            .hasValueSatisfying(
-                                    check -> assertThat(check.rules()).contains(mistake.rule())));
-        }
-    }
 
     @ParameterizedTest
     @CsvSource({

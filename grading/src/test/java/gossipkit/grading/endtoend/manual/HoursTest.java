@@ -11,19 +11,11 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pages tell the hours of each lab's card. Where the instructions give a range, the card has its upper end. */
+/** The tables of labs tell the hours of each lab's card. */
 class HoursTest {
 
     static List<Lab> labs() {
         return Labs.all();
-    }
-
-    @ParameterizedTest
-    @MethodSource("labs")
-    void theInstructionsTellTheHoursOfTheCard(Lab lab) throws IOException {
-        assertThat(Files.readString(Checkout.KIT.instructions(lab).resolve("README.md")))
-                .containsPattern("plan (\\d+ to )?%d hours? to pass, and (\\d+ to )?%d hours? for 100 points"
-                        .formatted(lab.hours().pass(), lab.hours().all()));
     }
 
     @ParameterizedTest

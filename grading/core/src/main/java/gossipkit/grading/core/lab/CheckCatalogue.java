@@ -56,14 +56,23 @@ public final class CheckCatalogue {
      * @throws GraderFault if there is an item without checks: nobody is to lose its points by that
      */
     public static CheckCatalogue of(Lab lab) {
-        String name = PACKAGE + lab;
-        CheckCatalogue catalogue = new CheckCatalogue(lab, classesIn(name), classesIn(name + HIDDEN));
+        CheckCatalogue catalogue = new CheckCatalogue(lab, shownClasses(lab), hiddenClasses(lab));
         for (Item item : lab.items()) {
             if (catalogue.of(item).isEmpty()) {
                 throw new GraderFault("the kit is damaged: no check for item " + item.id() + " of the lab " + lab);
             }
         }
         return catalogue;
+    }
+
+    /** The classes of that lab's checks that learners see. */
+    public static List<Class<?>> shownClasses(Lab lab) {
+        return classesIn(PACKAGE + lab);
+    }
+
+    /** The classes of that lab's hidden checks. */
+    public static List<Class<?>> hiddenClasses(Lab lab) {
+        return classesIn(PACKAGE + lab + HIDDEN);
     }
 
     private static List<Class<?>> classesIn(String packageName) {

@@ -150,6 +150,16 @@ public record KitFolder(Path root) {
         return root.resolve("mutants/src/main/resources/gossipkit/mutants/" + lab);
     }
 
+    /** The diff of that mutant. */
+    public Path diff(KnownMutant mutant) {
+        return diffs(mutant.lab()).resolve(mutant.id() + ".diff");
+    }
+
+    /** The source of that lab's card; only a checkout has it. */
+    public Path card(Lab lab) {
+        return root.resolve("tests/src/main/resources/gossipkit/tests/" + lab + "/lab.yaml");
+    }
+
     /** The bugs of a hunt; a learners' kit has no such file. */
     public Path bugs(Lab lab) {
         return root.resolve("mutants/hunt/" + lab + ".yaml");

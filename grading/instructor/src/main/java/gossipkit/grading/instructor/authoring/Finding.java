@@ -1,10 +1,35 @@
 package gossipkit.grading.instructor.authoring;
 
+import java.nio.file.Path;
+import java.util.List;
+
 /**
  * Whether the kit keeps one of its promises.
  *
  * @param promise what it promises
  * @param kept whether it is so
  * @param detail what was found, in one line
+ * @param flaws the places to change, as far as they are known
  */
-public record Finding(String promise, boolean kept, String detail) {}
+public record Finding(String promise, boolean kept, String detail, List<Flaw> flaws) {
+
+    /** A finding that blames no file. */
+    public Finding(String promise, boolean kept, String detail) {
+        this(promise, kept, detail, List.of());
+    }
+
+    /**
+     * A promise that is kept unless there are flaws.
+     *
+     * @param examined the detail if it is kept
+     */
+    public static Finding of(String promise, String examined, List<Flaw> flaws) {
+        String count = flaws.size() + (flaws.size() == 1 ? " problem" : " problems");
+        return new Finding(promise, flaws.isEmpty(), flaws.isEmpty() ? examined : count, List.copyOf(flaws));
+    }
+
+    /** The same with that flaw, unless the promise is kept. */
+    Finding blaming(Path file, String advice) {
+        return kept ? this : new Finding(promise, false, detail, List.of(new Flaw(file, advice)));
+    }
+}

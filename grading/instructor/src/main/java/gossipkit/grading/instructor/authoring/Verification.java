@@ -19,6 +19,7 @@ import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.mutation.Samples;
 import gossipkit.grading.report.platform.ReportFiles;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -133,10 +134,13 @@ public final class Verification {
         String some = failures.stream().limit(FAILURES_TOLD_MAX).collect(Collectors.joining("; "));
         String detail = failures.isEmpty() ? "no failures" : failures.size() + " failed, " + some;
         return new Finding(
-                "the reference gets 100.0" + (lab.bonus().isPresent() ? " and bonus 100.0" : "") + " with " + seeds
-                        + (seeds == 1 ? " seed" : " seeds"),
-                failures.isEmpty(),
-                detail);
+                        "the reference gets 100.0" + (lab.bonus().isPresent() ? " and bonus 100.0" : "") + " with "
+                                + seeds + (seeds == 1 ? " seed" : " seeds"),
+                        failures.isEmpty(),
+                        detail)
+                .blaming(
+                        subjects.kit().solution(lab),
+                        "it or a check is wrong; run grading/kit grade " + reference.argument() + " --seed N");
     }
 
     private List<String> soakedHere(Progress progress) {
@@ -150,11 +154,13 @@ public final class Verification {
 
     private Finding starter() {
         doing.accept("the starter");
+        Path starterFile = subjects.kit().exercise(lab).resolve(lab.exercise().file());
         GradeReport report = outcomes.grade(load(starter), SEED, Optional.empty());
         return new Finding(
-                "the starter gets 0.0" + (lab.bonus().isPresent() ? " and bonus 0.0" : ""),
-                isNothing(report),
-                isNothing(report) ? "no check passes" : Soak.told(report));
+                        "the starter gets 0.0" + (lab.bonus().isPresent() ? " and bonus 0.0" : ""),
+                        isNothing(report),
+                        isNothing(report) ? "no check passes" : Soak.told(report))
+                .blaming(starterFile, "each method must throw, and each check must call one");
     }
 
     private Finding trivialSubjects() {
@@ -166,7 +172,8 @@ public final class Verification {
                 .map(report -> report.subject() + " "
                         + report.reason().orElse(report.score().toString()))
                 .collect(Collectors.joining(", "));
-        return new Finding("an empty implementation gets 0 points, trivial ones get at most 5.0", kept, detail);
+        return new Finding("an empty implementation gets 0 points, trivial ones get at most 5.0", kept, detail)
+                .blaming(subjects.kit().trivial(lab), "grade these folders, and let the checks that pass demand more");
     }
 
     private static boolean isNextToNothing(GradeReport report) {
@@ -194,17 +201,22 @@ public final class Verification {
             }
         }
         String detail = accused.isEmpty() ? variants.size() + " of them" : String.join("; ", accused);
-        return new Finding("other right implementations get 100.0 too", accused.isEmpty(), detail);
+        return new Finding("other right implementations get 100.0 too", accused.isEmpty(), detail)
+                .blaming(subjects.kit().variants(lab), "a variant is wrong, or a check demands more than the rules");
     }
 
     Finding killed(List<KnownMutant> some, String which) {
         List<String> wrong = new ArrayList<>();
+        List<Flaw> flaws = new ArrayList<>();
         for (KnownMutant mutant : some) {
             doing.accept("mutant " + (some.indexOf(mutant) + 1) + " of " + some.size());
-            flawOf(mutant).ifPresent(flaw -> wrong.add(mutant.id() + " (" + flaw + ")"));
+            flawOf(mutant).ifPresent(flaw -> {
+                wrong.add(mutant.id() + " (" + flaw + ")");
+                flaws.add(new Flaw(subjects.kit().diff(mutant), "add a check for it, or declare another item"));
+            });
         }
         String detail = wrong.isEmpty() ? some.size() + " of " + some.size() : "not " + String.join(", ", wrong);
-        return new Finding(which + " is killed by the item that it declares", wrong.isEmpty(), detail);
+        return new Finding(which + " is killed by the item that it declares", wrong.isEmpty(), detail, flaws);
     }
 
     private Optional<String> flawOf(KnownMutant mutant) {
@@ -241,7 +253,8 @@ public final class Verification {
         String detail = unmade.isEmpty()
                 ? lab.classicMistakes().size() + " of " + lab.classicMistakes().size()
                 : "no mutant makes " + String.join(", ", unmade);
-        return new Finding("each classic mistake is noticed, and nobody passes with it", unmade.isEmpty(), detail);
+        return new Finding("each classic mistake is noticed, and nobody passes with it", unmade.isEmpty(), detail)
+                .blaming(subjects.kit().card(lab), "each classic mistake needs a mutant that fails its checks");
     }
 
     private Finding reportsAgree() {

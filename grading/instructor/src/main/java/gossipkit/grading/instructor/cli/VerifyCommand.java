@@ -9,11 +9,10 @@ import gossipkit.grading.cli.Terminal;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
-import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.authoring.Finding;
-import gossipkit.grading.instructor.authoring.Verification;
 import gossipkit.grading.instructor.publish.Card;
 import gossipkit.grading.instructor.publish.CardVerification;
+import gossipkit.grading.instructor.review.LabReview;
 import gossipkit.grading.report.text.Paint;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -28,10 +27,13 @@ import picocli.CommandLine.Spec;
 /** {@code kit verify}. */
 @Command(
         name = "verify",
-        description = "Check the kit itself: the reference gets 100 points, each known mistake is caught, and more.",
+        description =
+                "Check the labs: the reference gets 100 points, each known mistake is caught, the instructions fit, and more.",
         exitCodeListHeading = "Exit status:%n",
         exitCodeList = {"0:everything is ok", "1:something is BROKEN", "2:wrong usage", "4:the grader itself failed"})
 final class VerifyCommand implements Callable<Integer> {
+
+    private static final String FLAW_INDENT = " ".repeat(10);
 
     private final Equipment equipment;
 
@@ -87,15 +89,9 @@ final class VerifyCommand implements Callable<Integer> {
     }
 
     private boolean verify(Lab one) {
-        Verification verification = new Verification(
-                equipment.subjects(),
-                KnownMutants.of(one, equipment.mutants().get()),
-                equipment.checks().apply(one),
-                seeds.orElse(quick ? 1 : 20));
         try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), one.id())) {
-            return quick
-                    ? verification.runQuickly(showAfter(progress), progress::show)
-                    : verification.run(showAfter(progress), progress::show);
+            LabReview review = new LabReview(equipment, one, showAfter(progress), progress::show);
+            return quick ? review.runQuickly(seeds.orElse(1)) : review.run(seeds.orElse(20));
         }
     }
 
@@ -119,6 +115,10 @@ final class VerifyCommand implements Callable<Integer> {
         Paint paint = Terminal.paint(spec);
         String mark = finding.kept() ? paint.good("ok    ") : paint.bad("BROKEN");
         spec.commandLine().getOut().println(mark + "  " + finding.promise() + ": " + finding.detail());
+        finding.flaws()
+                .forEach(flaw -> spec.commandLine()
+                        .getOut()
+                        .println(FLAW_INDENT + flaw.describe(equipment.kit().root())));
         spec.commandLine().getOut().flush();
     }
 }

@@ -76,7 +76,7 @@ public record Bug(KnownMutant mutant, String source) {
     }
 
     /** The source with its private methods in another order, so that a diff of two learners' files shows no bug. */
-    String rearranged(long seed) {
+    public String rearranged(long seed) {
         List<String> lines = new ArrayList<>(source.lines().toList());
         List<String> methods = new ArrayList<>();
         ParserConfiguration anyJava = new ParserConfiguration().setLanguageLevel(ParserConfiguration.LanguageLevel.RAW);

@@ -80,7 +80,7 @@ public final class Implementations {
     }
 
     /** Sources of the kit's own, with that mistake in them or none. */
-    Implementation of(SubjectSources sources, Optional<KnownMutant> mutant) {
+    public Implementation of(SubjectSources sources, Optional<KnownMutant> mutant) {
         try {
             return new Implementation(sources.name(), mutant, compiled(sources));
         } catch (Ungradable why) {

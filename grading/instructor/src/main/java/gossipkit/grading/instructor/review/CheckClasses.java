@@ -1,0 +1,111 @@
+package gossipkit.grading.instructor.review;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.grading.instructor.authoring.Flaw;
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import net.jqwik.api.Property;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** The classes of a lab's checks fit the items and rules of its card. Nothing can be graded until they do. */
+final class CheckClasses {
+
+    private final KitFolder kit;
+    private final Lab lab;
+    private final List<Flaw> flaws = new ArrayList<>();
+
+    private CheckClasses(KitFolder kit, Lab lab) {
+        this.kit = kit;
+        this.lab = lab;
+    }
+
+    static Finding review(KitFolder kit, Lab lab) {
+        CheckClasses review = new CheckClasses(kit, lab);
+        List<Class<?>> shown = CheckCatalogue.shownClasses(lab);
+        lab.items().forEach(item -> review.requireOneClass(item, shown));
+        Stream.concat(shown.stream(), CheckCatalogue.hiddenClasses(lab).stream())
+                .sorted(Comparator.comparing(Class::getName))
+                .forEach(review::reviewClass);
+        if (review.flaws.isEmpty()) {
+            review.requireACatalogue();
+        }
+        return Finding.of("each item has a class of checks", shown.size() + " classes", review.flaws);
+    }
+
+    /** A flaw in the source of that check. */
+    static Flaw flawIn(KitFolder kit, Method check, String what) {
+        return source(kit, check.getDeclaringClass()).flaw(what, " " + check.getName() + "(");
+    }
+
+    private static LabFile source(KitFolder kit, Class<?> type) {
+        String path = type.getNestHost().getName().replace('.', '/');
+        return LabFile.read(kit.root().resolve("tests/src/main/java/" + path + ".java"));
+    }
+
+    /** It refuses two checks with one id. */
+    private void requireACatalogue() {
+        try {
+            CheckCatalogue.of(lab);
+        } catch (GraderFault refused) {
+            flaws.add(new Flaw(kit.root().resolve("tests/src/main/java/gossipkit/tests/" + lab), refused.getMessage()));
+        }
+    }
+
+    private void requireOneClass(Item item, List<Class<?>> classes) {
+        long count = classes.stream()
+                .filter(type -> type.getAnnotation(Checks.class).value().equals(item.id()))
+                .count();
+        if (count != 1) {
+            String what = "the item %s needs one class with @Checks(\"%1$s\") in gossipkit.tests.%s, and has %d";
+            flaws.add(LabFile.card(kit, lab).flaw(what.formatted(item.id(), lab, count), " " + item.id() + ":\n"));
+        }
+    }
+
+    private void reviewClass(Class<?> type) {
+        String item = type.getAnnotation(Checks.class).value();
+        if (lab.item(item).isEmpty()) {
+            flaws.add(source(kit, type).flaw("the card has no item " + item, "@Checks("));
+        }
+        List<Method> methods = ReflectionSupport.findMethods(
+                type,
+                method -> method.isAnnotationPresent(Check.class) || isProperty(method),
+                HierarchyTraversalMode.TOP_DOWN);
+        if (methods.isEmpty()) {
+            flaws.add(source(kit, type).flaw("this class has no check", "@Checks("));
+        }
+        methods.stream()
+                .sorted(Comparator.comparing(Method::getName))
+                .forEach(method -> problemOf(method).ifPresent(what -> flaws.add(flawIn(kit, method, what))));
+    }
+
+    private static boolean isProperty(Method method) {
+        return AnnotationSupport.isAnnotated(method, Property.class);
+    }
+
+    private Optional<String> problemOf(Method method) {
+        Check check = method.getAnnotation(Check.class);
+        if (check == null || check.rules().length == 0) {
+            return Optional.of("name the rules that it checks: @Check(rules = ...)");
+        }
+        if (!isProperty(method)) {
+            return Optional.of("a check needs @Example or @Property");
+        }
+        return Stream.of(check.rules())
+                .filter(rule -> lab.rule(rule).isEmpty())
+                .findFirst()
+                .map(rule -> "the card has no rule " + rule);
+    }
+}

@@ -1,0 +1,89 @@
+package gossipkit.grading.instructor.review;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.grading.instructor.authoring.Flaw;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The classes of a lab exist, compile against its interface, and can be loaded. Nothing of them runs. */
+final class ClassesReview {
+
+    private final Subjects subjects;
+    private final KitFolder kit;
+    private final Lab lab;
+
+    ClassesReview(Subjects subjects, Lab lab) {
+        this.subjects = subjects;
+        this.kit = subjects.kit();
+        this.lab = lab;
+    }
+
+    /** The starter and the reference. */
+    Finding starterAndReference() {
+        List<Flaw> flaws = new ArrayList<>(flawsOf(kit.exercise(lab)));
+        flaws.addAll(flawsOf(kit.solution(lab)));
+        return Finding.of(
+                "starter and reference fit the interface", lab.exercise().type().getName(), flaws);
+    }
+
+    /** The variants and the trivial classes. */
+    Finding samples() {
+        List<Flaw> flaws = new ArrayList<>();
+        int count = 0;
+        for (Path parent : List.of(kit.variants(lab), kit.trivial(lab))) {
+            List<Path> folders = foldersIn(parent);
+            if (folders.isEmpty()) {
+                flaws.add(new Flaw(
+                        parent,
+                        "it needs at least one folder with a " + lab.exercise().file()));
+            }
+            folders.forEach(folder -> flaws.addAll(flawsOf(folder)));
+            count += folders.size();
+        }
+        return Finding.of("variants and trivial classes fit the interface", count + " classes", flaws);
+    }
+
+    private static List<Path> foldersIn(Path parent) {
+        if (!Files.isDirectory(parent)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(parent)) {
+            return entries.filter(Files::isDirectory).sorted().toList();
+        } catch (IOException e) {
+            throw new GraderFault(parent + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private List<Flaw> flawsOf(Path folder) {
+        Path file = folder.resolve(lab.exercise().file());
+        if (!Files.isRegularFile(file)) {
+            return List.of(new Flaw(file, "this file is missing; the card names the class"));
+        }
+        try (LoadedSubject loaded = subjects.load(subjects.find(folder))) {
+            return loaded.bonus().problem().map(why -> Flaw.parse(folder, why)).orElse(List.of());
+        } catch (Ungradable why) {
+            return Flaw.parse(folder, reasonOf(why)).stream()
+                    .map(flaw -> flaw.file().equals(folder) ? new Flaw(file, flaw.text()) : flaw)
+                    .toList();
+        }
+    }
+
+    /** @throws GraderFault if the machine is at fault, and not the lab */
+    static String reasonOf(Ungradable why) {
+        if (why.verdict() == Verdict.GRADER_ERROR) {
+            throw why.asFault();
+        }
+        return why.reason();
+    }
+}

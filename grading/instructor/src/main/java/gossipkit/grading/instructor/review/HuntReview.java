@@ -1,0 +1,80 @@
+package gossipkit.grading.instructor.review;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.grading.instructor.authoring.Flaw;
+import gossipkit.grading.instructor.exam.Bug;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The bugs of a lab's hunt fit their variant, and each fails the item of its mutant. */
+final class HuntReview {
+
+    private static final String PROMISE = "each bug of the hunt fails its item";
+    private static final long SEED = 1;
+
+    private final Equipment equipment;
+    private final Lab lab;
+    private final LabFile file;
+
+    HuntReview(Equipment equipment, Lab lab) {
+        this.equipment = equipment;
+        this.lab = lab;
+        this.file = LabFile.read(equipment.kit().bugs(lab));
+    }
+
+    /** @param gradedMax how many of the bugs are graded */
+    Finding review(int gradedMax, Consumer<String> doing) {
+        if (!file.exists()) {
+            return Finding.of(PROMISE, LabReview.NONE + ", so a hunt deals out mutants", List.of());
+        }
+        List<Bug> bugs;
+        try {
+            bugs = Bug.all(equipment.kit(), lab);
+        } catch (UsageError misfit) {
+            return Finding.of(PROMISE, "", Flaw.parse(file.path(), misfit.getMessage()));
+        }
+        Grader grader = equipment.outcomes(lab);
+        CheckCatalogue checks = equipment.checks().apply(lab);
+        List<Flaw> flaws = new ArrayList<>();
+        for (Bug bug : bugs.subList(0, Math.min(gradedMax, bugs.size()))) {
+            String id = bug.mutant().id();
+            doing.accept("the bug " + id);
+            problemOf(bug, grader, checks).ifPresent(what -> flaws.add(file.flaw(what, " " + id + ":")));
+        }
+        return Finding.of(PROMISE, bugs.size() + " bugs", flaws);
+    }
+
+    private Optional<String> problemOf(Bug bug, Grader grader, CheckCatalogue checks) {
+        String item = bug.mutant().declared();
+        try {
+            // First as it was written: only a source without errors can be rearranged.
+            equipment.subjects().compile(sources(bug, bug.source()));
+            try (LoadedSubject subject = equipment.subjects().load(sources(bug, bug.rearranged(SEED)))) {
+                return grader.firstKiller(
+                                        subject, SEED, checks.of(lab.item(item).orElseThrow()))
+                                .isEmpty()
+                        ? Optional.of("with this bug, the variant passes the item " + item)
+                        : Optional.empty();
+            }
+        } catch (Ungradable why) {
+            return ClassesReview.reasonOf(why).lines().findFirst().map(first -> "with this bug: " + first);
+        }
+    }
+
+    private SubjectSources sources(Bug bug, String text) {
+        return new SubjectSources(
+                bug.mutant().id(), lab, new TreeMap<>(Map.of(lab.exercise().file(), text)));
+    }
+}

@@ -1,0 +1,211 @@
+package gossipkit.grading.instructor.review;
+
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.grading.instructor.authoring.Flaw;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The instructions for one class of a lab fit the card, the checks and the interface. */
+final class InstructionsReview {
+
+    private static final Pattern RULE = Pattern.compile("(?m)^- <a id=\"\\w+\"></a>\\*\\*\\w+\\*\\*(?= )");
+    private static final Pattern RULE_LINK = Pattern.compile("\\[([A-Z]\\d+)\\]\\(#([a-z]\\d+)\\)");
+    private static final Pattern FILE_LINK = Pattern.compile("\\]\\(([\\w./-]+)(#[^)]*)?\\)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^### Task B?\\d+: \\w+ \\(\\d+ points\\)$");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| B?\\d+ \\| `\\w+` \\| \\w+ \\| \\d+ \\|");
+    private static final Pattern COUNTING = Pattern.compile("Rules\\s+that\\s+count:([^.]*)\\.");
+    private static final Pattern PASS_MARK = Pattern.compile("To\\s+pass,\\s+you\\s+need\\s+(\\d+)\\s+points");
+    private static final Pattern HOURS =
+            Pattern.compile("plan (?:\\d+ to )?(\\d+) hours? to pass, and (?:\\d+ to )?(\\d+) hours? for 100 points"
+                    .replace(" ", "\\s+"));
+
+    private final Lab lab;
+    private final Part part;
+    private final LabFile page;
+    private final List<Flaw> flaws = new ArrayList<>();
+
+    private InstructionsReview(KitFolder kit, Lab lab, Part part) {
+        this.lab = lab;
+        this.part = part;
+        this.page = LabFile.read(kit.instructions(lab).resolve(isExercise() ? "README.md" : "BONUS.md"));
+    }
+
+    /** @param checks empty if they cannot be listed: then the rules of the tasks are not compared */
+    static Finding review(KitFolder kit, Lab lab, Optional<CheckCatalogue> checks) {
+        List<Flaw> flaws = lab.parts().stream()
+                .flatMap(part -> new InstructionsReview(kit, lab, part).flaws(checks).stream())
+                .toList();
+        return Finding.of("the instructions fit the card", lab.items().size() + " tasks", flaws);
+    }
+
+    private boolean isExercise() {
+        return part.equals(lab.exercise());
+    }
+
+    private List<Flaw> flaws(Optional<CheckCatalogue> checks) {
+        if (!page.exists()) {
+            return List.of(page.flaw("this file is missing"));
+        }
+        requireLines(RULE, part.rules(), rule -> "- <a id=\"%s\"></a>**%s**".formatted(anchor(rule.id()), rule.id()));
+        requireLines(HEADING, part.items(), InstructionsReview::heading);
+        requireLines(ROW, part.items(), InstructionsReview::row);
+        part.items().forEach(item -> reviewTask(item, checks.map(all -> rulesOf(item, all))));
+        reviewLinks();
+        reviewNames();
+        if (isExercise()) {
+            requireNumbers(PASS_MARK, "the pass mark", lab.passMark());
+            requireNumbers(HOURS, "the hours", lab.hours().pass(), lab.hours().all());
+        }
+        return flaws;
+    }
+
+    private static String heading(Item item) {
+        return "### Task %s: %s (%d points)".formatted(item.task(), item.id(), item.points());
+    }
+
+    private static String row(Item item) {
+        return "| %s | `%s` | %s | %d |".formatted(item.task(), item.id(), item.category(), item.points());
+    }
+
+    private static String anchor(String rule) {
+        return rule.toLowerCase(Locale.ROOT);
+    }
+
+    /** The lines of one kind must be those of the card, in its order. */
+    private <T> void requireLines(Pattern kind, List<T> ofCard, Function<T, String> line) {
+        List<String> expected = ofCard.stream().map(line).toList();
+        List<MatchResult> found = page.matches(kind);
+        List<String> texts = found.stream().map(MatchResult::group).toList();
+        Deque<String> missing = new ArrayDeque<>(expected);
+        missing.removeAll(texts);
+        if (missing.isEmpty() && texts.size() == expected.size() && !texts.equals(expected)) {
+            int first = Arrays.mismatch(texts.toArray(), expected.toArray());
+            flaws.add(
+                    page.flawAt(found.get(first).start(), "in the card's order, this is next: " + expected.get(first)));
+        }
+        Set<String> seen = new HashSet<>();
+        for (MatchResult one : found) {
+            if (!expected.contains(one.group())) {
+                String what = missing.isEmpty() ? "the card does not have this" : "the card says: " + missing.remove();
+                flaws.add(page.flawAt(one.start(), what));
+            } else if (!seen.add(one.group())) {
+                flaws.add(page.flawAt(one.start(), "this is here twice: " + one.group()));
+            }
+        }
+        for (String absent : missing) {
+            String what = "this line is missing: " + absent;
+            flaws.add(
+                    found.isEmpty()
+                            ? page.flaw(what)
+                            : page.flawAt(found.get(found.size() - 1).start(), what));
+        }
+    }
+
+    private static List<String> rulesOf(Item item, CheckCatalogue checks) {
+        return checks.of(item).stream()
+                .filter(check -> !check.hidden())
+                .flatMap(check -> check.rules().stream())
+                .distinct()
+                .sorted()
+                .map(Rule::id)
+                .toList();
+    }
+
+    private void reviewTask(Item item, Optional<List<String>> rules) {
+        Pattern section = Pattern.compile("(?ms)^### Task B?\\d+: " + Pattern.quote(item.id()) + " .*?(?=^##|\\z)");
+        for (MatchResult task : page.matches(section)) {
+            if (!task.group().contains("```\n")) {
+                flaws.add(page.flawAt(task.start(), "this task needs an example in a code block"));
+            }
+            List<MatchResult> lists = COUNTING.matcher(task.group()).results().toList();
+            if (lists.size() == 1) {
+                rules.ifPresent(ids -> requireRules(
+                        ids, lists.get(0).group(1), task.start() + lists.get(0).start()));
+            } else {
+                String sentence = "Rules that count: "
+                        + rules.map(InstructionsReview::links).orElse("..") + ".";
+                flaws.add(page.flawAt(task.start(), "this task needs this sentence once: " + sentence));
+            }
+        }
+        Pattern row =
+                Pattern.compile("(?m)^\\| B?\\d+ \\| `" + Pattern.quote(item.id()) + "` \\| \\w+ \\| \\d+ \\|(.*)$");
+        rules.ifPresent(ids -> page.matches(row).forEach(found -> requireRules(ids, found.group(1), found.start())));
+    }
+
+    private void requireRules(List<String> expected, String text, int index) {
+        if (!RULE_LINK
+                .matcher(text)
+                .results()
+                .map(link -> link.group(1))
+                .toList()
+                .equals(expected)) {
+            flaws.add(page.flawAt(index, "the checks of this task name these rules: " + links(expected)));
+        }
+    }
+
+    private static String links(List<String> rules) {
+        return rules.stream().map(id -> "[" + id + "](#" + anchor(id) + ")").collect(Collectors.joining(", "));
+    }
+
+    private void reviewLinks() {
+        for (MatchResult link : page.matches(RULE_LINK)) {
+            if (lab.rule(link.group(1)).isEmpty()) {
+                flaws.add(page.flawAt(link.start(), "the card has no rule " + link.group(1)));
+            } else if (!link.group(2).equals(anchor(link.group(1)))) {
+                flaws.add(page.flawAt(link.start(), link.group() + " leads to another rule"));
+            }
+        }
+        for (MatchResult link : page.matches(FILE_LINK)) {
+            if (Files.notExists(page.path().resolveSibling(link.group(1)))) {
+                flaws.add(page.flawAt(link.start(), "there is no file " + link.group(1)));
+            }
+        }
+    }
+
+    private void reviewNames() {
+        if (page.matches(Pattern.compile("\\b" + Pattern.quote(part.className()) + "\\b"))
+                .isEmpty()) {
+            flaws.add(page.flaw("it does not name the class " + part.className()));
+        }
+        Stream.of(isExercise() ? part.type().getMethods() : part.type().getDeclaredMethods())
+                .map(Method::getName)
+                .distinct()
+                .sorted()
+                .filter(name -> !page.text().contains("`" + name + "("))
+                .forEach(name -> flaws.add(page.flaw("it does not explain the method `" + name + "(...)`")));
+    }
+
+    /** The sentence is optional. */
+    private void requireNumbers(Pattern sentence, String what, int... numbers) {
+        List<String> expected = IntStream.of(numbers).mapToObj(String::valueOf).toList();
+        for (MatchResult found : page.matches(sentence)) {
+            if (!IntStream.rangeClosed(1, numbers.length)
+                    .mapToObj(found::group)
+                    .toList()
+                    .equals(expected)) {
+                flaws.add(page.flawAt(found.start(), "the card has " + what + " " + String.join(" and ", expected)));
+            }
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package gossipkit.grading.instructor.review;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.grading.instructor.authoring.Flaw;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The mutants of a lab name its rules and items, and still fit its reference. */
+final class MutantsReview {
+
+    private static final String PROMISE = "each mutant applies to the reference";
+
+    private final Subjects subjects;
+    private final KitFolder kit;
+    private final Lab lab;
+
+    MutantsReview(Subjects subjects, Lab lab) {
+        this.subjects = subjects;
+        this.kit = subjects.kit();
+        this.lab = lab;
+    }
+
+    /** @param catalogue lists the mutants of all labs */
+    Finding review(Supplier<List<KnownMutant>> catalogue, Consumer<String> doing) {
+        List<KnownMutant> all;
+        try {
+            all = catalogue.get();
+        } catch (UsageError unreadable) {
+            return Finding.of(PROMISE, "", Flaw.parse(kit.diffs(lab).getParent(), unreadable.getMessage()));
+        }
+        List<KnownMutant> mutants = KnownMutants.of(lab, all);
+        List<Flaw> flaws = new ArrayList<>();
+        if (mutants.isEmpty()) {
+            flaws.add(new Flaw(kit.diffs(lab), "write a mutant: grading/kit mutants --lab " + lab + " --new ID"));
+        }
+        for (KnownMutant mutant : mutants) {
+            doing.accept(mutant.argument());
+            LabFile diff = LabFile.read(kit.diff(mutant));
+            flaws.addAll(flawsOfHeader(mutant, diff, all));
+            problemOfCode(mutant).ifPresent(what -> flaws.add(diff.flaw(what, "\n@@")));
+        }
+        return Finding.of(PROMISE, mutants.size() + " mutants", flaws);
+    }
+
+    private List<Flaw> flawsOfHeader(KnownMutant mutant, LabFile diff, List<KnownMutant> all) {
+        List<Flaw> flaws = new ArrayList<>();
+        all.stream()
+                .filter(other -> other.id().equals(mutant.id()) && !other.lab().equals(lab))
+                .forEach(other -> flaws.add(diff.flaw("the lab " + other.lab() + " has this id too", "id:")));
+        if (lab.rule(mutant.rule()).isEmpty()) {
+            flaws.add(diff.flaw("the card has no rule " + mutant.rule(), "\nrule:"));
+        }
+        if (lab.item(mutant.declared()).isEmpty()) {
+            flaws.add(diff.flaw("the card has no item " + mutant.declared(), "\ndeclared:"));
+        }
+        return flaws;
+    }
+
+    private Optional<String> problemOfCode(KnownMutant mutant) {
+        String command = "grading/kit mutants --lab " + lab;
+        try {
+            SortedMap<String, String> files = subjects.mutants().module().sources(mutant, kit.solution(lab));
+            subjects.compileTogether(new SubjectSources(mutant.argument(), lab, files));
+            return Optional.empty();
+        } catch (UsageError misfit) {
+            String why = misfit.getMessage().replace(mutant.id() + ".diff: ", "");
+            return Optional.of(why + "; run " + command + " --refresh");
+        } catch (Ungradable why) {
+            String first = ClassesReview.reasonOf(why).lines().findFirst().orElse("");
+            return Optional.of(first + "; open it with " + command + " --new " + mutant.id());
+        } catch (IOException e) {
+            throw new GraderFault("the reference of " + lab + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package gossipkit.grading.instructor.review;
+
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.grading.instructor.authoring.Flaw;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** The starter has a TODO for each task, and its exceptions name their tasks and methods: reports rely on that. */
+final class StarterReview {
+
+    private static final Pattern TODO = Pattern.compile("// TODO (B?\\d+): ");
+    private static final Pattern THROWN = Pattern.compile("\"TODO (B?\\d+): (\\w+)\"");
+    private static final Pattern METHOD = Pattern.compile("(?s)@Override\\s+public [^(]*?(\\w+)\\(.*?\n    }\n");
+
+    private StarterReview() {}
+
+    static Finding review(KitFolder kit, Lab lab) {
+        List<Flaw> flaws = new ArrayList<>();
+        for (Part part : lab.parts()) {
+            LabFile starter = LabFile.read(kit.exercise(lab).resolve(part.file()));
+            flaws.addAll(starter.exists() ? flawsOf(starter, part) : List.of(starter.flaw("this file is missing")));
+        }
+        return Finding.of("the starter has a TODO for each task", lab.items().size() + " tasks", flaws);
+    }
+
+    private static List<Flaw> flawsOf(LabFile starter, Part part) {
+        List<Flaw> flaws = new ArrayList<>();
+        List<String> tasks = part.items().stream().map(Item::task).toList();
+        for (Item item : part.items()) {
+            if (!starter.text().contains(comment(item.task()))) {
+                flaws.add(starter.flaw("the task " + item.id() + " needs a comment " + comment(item.task()) + "..."));
+            }
+        }
+        for (MatchResult todo : starter.matches(TODO)) {
+            if (!tasks.contains(todo.group(1))) {
+                flaws.add(starter.flawAt(todo.start(), "the card has no task " + todo.group(1)));
+            }
+        }
+        for (MatchResult method : starter.matches(METHOD)) {
+            THROWN.matcher(method.group())
+                    .results()
+                    .forEach(thrown -> problemOf(method, thrown)
+                            .ifPresent(what -> flaws.add(starter.flawAt(method.start() + thrown.start(), what))));
+        }
+        return flaws;
+    }
+
+    private static Optional<String> problemOf(MatchResult method, MatchResult thrown) {
+        String task = thrown.group(1);
+        if (!thrown.group(2).equals(method.group(1))) {
+            return Optional.of("name this method: \"TODO " + task + ": " + method.group(1) + "\"");
+        }
+        return method.group().contains(comment(task))
+                ? Optional.empty()
+                : Optional.of("this method needs a comment " + comment(task) + "...");
+    }
+
+    private static String comment(String task) {
+        return "// TODO " + task + ": ";
+    }
+}

@@ -1,0 +1,161 @@
+package gossipkit.grading.instructor.review;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.grading.instructor.authoring.Flaw;
+import gossipkit.tests.Subject;
+import java.io.File;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+
+/** The lab's own JUnit tests, and the worked examples of its instructions, compile and pass. It needs no Maven. */
+final class UnitTestsReview {
+
+    private static final String PROMISE = "the worked examples and the lab's unit tests pass";
+    private static final int MESSAGE_CHARS_MAX = 300;
+
+    private final KitFolder kit;
+    private final Lab lab;
+    private final Path work;
+    /** The file to blame for each source: itself, or the page that it was made of. */
+    private final Map<Path, Path> origins = new TreeMap<>();
+
+    private final List<Flaw> flaws = new ArrayList<>();
+    private int passed;
+
+    private UnitTestsReview(KitFolder kit, Lab lab, Path work) {
+        this.kit = kit;
+        this.lab = lab;
+        this.work = work;
+    }
+
+    static Finding review(KitFolder kit, Lab lab) {
+        try (TemporaryFolder work = TemporaryFolder.create("verify")) {
+            return new UnitTestsReview(kit, lab, work.path()).review();
+        } catch (IOException e) {
+            throw new GraderFault("the tests of " + lab + " cannot be run: " + e.getMessage(), e);
+        }
+    }
+
+    private Finding review() throws IOException {
+        addSources("exercise/src/test/java/gossipkit/");
+        addSources("tests/src/test/java/gossipkit/tests/");
+        addSources("solution/src/test/java/gossipkit/solution/");
+        addSources("solution/src/test/java/gossipkit/solution/checks/");
+        LabFile page = LabFile.read(kit.instructions(lab).resolve("README.md"));
+        Optional<String> examples = WorkedExamples.testOf(page, lab);
+        if (examples.isPresent()) {
+            origins.put(Files.writeString(work.resolve(WorkedExamples.CLASS + ".java"), examples.get()), page.path());
+        }
+        if (origins.isEmpty()) {
+            return Finding.of(PROMISE, LabReview.NONE, List.of());
+        }
+        addSources("solution/src/main/java/gossipkit/solution/");
+        Path classes = Files.createDirectory(work.resolve("classes"));
+        if (compile(classes)) {
+            run(classes);
+        }
+        return Finding.of(PROMISE, passed + " tests", flaws);
+    }
+
+    private void addSources(String parent) throws IOException {
+        Path folder = kit.root().resolve(parent + lab);
+        if (Files.isDirectory(folder)) {
+            CodeSources.filesIn(folder).values().stream()
+                    .filter(file -> file.toString().endsWith(".java"))
+                    .forEach(file -> origins.put(file, file));
+        }
+    }
+
+    private boolean compile(Path classes) throws IOException {
+        JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
+        DiagnosticCollector<JavaFileObject> errors = new DiagnosticCollector<>();
+        // The tests of a lab may use the fixtures of their modules.
+        String fixtures = Stream.of("exercise/src/test", "tests/src/test", "solution/src/test", "solution/src/main")
+                .map(folder -> kit.root().resolve(folder + "/java").toString())
+                .collect(Collectors.joining(File.pathSeparator));
+        List<String> options = List.of(
+                "-proc:none", "-parameters", "-d", classes.toString(), "-cp", classPath(), "-sourcepath", fixtures);
+        try (StandardJavaFileManager files = javac.getStandardFileManager(errors, null, StandardCharsets.UTF_8)) {
+            Iterable<? extends JavaFileObject> sources = files.getJavaFileObjectsFromPaths(origins.keySet());
+            javac.getTask(Writer.nullWriter(), files, errors, options, null, sources)
+                    .call();
+            errors.getDiagnostics().stream()
+                    .filter(error -> error.getKind() == Diagnostic.Kind.ERROR)
+                    .forEach(error -> blame(
+                            error.getSource() == null ? kit.solution(lab) : files.asPath(error.getSource()),
+                            (int) error.getLineNumber(),
+                            error.getMessage(Locale.ENGLISH).replaceFirst("(?s)\\s+location: .*", "")));
+        }
+        return flaws.isEmpty();
+    }
+
+    /** In the folder that Maven would run them in. */
+    private void run(Path classes) throws IOException {
+        Path results = work.resolve("results.txt");
+        Path log = work.resolve("log.txt");
+        List<String> command = ThisJava.command();
+        command.addAll(List.of("-ea", "-Djqwik.database=", "-D" + Subject.PROPERTY + "=gossipkit.solution.*"));
+        command.addAll(List.of("-cp", classes + File.pathSeparator + classPath(), UnitTestProcess.class.getName()));
+        command.addAll(List.of(classes.toString(), lab.id(), results.toString()));
+        Process process = new ProcessBuilder(command)
+                .directory(kit.root().resolve("solution").toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        if (process.onExit().join().exitValue() != 0 || Files.notExists(results)) {
+            throw new IOException(TextFile.read(log).lines().findFirst().orElse("their process ended early"));
+        }
+        for (String line : Files.readAllLines(results)) {
+            if (line.equals(UnitTestProcess.PASSED)) {
+                passed++;
+            } else {
+                String[] failure = line.split("\t", 3);
+                blame(sourceOf(failure[0]), Integer.parseInt(failure[1]), failure[2]);
+            }
+        }
+    }
+
+    private static String classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private Path sourceOf(String className) {
+        String path = className.replaceFirst("\\$.*", "").replace('.', '/') + ".java";
+        return origins.keySet().stream()
+                .filter(file -> file.endsWith(path) || file.startsWith(work) && path.endsWith("/" + file.getFileName()))
+                .findFirst()
+                .orElse(kit.solution(lab));
+    }
+
+    private void blame(Path source, int line, String message) {
+        String text = Harmless.part(message.strip().replaceAll("\\s+", " "), MESSAGE_CHARS_MAX);
+        flaws.add(new Flaw(origins.getOrDefault(source, source), Math.max(0, line), text));
+    }
+}
