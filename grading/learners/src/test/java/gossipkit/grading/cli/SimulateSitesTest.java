@@ -48,6 +48,13 @@ class SimulateSitesTest {
     }
 
     @Test
+    void aSiteThatNeverHeardOfAMemberDoesNotKnowOfItsCrash() {
+        assertThat(simulate("solution --sites a=2,b=2 --wan-loss 100% --crash node2@1s --for 3s")
+                        .ending(0))
+                .containsPattern("the crash known to all in other sites +not yet\n");
+    }
+
+    @Test
     void otherLabsHaveSitesButNoPools() {
         String rumour = "solution:rumour --sites a,b --nodes 6 --for 5s";
 

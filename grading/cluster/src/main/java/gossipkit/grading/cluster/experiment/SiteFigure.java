@@ -66,7 +66,7 @@ public record SiteFigure(
     }
 
     private static double secondsUntilKnown(ClusterRun run) {
-        OptionalLong millis = Detection.medianDelay(crashes(run), Detection::knownAt);
+        OptionalLong millis = Detection.medianDelay(crashes(run), Detection::learnedAt);
         return millis.isPresent() ? millis.getAsLong() / MILLIS_PER_SECOND : Double.POSITIVE_INFINITY;
     }
 

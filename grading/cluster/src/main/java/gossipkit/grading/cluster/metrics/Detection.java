@@ -48,6 +48,11 @@ public record Detection(
         return median == never ? OptionalLong.empty() : OptionalLong.of(median);
     }
 
+    /** As {@link #knownAt}, but empty if all were right only because nobody had heard of the member. */
+    public OptionalLong learnedAt() {
+        return declaredAt.isPresent() ? knownAt : OptionalLong.empty();
+    }
+
     Detection suspect(long atMillis) {
         return new Detection(member, crashedAt, first(suspectedAt, atMillis), declaredAt, knownAt, restartedAt);
     }

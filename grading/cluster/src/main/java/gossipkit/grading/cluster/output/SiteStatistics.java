@@ -42,7 +42,7 @@ final class SiteStatistics {
                 : List.of(
                         Statistic.median(
                                 "sites.declared", "first known in another site", crashes, Detection::declaredAt),
-                        Statistic.median("sites.known", "known to all in other sites", crashes, Detection::knownAt));
+                        Statistic.median("sites.known", "known to all in other sites", crashes, Detection::learnedAt));
     }
 
     /** For each site that lost a bridge, how long it had none at all. */

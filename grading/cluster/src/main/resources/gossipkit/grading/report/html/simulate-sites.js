@@ -49,7 +49,10 @@ Ring = class extends Ring {
     this.letter = Math.max(10, Math.min(this.letter, reach / 9));
     this.dot = Math.max(3, Math.min(reach / 14, (reach * 1.4) / largest));
     this.labelDistance = LABEL_DISTANCE + talliesWidth(this);
-    this.radius = Math.max(10, reach - this.dot - this.labelDistance - LETTER_WIDTH * this.letter * this.letters);
+    const withLabels = reach - this.dot - this.labelDistance - LETTER_WIDTH * this.letter * this.letters;
+    // Where numbers would take more room than the ring, only the chosen member has one.
+    this.numbered = withLabels >= reach / 2;
+    this.radius = this.numbered ? withLabels : Math.max(10, reach - this.dot - 8);
     this.sites = sites.map(({ name, members, bridges }, i) => {
       const centre = centres[i];
       // The first two members face the other sites: they are the bridges, if there are any.
@@ -126,7 +129,7 @@ Ring = class extends Ring {
       const { centre, first, size } = site;
       const alone = {
         run: { size },
-        labels: this.labels.slice(first),
+        labels: this.labels.slice(first, first + size).map((label, i) => (this.numbered || first + i === from ? label : "")),
         angle: (member) => this.angle(first + member),
         placeAt: (member, radius) => seenFrom(centre, this.placeAt(first + member, radius)),
       };
