@@ -17,7 +17,7 @@ public final class ThisJava {
      * Java would size its first heap by the machine, and fill it with garbage before it collects any. This is no limit:
      * the heap grows with what is alive.
      */
-    private static final List<String> SMALL_HEAP = List.of("-XX:+UseSerialGC", "-Xms64m", "-Xmn16m");
+    private static final List<String> SMALL_HEAP = List.of("-XX:+UseSerialGC", "-Xms96m", "-Xmn32m");
 
     private ThisJava() {}
 

@@ -30,17 +30,20 @@ final class Jvm {
 
     /**
      * One submission, one grade: no order may depend on where objects lie in memory, or on what the JVM draws for sets.
-     * What it compiles early would not see the order that the host chooses.
+     * What it compiles early would not see the order that the host chooses. Only these classes read that order.
      */
     private static final List<String> SAME_ORDER = List.of(
             "-XX:+UnlockExperimentalVMOptions",
             "-XX:hashCode=2",
             "-XX:CompileCommand=quiet",
-            "-XX:CompileCommand=exclude,java.util.ImmutableCollections$Set*::*",
-            "-XX:CompileCommand=exclude,java.util.ImmutableCollections$Map*::*");
+            "-XX:CompileCommand=exclude,java.util.ImmutableCollections$Set12*::*",
+            "-XX:CompileCommand=exclude,java.util.ImmutableCollections$SetN$*::*",
+            "-XX:CompileCommand=exclude,java.util.ImmutableCollections$MapN$*::*");
 
     private static final List<String> SUBMISSION = List.of(
             "-Xmx" + Limits.MEMORY_MEGABYTES + "m",
+            // A grade has several hosts at once, and little in them lives long.
+            "-Xmn16m",
             "-Xss512k",
             "-XX:MaxMetaspaceSize=48m",
             "-XX:MaxDirectMemorySize=16m");
