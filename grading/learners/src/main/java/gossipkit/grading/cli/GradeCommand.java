@@ -153,7 +153,7 @@ final class GradeCommand implements Callable<Integer> {
                 files = sources.selection();
             }
             boolean withBonus = item.map(Item::bonus).orElse(true);
-            try (LoadedSubject loaded = loader.load(withBonus ? sources : sources.base())) {
+            try (LoadedSubject loaded = loader.loadLast(withBonus ? sources : sources.base())) {
                 return AsItIs.resultOf(grader)
                         .grade(loaded, seed, item, progress)
                         .withFiles(files);

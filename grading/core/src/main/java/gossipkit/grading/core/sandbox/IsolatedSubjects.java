@@ -67,6 +67,14 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
         return load(compile(sources));
     }
 
+    /** Ends the compiler's process, which holds a quarter of a grade's memory. */
+    @Override
+    public LoadedSubject loadLast(SubjectSources sources) throws Ungradable {
+        CompiledSubject compiled = compile(sources);
+        compiler.close();
+        return load(compiled);
+    }
+
     /** @throws Ungradable as {@link #load(SubjectSources)} */
     public CompiledSubject compile(SubjectSources sources) throws Ungradable {
         hosts.prepare();

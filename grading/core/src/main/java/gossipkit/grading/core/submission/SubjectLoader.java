@@ -6,4 +6,9 @@ public interface SubjectLoader {
 
     /** @throws Ungradable if they cannot be graded */
     LoadedSubject load(SubjectSources sources) throws Ungradable;
+
+    /** The same for a caller that loads nothing else: the loader may free what it keeps for later subjects. */
+    default LoadedSubject loadLast(SubjectSources sources) throws Ungradable {
+        return load(sources);
+    }
 }
