@@ -126,7 +126,7 @@ public final class MergeHistories {
                 SketchSettings settings = script.begin(
                         script.number() == 1
                                 ? Step.SMALL.withPrecision(16)
-                                : Step.SMALL.withShape(new Shape(600_001, 3)));
+                                : Step.SMALL.withShape(new Shape(270_001, 3)));
                 script.then(
                         Step.add(choices.plain()),
                         Step.mergeNoise(settings, choices.anyLong(), 0.5),
