@@ -2,8 +2,10 @@ package gossipkit.tests.sketch.model;
 
 import gossipkit.sketch.Hasher;
 import gossipkit.sketch.Sketch;
+import gossipkit.sketch.SketchSettings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -20,9 +22,6 @@ final class Estimate {
 
     /** From here on, the paper corrects for hashes of 32 bits. E3 does not. */
     private static final double LARGE_RANGE = 0x1p32 / 30;
-
-    /** With p + rank at this sum, equal registers give a large estimate that is still below the large range. */
-    private static final int PLAIN_MAGNITUDE = 26;
 
     /** A drawing shows so many registers in full. */
     private static final int DRAWN_WHOLE = 16;
@@ -89,18 +88,27 @@ final class Estimate {
         if (allows(estimateOfNewSketch(held))) {
             return "E3";
         }
-        Contents plain =
-                Given.equal(held.settings(), PLAIN_MAGNITUDE - held.settings().precision());
+        Contents plain = testOfE1(held.settings());
         if (!isNear(estimateOfNewSketch(plain), new Estimate(plain).raw, 1)) {
             return "E1";
         }
-        boolean shiftOverflows =
-                IntStream.range(Integer.SIZE - 1, counts.length).anyMatch(rank -> counts[rank] > 0);
-        if (isNear(found, exact(0), 1) || raw >= Long.MAX_VALUE || raw > LARGE_RANGE && !shiftOverflows) {
+        if (isNear(found, exact(0), 1) || raw > LARGE_RANGE) {
             return "E3";
         }
         boolean usedZeros = counts[0] > 0 && isNear(found, fromZeros(), 1);
-        return usedZeros || raw <= SMALL_RANGE * r && !shiftOverflows ? "E2" : "E1";
+        return usedZeros || raw <= SMALL_RANGE * r ? "E2" : "E1";
+    }
+
+    /**
+     * Registers for which only E1 matters. Their estimate is about 10^8: every digit of alpha counts, but it is below
+     * the large range. Half of them hold a rank that is too high for an int shift, and is lost in a float sum.
+     */
+    private static Contents testOfE1(SketchSettings settings) {
+        int low = 26 - settings.precision();
+        byte[] ranks = new byte[1 << settings.precision()];
+        Arrays.fill(ranks, (byte) (low + 24));
+        Arrays.fill(ranks, 0, ranks.length / 2, (byte) low);
+        return new Contents(settings, new BitSet(), ranks);
     }
 
     private static long estimateOfNewSketch(Contents contents) {

@@ -31,7 +31,7 @@ final class Given {
         };
     }
 
-    static Contents equal(SketchSettings settings, int rank) {
+    private static Contents equal(SketchSettings settings, int rank) {
         byte[] ranks = new byte[1 << settings.precision()];
         Arrays.fill(ranks, (byte) rank);
         return new Contents(settings, new BitSet(), ranks);
