@@ -1,0 +1,11 @@
+package gossipkit.quorum;
+
+/** The three steps of a broadcast. */
+public enum Kind {
+    /** The origin says: "This is my payload." */
+    PROPOSE,
+    /** A member says: "The origin told me this." */
+    ECHO,
+    /** A member says: "Nothing else can win." */
+    READY
+}

@@ -1,0 +1,29 @@
+package gossipkit.quorum;
+
+import gossipkit.net.Bytes;
+import java.util.Objects;
+
+/**
+ * What members send each other.
+ *
+ * @param kind which step of the broadcast it is
+ * @param slot which broadcast it is about
+ * @param payload what is broadcast; may be empty
+ * @param certificate that of the sender, who often is not the slot's origin
+ */
+public record QuorumMessage(Kind kind, Slot slot, Bytes payload, Certificate certificate) {
+
+    /** @throws NullPointerException if anything is null */
+    public QuorumMessage {
+        Objects.requireNonNull(kind, "kind");
+        Objects.requireNonNull(slot, "slot");
+        Objects.requireNonNull(payload, "payload");
+        Objects.requireNonNull(certificate, "certificate");
+    }
+
+    /** Of the certificate, only the serial: {@code ECHO bob:7946#0 78, certificate 3}. */
+    @Override
+    public String toString() {
+        return kind + " " + slot + " " + payload + ", certificate " + certificate.serial();
+    }
+}

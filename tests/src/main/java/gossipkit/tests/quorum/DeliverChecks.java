@@ -1,0 +1,99 @@
+package gossipkit.tests.quorum;
+
+import static gossipkit.tests.quorum.history.Move.echo;
+import static gossipkit.tests.quorum.history.Move.group;
+import static gossipkit.tests.quorum.history.Move.propose;
+import static gossipkit.tests.quorum.history.Move.ready;
+import static gossipkit.tests.quorum.history.Move.setting;
+
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import gossipkit.tests.quorum.history.Histories;
+import gossipkit.tests.quorum.history.Move;
+import gossipkit.tests.quorum.history.Move.Type;
+import gossipkit.tests.quorum.history.Payloads;
+import gossipkit.tests.quorum.history.Scene;
+import gossipkit.tests.quorum.model.Mismatch.Aspect;
+import gossipkit.tests.quorum.model.Task;
+import java.util.List;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+/** Task 4: a member counts Readies. */
+@Checks("deliver")
+public class DeliverChecks {
+
+    private static final int MEMBERS_MAX = 10;
+
+    @Example
+    @Check(rules = {"D1", "V2"})
+    void threeReadiesForOnePayloadDeliverIt() {
+        Scene.of(propose(2), echo(1), echo(2), echo(3), ready(1), ready(2), ready(4).saying(Payloads.Y), ready(3))
+                .demandAll(Aspect.DELIVER, "D1", "V2");
+    }
+
+    @Example
+    @Check(rules = {"Q2", "V2"})
+    void twoReadiesOfFourAreJoined() {
+        Scene.of(propose(2), ready(2), ready(3)).demandLastMove(Aspect.READY, "Q2", "V2");
+    }
+
+    @Example
+    @Check(rules = "Q2")
+    void oneLiarCannotBringAReady() {
+        Scene.of(ready(4).saying(Payloads.Y), ready(2), ready(3)).demand(Task.DELIVER, "Q2");
+    }
+
+    @Example
+    @Check(rules = {"V1", "V2"})
+    void twoReadiesOfOneMemberAreOneVote() {
+        Scene.of(ready(4), ready(4)).demandLastMove(Aspect.READY, "V1", "V2");
+    }
+
+    @Example
+    @Check(rules = "D1")
+    void echoesAloneDeliverNothing() {
+        Scene.of(echo(2), echo(3), echo(4), echo(1), ready(2), ready(3), ready(1))
+                .demand(Task.DELIVER, "D1");
+    }
+
+    @Example
+    @Check(rules = "D1")
+    void theThresholdDependsOnFaultsOnly() {
+        for (int members = 1; members <= MEMBERS_MAX; members++) {
+            for (int faults = 0; 3 * faults < members; faults++) {
+                Scene.of(group(members, faults), setting(Type.EACH_SENDER, members), ready(2))
+                        .demand(Task.DELIVER, "D1");
+            }
+        }
+    }
+
+    @Example
+    @Check(rules = "D2")
+    void aSlotIsDeliveredOnce() {
+        Scene.of(setting(Type.EACH_SENDER, 4), ready(2), setting(Type.EACH_SENDER, 4), ready(2))
+                .demand(Task.DELIVER, "D2");
+    }
+
+    @Example
+    @Check(rules = "D2")
+    void slotsDoNotWaitForEachOther() {
+        Scene.of(ready(2), setting(Type.EACH_SENDER, 3), ready(2).numbered(1), ready(3), ready(4))
+                .demand(Task.DELIVER, "D2");
+    }
+
+    @Example
+    @Check(rules = "Q3")
+    void bothWaysLeadToOneReady() {
+        Move eachOfThree = setting(Type.EACH_SENDER, 3);
+        Scene.of(eachOfThree, echo(2), eachOfThree, ready(2).saying(Payloads.Y)).demand(Task.DELIVER, "Q3");
+        Scene.of(ready(2), ready(3), eachOfThree, echo(2)).demand(Task.DELIVER, "Q3");
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"Q2", "Q3", "D1", "D2", "V1", "V2"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.trial("Q2", history).demandTask(Task.DELIVER);
+    }
+}

@@ -1,0 +1,88 @@
+package gossipkit.tests.quorum;
+
+import static gossipkit.tests.quorum.history.Move.broadcast;
+import static gossipkit.tests.quorum.history.Move.group;
+import static gossipkit.tests.quorum.history.Move.propose;
+
+import gossipkit.quorum.Quorum;
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import gossipkit.tests.Demands;
+import gossipkit.tests.Trial;
+import gossipkit.tests.protocol.LoneMember;
+import gossipkit.tests.quorum.history.Histories;
+import gossipkit.tests.quorum.history.Move;
+import gossipkit.tests.quorum.history.Payloads;
+import gossipkit.tests.quorum.history.Scene;
+import gossipkit.tests.quorum.model.Mismatch.Aspect;
+import gossipkit.tests.quorum.model.Player;
+import gossipkit.tests.quorum.model.Task;
+import java.util.List;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/** Task 2: a member confirms one story of the origin. */
+@Checks("echo")
+public class EchoChecks {
+
+    @Example
+    @Check(rules = {"E1", "E2"})
+    void theFirstStoryIsEchoedAndTheSecondIsNot() {
+        Scene.of(propose(2), propose(2).saying(Payloads.Y)).demandAll(Aspect.ECHO, "E1", "E2");
+    }
+
+    @Example
+    @Check(rules = "E2")
+    void nobodyProposesInAnothersName() {
+        Scene.of(propose(2).from(3).saying(Payloads.Y), propose(2)).demand(Task.ECHO, "E2");
+    }
+
+    @Example
+    @Check(rules = "E1")
+    void eachSlotHasItsOwnEcho() {
+        Scene.of(propose(2).numbered(1), propose(2), propose(3), broadcast(Payloads.X), propose(1))
+                .demand(Task.ECHO, "E1");
+    }
+
+    /** The grader also repeats calls as another JVM would answer them, and blames this check for a difference. */
+    @Example
+    @Check(rules = "R2")
+    void membersMadeAlikeActAlike() {
+        Scene scene = Scene.of(group(7, 2), broadcast(Payloads.X), propose(2), propose(3), broadcast(Payloads.Y));
+        Demands.demandEqual("R2", "the actions of a second member with the same calls:", run(scene), run(scene));
+        Scene.demandBasics("R2");
+    }
+
+    private static List<List<?>> run(Scene scene) {
+        LoneMember<Quorum> member = scene.start();
+        return scene.history().calls().stream()
+                .<List<?>>map(call -> Player.call(member, call).all())
+                .toList();
+    }
+
+    @Property(tries = Trial.CARELESS_TRIES)
+    @Check(rules = {"R1", "R2"})
+    void anyCarelessCaller(@ForAll("careless") List<Move> history) {
+        Histories.trial("R1", history).demandRobustness();
+    }
+
+    @Provide
+    Arbitrary<List<Move>> careless() {
+        return Histories.forCarelessCaller();
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = "R1")
+    void noHistoryBreaksAMember(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.trial("R1", history).demandTask(Task.ROBUST);
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"E1", "E2"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.trial("E1", history).demandTask(Task.ECHO);
+    }
+}

@@ -1,0 +1,81 @@
+package gossipkit.tests.quorum;
+
+import static gossipkit.tests.quorum.history.Move.broadcast;
+import static gossipkit.tests.quorum.history.Move.setting;
+
+import gossipkit.quorum.Quorum;
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import gossipkit.tests.Demands;
+import gossipkit.tests.protocol.Actions;
+import gossipkit.tests.protocol.LoneMember;
+import gossipkit.tests.quorum.history.Histories;
+import gossipkit.tests.quorum.history.Move;
+import gossipkit.tests.quorum.history.Move.Type;
+import gossipkit.tests.quorum.history.Payloads;
+import gossipkit.tests.quorum.history.Scene;
+import gossipkit.tests.quorum.model.Call;
+import gossipkit.tests.quorum.model.Mismatch.Aspect;
+import gossipkit.tests.quorum.model.Player;
+import gossipkit.tests.quorum.model.Task;
+import java.util.List;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+/** Task 1: a member begins a broadcast. */
+@Checks("propose")
+public class ProposeChecks {
+
+    @Example
+    @Check(rules = "B1")
+    void theFirstBroadcastIsAProposeWithNumberZero() {
+        Scene.of(broadcast(Payloads.X)).demandAll(Aspect.PROPOSE, "B1");
+    }
+
+    @Example
+    @Check(rules = "S1")
+    void allMembersGetIt() {
+        Scene.of(broadcast(Payloads.X)).demand(Task.PROPOSE, "S1");
+    }
+
+    @Example
+    @Check(rules = "B1")
+    void eachBroadcastHasTheNextNumber() {
+        Scene.of(broadcast(Payloads.X), broadcast(Payloads.Y), broadcast(Payloads.Y), broadcast(Payloads.Z))
+                .demand(Task.PROPOSE, "B1");
+    }
+
+    @Example
+    @Check(rules = "B2")
+    void whatIsBeyondTheLimitsIsRefused() {
+        Scene.of(
+                        setting(Type.MAX_BROADCASTS, 2),
+                        broadcast(Payloads.TOO_LARGE),
+                        broadcast(Payloads.FULL),
+                        broadcast(Payloads.EMPTY),
+                        broadcast(Payloads.X))
+                .demand(Task.PROPOSE, "B2");
+    }
+
+    @Example
+    @Check(rules = "R1")
+    void nullIsRefusedAndUsesNoNumber() {
+        Scene scene = Scene.of(setting(Type.MAX_BROADCASTS, 2), broadcast(Payloads.X));
+        Call call = scene.history().calls().get(0);
+        Actions usual = Player.call(scene.start(), call);
+        LoneMember<Quorum> member = scene.start();
+        member.demandRefused("broadcast(null)", called -> called.broadcast(null));
+        Actions first = Player.call(member, call);
+        Demands.demand(
+                "R1", first.isSameAs(usual), member.text(usual) + ", as without broadcast(null)", member.text(first));
+        Player.call(member, call);
+        member.demandRefused("broadcast(null), when no number is left,", called -> called.broadcast(null));
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"B1", "B2", "S1", "R1"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.trial("B1", history).demandTask(Task.PROPOSE);
+    }
+}

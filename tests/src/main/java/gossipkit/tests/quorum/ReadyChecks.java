@@ -1,0 +1,96 @@
+package gossipkit.tests.quorum;
+
+import static gossipkit.tests.quorum.history.Move.echo;
+import static gossipkit.tests.quorum.history.Move.group;
+import static gossipkit.tests.quorum.history.Move.propose;
+import static gossipkit.tests.quorum.history.Move.setting;
+
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import gossipkit.tests.quorum.history.Histories;
+import gossipkit.tests.quorum.history.Move;
+import gossipkit.tests.quorum.history.Move.Type;
+import gossipkit.tests.quorum.history.Payloads;
+import gossipkit.tests.quorum.history.Scene;
+import gossipkit.tests.quorum.model.Mismatch.Aspect;
+import gossipkit.tests.quorum.model.Task;
+import java.util.List;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+/** Task 3: a member counts Echoes. */
+@Checks("ready")
+public class ReadyChecks {
+
+    private static final int MEMBERS_MAX = 13;
+
+    @Example
+    @Check(rules = {"Q1", "V2"})
+    void threeOfFourEchoesBringAReady() {
+        Scene.of(propose(2), echo(1), echo(2), echo(3)).demandAll(Aspect.READY, "Q1", "V2");
+        Scene.of(propose(2), echo(1), echo(2), echo(3).saying(Payloads.Y)).demandAll(Aspect.READY, "Q1", "V2");
+    }
+
+    /** Here 2f + 1 is 5, which no other likely mistake gives. Q1 needs 8. */
+    @Example
+    @Check(rules = {"Q1", "V2"})
+    void fiveOfThirteenEchoesAreTooFew() {
+        Scene.of(group(13, 2), setting(Type.EACH_SENDER, 5), echo(2)).demandLastMove(Aspect.READY, "Q1", "V2");
+    }
+
+    @Example
+    @Check(rules = "Q1")
+    void theThresholdDependsOnMembersAndFaults() {
+        for (int members = 1; members <= MEMBERS_MAX; members++) {
+            for (int faults = 0; 3 * faults < members; faults++) {
+                Scene.of(group(members, faults), setting(Type.EACH_SENDER, members), echo(2))
+                        .demand(Task.READY, "Q1");
+            }
+        }
+    }
+
+    @Example
+    @Check(rules = {"V1", "V2"})
+    void threeEchoesOfOneMemberAreOneVote() {
+        Scene.of(echo(4), echo(4), echo(4)).demandLastMove(Aspect.READY, "V1", "V2");
+    }
+
+    @Example
+    @Check(rules = "V1")
+    void aMemberCannotChangeItsEcho() {
+        Scene.of(echo(4).saying(Payloads.Y), echo(4), echo(2), echo(2).saying(Payloads.Y), echo(3), echo(1))
+                .demand(Task.READY, "V1");
+    }
+
+    @Example
+    @Check(rules = "V2")
+    void whatWasProposedDoesNotMatter() {
+        Scene.of(echo(2), echo(3), echo(4)).demand(Task.READY, "V2");
+        Scene.of(propose(2).saying(Payloads.Y), echo(2), echo(3), echo(4)).demand(Task.READY, "V2");
+    }
+
+    @Example
+    @Check(rules = "Q3")
+    void aFourthEchoBringsNoSecondReady() {
+        Scene.of(echo(2), echo(3), echo(4), echo(1)).demand(Task.READY, "Q3");
+    }
+
+    @Example
+    @Check(rules = "E1")
+    void aLateProposeIsStillEchoed() {
+        Scene.of(echo(2), echo(3), echo(4), propose(2)).demand(Task.READY, "E1");
+    }
+
+    @Example
+    @Check(rules = "S1")
+    void itsOwnEchoTravelsLikeAnyOther() {
+        Scene.of(propose(2), echo(2), echo(3), echo(1)).demand(Task.READY, "S1");
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = {"Q1", "Q3", "V1", "V2", "E1", "S1"})
+    void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.trial("Q1", history).demandTask(Task.READY);
+    }
+}

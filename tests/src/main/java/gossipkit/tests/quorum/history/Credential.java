@@ -1,0 +1,117 @@
+package gossipkit.tests.quorum.history;
+
+import gossipkit.net.Address;
+import gossipkit.net.Bytes;
+import gossipkit.quorum.Authority;
+import gossipkit.quorum.Certificate;
+import gossipkit.tests.quorum.model.Certificates;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The certificates that a sender can show. Replay tokens hold their names. */
+public enum Credential {
+    /** Its serial is the number of the holder. */
+    USUAL,
+    /** Another good one. */
+    SECOND,
+    /** A good one whose serial differs from the usual one only above 32 bits. */
+    SAME_LOW_BITS,
+    /** Good for a thousand years. Its serial is 0 or negative. */
+    DISTANT,
+    /** Good until {@link Instant#MAX}. Its serial is too large for a double. */
+    ENDLESS,
+    /** Good until {@link Moment#SHORT_EXPIRY}. */
+    SHORT,
+    /** A good one with the serial of the short one. */
+    RENEWED,
+    /** Expired before the clock starts. */
+    EXPIRED,
+    /** Expired at {@link Instant#MIN}. */
+    ANCIENT,
+    /** Signed with another key. This one and all that follow break A2. */
+    FORGED,
+    /** With an empty signature. */
+    UNSIGNED,
+    /** The usual one, with a later expiry written into it. */
+    EXTENDED,
+    /** The usual one, with another serial written into it. */
+    RENUMBERED,
+    /** Another member's, with the sender written into it. */
+    RENAMED,
+    /** One for another group, with this group written into it. */
+    REGROUPED,
+    /** Genuine, for a group whose name has the same hash code. */
+    OTHER_GROUP,
+    /** Genuine, for a group whose name differs in case. */
+    UPPER_CASE_GROUP,
+    /** Genuine, for a group whose name has one more space. */
+    LONGER_GROUP,
+    /** Genuine, for a group whose name begins this one's. */
+    SHORTER_GROUP,
+    /** A copy of the next member's. */
+    OTHER_HOLDER,
+    /** A copy of node1's. */
+    RECEIVERS,
+    /** A copy of that of the slot's origin. */
+    ORIGINS,
+    /** Genuine, for another port of the sender's host. */
+    OTHER_PORT;
+
+    private static final Authority FORGER = new Authority(Bytes.utf8("a guess"));
+    private static final int HASH_FACTOR = 31;
+
+    /** Those that break A2. */
+    static List<Credential> bad() {
+        return Stream.of(values()).filter(one -> one.compareTo(FORGED) >= 0).toList();
+    }
+
+    /** The certificate that the sender of that move shows. */
+    Certificate of(Setup setup, Move move) {
+        int who = setup.node(move.who());
+        Address holder = setup.address(who);
+        String name = setup.group().name();
+        Certificate usual = setup.usualCertificate(who);
+        long serial = usual.serial();
+        Instant expires = usual.expires();
+        return switch (this) {
+            case USUAL -> usual;
+            case SECOND -> Certificates.issue(name, holder, 1_000 + serial, expires);
+            case SAME_LOW_BITS -> Certificates.issue(name, holder, (1L << Integer.SIZE) + serial, expires);
+            case DISTANT -> Certificates.issue(name, holder, 1 - serial, Certificates.DISTANT_EXPIRY);
+            case ENDLESS -> Certificates.issue(name, holder, Long.MAX_VALUE - serial + 1, Instant.MAX);
+            case SHORT -> Certificates.issue(name, holder, 2_000 + serial, Moment.SHORT_EXPIRY.instant());
+            case RENEWED -> Certificates.issue(name, holder, 2_000 + serial, expires);
+            case EXPIRED -> Certificates.issue(name, holder, 3_000 + serial, Instant.EPOCH.minusSeconds(1));
+            case ANCIENT -> Certificates.issue(name, holder, 4_000 + serial, Instant.MIN);
+            case FORGED -> FORGER.issue(name, holder, serial, expires);
+            case UNSIGNED -> new Certificate(name, holder, serial, expires, Bytes.of());
+            case EXTENDED -> new Certificate(name, holder, serial, Certificates.DISTANT_EXPIRY, usual.signature());
+            case RENUMBERED -> new Certificate(name, holder, 5_000 + serial, expires, usual.signature());
+            case RENAMED -> {
+                Certificate stolen = OTHER_HOLDER.of(setup, move);
+                yield new Certificate(name, holder, stolen.serial(), expires, stolen.signature());
+            }
+            case REGROUPED ->
+                new Certificate(
+                        name,
+                        holder,
+                        serial,
+                        expires,
+                        OTHER_GROUP.of(setup, move).signature());
+            case OTHER_GROUP -> Certificates.issue(withSameHashCode(name), holder, serial, expires);
+            case UPPER_CASE_GROUP -> Certificates.issue(name.toUpperCase(Locale.ROOT), holder, serial, expires);
+            case LONGER_GROUP -> Certificates.issue(name + " ", holder, serial, expires);
+            case SHORTER_GROUP -> Certificates.issue(name.substring(0, name.length() - 1), holder, serial, expires);
+            case OTHER_HOLDER -> setup.usualCertificate(Math.abs(who) + 1);
+            case RECEIVERS -> setup.own();
+            case ORIGINS -> setup.usualCertificate(move.origin());
+            case OTHER_PORT -> Certificates.issue(name, new Address(holder.host(), holder.port() + 1), serial, expires);
+        };
+    }
+
+    private static String withSameHashCode(String name) {
+        return "" + (char) (name.charAt(0) + 1) + (char) (name.charAt(1) - HASH_FACTOR) + name.substring(2);
+    }
+}

@@ -1,0 +1,141 @@
+package gossipkit.tests.quorum.history;
+
+import static gossipkit.tests.quorum.history.Move.broadcast;
+import static gossipkit.tests.quorum.history.Move.echo;
+import static gossipkit.tests.quorum.history.Move.group;
+import static gossipkit.tests.quorum.history.Move.propose;
+import static gossipkit.tests.quorum.history.Move.ready;
+import static gossipkit.tests.quorum.history.Move.revoke;
+import static gossipkit.tests.quorum.history.Move.setting;
+
+import gossipkit.tests.Awkward;
+import gossipkit.tests.quorum.history.Move.Type;
+import gossipkit.tests.quorum.model.History;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Histories that cross the usual hidden caps. Each has a few moves only, so that it shrinks quickly. */
+final class LargeHistories {
+
+    private static final int THOUSAND = Collections.max(Awkward.SIZES);
+    private static final Move ROOM = setting(Type.MAX_BROADCASTS, 2 * THOUSAND);
+
+    static final List<List<Move>> ALL = List.of(
+            manyBroadcasts(),
+            manyMembers(),
+            muchJunk(),
+            manyRevocations(),
+            largePayloads(),
+            highNumbers(),
+            similarSlots(),
+            manyOpenSlots(),
+            manyDeliveredSlots());
+
+    private LargeHistories() {}
+
+    private static Move eachNumber(int times) {
+        return setting(Type.EACH_NUMBER, times);
+    }
+
+    private static Move eachSender(int times) {
+        return setting(Type.EACH_SENDER, times);
+    }
+
+    private static List<Move> manyBroadcasts() {
+        return List.of(
+                group(1, 0),
+                setting(Type.MAX_BROADCASTS, Awkward.MANY),
+                eachNumber(Awkward.MANY + 2),
+                broadcast(Payloads.X));
+    }
+
+    /** Q1 needs 260 Echoes, Q2 130 Readies and D1 259. First, 66 members tell 66 stories. */
+    private static List<Move> manyMembers() {
+        return List.of(
+                group(390, 129),
+                eachSender(66),
+                echo(1).saying(Payloads.OWN_STORY),
+                eachSender(261),
+                echo(67),
+                eachSender(260),
+                ready(100).numbered(1));
+    }
+
+    /** A sender of junk keeps its voice. */
+    private static List<Move> muchJunk() {
+        return List.of(
+                eachNumber(130),
+                echo(2).showing(Credential.FORGED),
+                eachNumber(130),
+                echo(2).numbered(History.USUAL_MAX_BROADCASTS),
+                propose(2),
+                eachSender(3),
+                echo(2));
+    }
+
+    private static List<Move> manyRevocations() {
+        return List.of(
+                revoke(2),
+                eachNumber(THOUSAND),
+                revoke(2).numbered(10_000),
+                revoke(3),
+                propose(2),
+                propose(3),
+                propose(4));
+    }
+
+    private static List<Move> largePayloads() {
+        return List.of(
+                group(3, 0),
+                setting(Type.MAX_PAYLOAD, Payloads.LARGEST_BYTES),
+                broadcast(Payloads.TOO_LARGE),
+                propose(2).saying(Payloads.TOO_LARGE),
+                echo(1).saying(Payloads.FULL),
+                echo(2).saying(Payloads.twin(Payloads.FULL)),
+                echo(3).saying(Payloads.FULL));
+    }
+
+    /** The highest limit, and numbers around those of boxes, of short and of int. */
+    private static List<Move> highNumbers() {
+        List<Move> moves = new ArrayList<>(List.of(setting(Type.MAX_BROADCASTS, Integer.MAX_VALUE)));
+        for (long number : List.of(0L, 128L, 1L << 16, 1L << 30, Integer.MAX_VALUE - 1L, (long) Integer.MAX_VALUE)) {
+            Move first = propose(2).numbered(number);
+            moves.addAll(List.of(first, first, first.from(4).of(4), eachSender(3), ready(2).numbered(number)));
+        }
+        return moves;
+    }
+
+    /** Keys that are made of origin and number, as a text or as a sum, are equal for some of these slots. */
+    private static List<Move> similarSlots() {
+        List<Move> moves = new ArrayList<>(List.of(group(4, 0), setting(Type.ADDRESSES, 0)));
+        for (int origin = 1; origin <= 4; origin++) {
+            moves.addAll(List.of(eachNumber(34), propose(origin), eachNumber(12), ready(1).of(origin)));
+        }
+        return moves;
+    }
+
+    /** node2 votes in many slots. The slots from before, and those of the flood, must keep their votes. */
+    private static List<Move> manyOpenSlots() {
+        List<Move> moves = new ArrayList<>(List.of(ROOM, propose(2), echo(3), echo(4), ready(3).numbered(1)));
+        moves.addAll(List.of(eachNumber(THOUSAND), ready(2).numbered(2)));
+        moves.addAll(
+                List.of(propose(2), echo(2), ready(4).numbered(1), propose(2).numbered(THOUSAND + 2)));
+        IntStream.of(2, 3, 100, THOUSAND / 2, THOUSAND + 1).forEach(number -> moves.add(ready(3).numbered(number)));
+        return moves;
+    }
+
+    /** Old slots must stay delivered, and slot 1, which the others have overtaken, must stay open. */
+    private static List<Move> manyDeliveredSlots() {
+        List<Move> moves = new ArrayList<>(List.of(ROOM, group(1, 0), propose(1), ready(1)));
+        moves.addAll(List.of(
+                eachNumber(THOUSAND),
+                ready(1).numbered(2),
+                propose(1),
+                echo(1),
+                propose(1).numbered(1)));
+        IntStream.of(0, 1, 2, 100, THOUSAND / 2, THOUSAND + 1).forEach(number -> moves.add(ready(1).numbered(number)));
+        return moves;
+    }
+}

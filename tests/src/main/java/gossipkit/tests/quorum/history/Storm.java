@@ -1,0 +1,143 @@
+package gossipkit.tests.quorum.history;
+
+import static gossipkit.tests.quorum.history.Move.revoke;
+
+import gossipkit.net.Address;
+import gossipkit.net.Bytes;
+import gossipkit.quorum.Certificate;
+import gossipkit.quorum.Quorum;
+import gossipkit.quorum.QuorumAction.Deliver;
+import gossipkit.quorum.QuorumMessage;
+import gossipkit.quorum.Slot;
+import gossipkit.tests.Demands;
+import gossipkit.tests.Subject;
+import gossipkit.tests.protocol.ManualGroup;
+import gossipkit.tests.protocol.Nodes;
+import gossipkit.tests.protocol.Protocol;
+import gossipkit.tests.protocol.Roles;
+import gossipkit.tests.quorum.history.Move.Type;
+import gossipkit.tests.quorum.model.Call;
+import gossipkit.tests.quorum.model.Call.Arrival;
+import gossipkit.tests.quorum.model.Call.Broadcast;
+import gossipkit.tests.quorum.model.Call.Revoke;
+import gossipkit.tests.quorum.model.Call.Wait;
+import gossipkit.tests.quorum.model.Certificates;
+import gossipkit.tests.quorum.model.QuorumProtocol;
+import gossipkit.tests.quorum.model.QuorumWords;
+import gossipkit.tests.story.Names;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * A whole group of the class under test. Its last f members are faulty: they lie as the moves say, or their
+ * certificates lapse. A move that would make another member faulty is skipped, so that a storm can be shrunk.
+ */
+public final class Storm {
+
+    /** Several times what a right group sends in the largest storm. */
+    private static final int MESSAGES_MAX = 5_000;
+
+    private final Setup setup;
+    private final int size;
+    private final int sound;
+    /** The members after the sound ones, up to this one, run the class too. */
+    private final int running;
+
+    private final ManualGroup<Quorum> members;
+    private final Map<Slot, Bytes> proposed = new LinkedHashMap<>();
+
+    private Storm(List<Move> moves) {
+        setup = new Setup(moves);
+        size = setup.group().members().size();
+        sound = size - setup.group().faults();
+        running = Math.min(size, sound + setup.value(Type.LAPSING).orElse(0));
+        int all = moves.stream().anyMatch(move -> move.who() == Move.MALLORY) ? size + 1 : size;
+        Protocol<Quorum> protocol = QuorumProtocol.of(setup.group(), this::certificateOf, Subject::make);
+        members = new ManualGroup<>(
+                protocol.withSettings(protocol.settings() + roles(all)),
+                all,
+                Roles.honest().played(IntStream.rangeClosed(running + 1, all).toArray()));
+    }
+
+    /**
+     * Plays the moves, lets all messages arrive, and fails if one of those rules of G1 to G4 is broken.
+     *
+     * @param rules in the order in which they are looked at
+     */
+    public static void demand(List<Move> moves, String... rules) {
+        Storm storm = new Storm(moves);
+        moves.forEach(move -> storm.play(move, rules[0]));
+        storm.members.deliverAll(rules[0], MESSAGES_MAX);
+        Map<String, List<Deliver>> deliveries = new LinkedHashMap<>();
+        for (int node = 1; node <= storm.sound; node++) {
+            deliveries.put(Nodes.name(node), storm.members.told(node).ofType(Deliver.class));
+        }
+        new Guarantees(deliveries, storm.proposed).demand(rules);
+        if (storm.proposed.isEmpty()) {
+            Scene.demandBasics(rules[0]);
+        }
+    }
+
+    private String roles(int all) {
+        return role("; lapsing: ", sound, running) + role("; liars: ", running, size) + role("; stranger: ", size, all);
+    }
+
+    private static String role(String title, int after, int last) {
+        return after == last
+                ? ""
+                : title
+                        + Names.of(IntStream.rangeClosed(after + 1, last)
+                                .mapToObj(Nodes::name)
+                                .toList());
+    }
+
+    private Certificate certificateOf(Address member) {
+        int node = setup.group().members().indexOf(member) + 1;
+        return setup.certificate(revoke(node).showing(node > sound ? Credential.SHORT : Credential.USUAL));
+    }
+
+    private void play(Move move, String rule) {
+        int at = setup.node(move.to());
+        List<ManualGroup.Envelope> waiting = members.waiting();
+        if (move.type() == Type.DELIVER && !waiting.isEmpty()) {
+            members.deliver(waiting.get((int) move.number() % waiting.size()));
+        } else if (move.type() == Type.DUPLICATE && !waiting.isEmpty()) {
+            members.deliverCopy(waiting.get((int) move.number() % waiting.size()));
+        } else if (at <= running) {
+            setup.call(move).ifPresent(call -> call(at, call, setup.node(move.who()), rule));
+        }
+    }
+
+    private void call(int at, Call call, int who, String rule) {
+        if (call instanceof Broadcast broadcast) {
+            propose(at, broadcast, rule);
+        } else if (call instanceof Arrival lie && who == Move.MALLORY) {
+            members.tell(size + 1, at, fromStranger(lie.message()));
+        } else if (call instanceof Arrival lie && who > running) {
+            members.tell(who, at, lie.message());
+        } else if (call instanceof Revoke revoke && who > sound) {
+            members.run(at, "revoke(" + revoke.serial() + ")", member -> member.revoke(revoke.serial()));
+        } else if (call instanceof Wait wait
+                && wait.until().isAfter(members.clock(at).instant())) {
+            members.setClock(at, wait.until());
+        }
+    }
+
+    private void propose(int at, Broadcast call, String rule) {
+        List<QuorumMessage> sent = members.call(at, QuorumWords.text(call), member -> member.broadcast(call.payload()))
+                .messages(QuorumMessage.class);
+        Demands.demand(rule, !sent.isEmpty(), "a Propose from " + QuorumWords.text(call), "no message");
+        if (at <= sound) {
+            proposed.putIfAbsent(sent.get(0).slot(), call.payload());
+        }
+    }
+
+    /** The stranger has a good certificate. */
+    private QuorumMessage fromStranger(QuorumMessage lie) {
+        Certificate good =
+                Certificates.issue(setup.group().name(), Nodes.address(size + 1), size + 1, Certificates.USUAL_EXPIRY);
+        return new QuorumMessage(lie.kind(), lie.slot(), lie.payload(), good);
+    }
+}

@@ -1,0 +1,137 @@
+package gossipkit.tests.quorum.history;
+
+import static gossipkit.tests.quorum.history.Move.broadcast;
+import static gossipkit.tests.quorum.history.Move.group;
+import static gossipkit.tests.quorum.history.Move.propose;
+
+import gossipkit.tests.Draw;
+import gossipkit.tests.quorum.history.Move.Type;
+import gossipkit.tests.quorum.model.History;
+import gossipkit.tests.quorum.model.Task;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * Histories in which one message decides. Each has four slots: one that waits for its Propose, and three that lack one
+ * vote for Q1, Q2 and D1. A {@link Twist} stands in for that message in each slot. So if a member counts one message too
+ * many or too few, it shows.
+ */
+final class Thresholds {
+
+    /** Changes of all messages, for the task "flood". The first ones are within the limits. */
+    static final List<UnaryOperator<Move>> EXTREMES = List.of(
+            move -> move.saying(Payloads.FULL),
+            move -> move.numbered(History.USUAL_MAX_BROADCASTS - 1 - move.number()),
+            move -> move.saying(Payloads.TOO_LARGE),
+            move -> move.saying(Payloads.twin(Payloads.TOO_LARGE)),
+            move -> move.saying(Payloads.FAR_TOO_LARGE),
+            move -> move.numbered(History.USUAL_MAX_BROADCASTS),
+            move -> move.numbered(-1),
+            move -> move.numbered(move.number() + (1L << Integer.SIZE)),
+            move -> move.numbered(Long.MAX_VALUE),
+            move -> move.numbered(Long.MIN_VALUE + move.number()),
+            move -> move.of(Move.MALLORY),
+            move -> move.of(Move.NEIGHBOUR),
+            move -> move.of(Move.LOOKALIKE));
+
+    /**
+     * One of the slots.
+     *
+     * @param decisive the message that brings about the step
+     * @param needed how many such messages do
+     */
+    private record Goal(Move decisive, int needed) {}
+
+    private final List<Move> moves = new ArrayList<>();
+    private final List<Goal> goals = new ArrayList<>();
+
+    private Thresholds(Draw draw, int task, Move group) {
+        int members = group.who();
+        int faults = (int) group.number();
+        moves.add(group);
+        moves.addAll(RandomHistory.appearance(draw));
+        // Numbers wrap around, so those of the earlier voters stay positive.
+        int self = 1 + 2 * members;
+        int other = self + draw.between(1, members - 1);
+        int payload = draw.below(Payloads.SMALL.size());
+        List<Type> types = List.of(Type.PROPOSE, Type.ECHO, Type.READY, Type.READY);
+        List<Integer> needed = List.of(1, (members + faults) / 2 + 1, faults + 1, 2 * faults + 1);
+        int count = task < Task.DELIVER ? task - 1 : types.size();
+        int decidedBySelf = draw.below(types.size());
+        for (int goal = 0; goal < count; goal++) {
+            int who = goal == decidedBySelf ? self : other;
+            int origin = goal == 0 || draw.oneIn(4) ? who : who + 1;
+            Move decisive =
+                    propose(origin).as(types.get(goal)).from(who).numbered(goal).saying(payload);
+            goals.add(new Goal(decisive, needed.get(goal)));
+        }
+    }
+
+    /** The twist comes when one vote is missing, from a sender that the member has heard before. */
+    static List<Move> twistedLate(Draw draw, int task, Twist twist) {
+        Thresholds history = new Thresholds(draw, task, group(draw.between(4, 6), 1));
+        if (task >= Task.ADMIT) {
+            history.goals.forEach(goal -> history.moves.add(Twist.elsewhere(goal.decisive())));
+        }
+        history.goals.forEach(goal -> history.addEarlierVotes(goal, Credential.USUAL));
+        history.addStages(twist, 0, history.stages(twist));
+        return history.ended(twist);
+    }
+
+    /** All but the last move of the twist come before anything else. */
+    static List<Move> twistedEarly(Draw draw, int task, Twist twist) {
+        Thresholds history = new Thresholds(
+                draw, task, draw.of(List.of(group(3, 0), group(4, 1), group(4, 1), group(5, 1), group(7, 2))));
+        int last = history.stages(twist) - 1;
+        history.addStages(twist, 0, last);
+        history.goals.forEach(
+                goal -> history.addEarlierVotes(goal, lastMove(twist, goal).credential()));
+        history.addStages(twist, last, last + 1);
+        return history.ended(twist);
+    }
+
+    /** No twist, but all messages are changed. */
+    static List<Move> extreme(Draw draw, UnaryOperator<Move> change) {
+        return twistedLate(draw, Task.DELIVER, new Twist(Task.FLOOD, List::of)).stream()
+                .map(move -> move.isMessage() ? change.apply(move) : move)
+                .toList();
+    }
+
+    private int stages(Twist twist) {
+        return twist.moves().apply(goals.get(0).decisive()).size();
+    }
+
+    private static Move lastMove(Twist twist, Goal goal) {
+        List<Move> all = twist.moves().apply(goal.decisive());
+        return all.get(all.size() - 1);
+    }
+
+    private void addEarlierVotes(Goal goal, Credential credential) {
+        for (int back = goal.needed() - 1; back > 0; back--) {
+            moves.add(goal.decisive().from(goal.decisive().who() - back).showing(credential));
+        }
+    }
+
+    /** All slots go through the twist in step, because a wait or a revocation is for all of them. */
+    private void addStages(Twist twist, int first, int end) {
+        for (int stage = first; stage < end; stage++) {
+            Set<Move> distinct = new LinkedHashSet<>();
+            for (Goal goal : goals) {
+                distinct.add(twist.moves().apply(goal.decisive()).get(stage));
+            }
+            moves.addAll(distinct);
+        }
+    }
+
+    /** One more vote decides if the twist has not, and must change nothing if it has. */
+    private List<Move> ended(Twist twist) {
+        for (Goal goal : goals.subList(1, goals.size())) {
+            moves.add(Twist.next(goal.decisive()).showing(lastMove(twist, goal).credential()));
+        }
+        moves.add(broadcast(Payloads.X));
+        return moves;
+    }
+}

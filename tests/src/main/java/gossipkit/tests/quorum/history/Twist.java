@@ -1,0 +1,151 @@
+package gossipkit.tests.quorum.history;
+
+import static gossipkit.tests.quorum.history.Credential.ANCIENT;
+import static gossipkit.tests.quorum.history.Credential.DISTANT;
+import static gossipkit.tests.quorum.history.Credential.ENDLESS;
+import static gossipkit.tests.quorum.history.Credential.EXPIRED;
+import static gossipkit.tests.quorum.history.Credential.RENEWED;
+import static gossipkit.tests.quorum.history.Credential.SAME_LOW_BITS;
+import static gossipkit.tests.quorum.history.Credential.SECOND;
+import static gossipkit.tests.quorum.history.Credential.SHORT;
+import static gossipkit.tests.quorum.history.Credential.USUAL;
+import static gossipkit.tests.quorum.history.Move.revoke;
+import static gossipkit.tests.quorum.history.Move.waitUntil;
+
+import gossipkit.tests.quorum.history.Move.Type;
+import gossipkit.tests.quorum.model.History;
+import gossipkit.tests.quorum.model.Task;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * What can happen around a plain message. A twist expects nothing: the model says what must come of it. To catch a new
+ * kind of mistake, add a twist. It is then played with each kind of message, at each threshold, and in random histories.
+ *
+ * @param task the first task that it is about
+ * @param moves what happens instead of the message. Each message gives the same number of moves
+ */
+record Twist(int task, Function<Move, List<Move>> moves) {
+
+    /** In the order of the tasks. Of two that find one mistake, that which names its rule better comes first. */
+    static final List<Twist> ALL = Stream.of(counting(), admitting(), lapsing(), flooding())
+            .flatMap(List::stream)
+            .toList();
+
+    private static List<Twist> counting() {
+        return List.of(
+                new Twist(Task.ECHO, plain -> List.of(plain, plain)),
+                new Twist(Task.ECHO, plain -> List.of(previous(plain), plain)),
+                new Twist(Task.ECHO, plain -> List.of(otherStory(next(plain)), plain)),
+                new Twist(Task.ECHO, plain -> List.of(otherStory(plain), plain)),
+                new Twist(Task.ECHO, plain -> List.of(otherStory(previous(plain)), plain)),
+                new Twist(Task.ECHO, plain -> List.of(elsewhere(plain), plain)),
+                new Twist(Task.ECHO, plain -> List.of(plain.of(plain.origin() + 1), plain)),
+                new Twist(Task.ECHO, plain -> List.of(plain.showing(ENDLESS))),
+                new Twist(Task.READY, plain -> List.of(proposal(plain), plain)),
+                new Twist(Task.READY, plain -> List.of(otherStory(proposal(plain)), plain)),
+                new Twist(Task.READY, plain -> List.of(proposal(plain), otherStory(proposal(plain)), plain)),
+                new Twist(Task.READY, plain -> List.of(plain, otherStory(proposal(plain)))),
+                new Twist(Task.DELIVER, plain -> List.of(otherVote(plain), plain)),
+                new Twist(Task.DELIVER, plain -> List.of(otherStory(otherVote(plain)), plain)));
+    }
+
+    /** What is refused comes twice, because a cache may be filled before the answer is known. */
+    private static List<Twist> admitting() {
+        List<Twist> twists = new ArrayList<>();
+        for (int stranger : List.of(Move.MALLORY, Move.NEIGHBOUR, Move.LOOKALIKE)) {
+            twists.add(new Twist(Task.ADMIT, plain -> List.of(plain.from(stranger), plain.from(stranger), plain)));
+        }
+        for (Credential bad : Credential.bad()) {
+            twists.add(new Twist(Task.ADMIT, plain -> List.of(plain.showing(bad), plain.showing(bad), plain)));
+        }
+        twists.add(new Twist(
+                Task.ADMIT, plain -> List.of(plain.from(Move.MALLORY).showing(Credential.ORIGINS), plain)));
+        twists.add(new Twist(Task.ADMIT, plain -> List.of(previous(plain).showing(SECOND), plain.showing(SECOND))));
+        twists.add(new Twist(
+                Task.ADMIT, plain -> List.of(elsewhere(plain).showing(SECOND), plain, plain.showing(SECOND))));
+        return twists;
+    }
+
+    private static List<Twist> lapsing() {
+        Move expiry = waitUntil(Moment.SHORT_EXPIRY);
+        Move weeks = waitUntil(Moment.FOUR_WEEKS);
+        Stream<Function<Move, List<Move>>> all = Stream.of(
+                plain -> List.of(plain.showing(EXPIRED), plain.showing(EXPIRED), plain),
+                plain -> List.of(plain.showing(ANCIENT), plain),
+                plain -> List.of(elsewhere(plain).showing(SHORT), expiry, plain.showing(SHORT), plain),
+                plain -> List.of(waitUntil(Moment.BEFORE_SHORT_EXPIRY), plain.showing(SHORT)),
+                plain -> List.of(waitUntil(Moment.AFTER_SHORT_EXPIRY), plain.showing(SHORT), plain.showing(RENEWED)),
+                plain -> List.of(elsewhere(plain).showing(RENEWED), weeks, plain.showing(SHORT), plain),
+                plain -> List.of(revoke(1), plain.showing(SECOND)),
+                plain -> List.of(proposal(plain), revoke(plain.origin()), plain.showing(SECOND)),
+                plain -> List.of(revoke(plain.who() - 1), plain.showing(SECOND)),
+                plain -> List.of(revoke(Move.MALLORY), revoke(Move.NEIGHBOUR), plain),
+                plain -> List.of(revocation(plain, USUAL), plain, plain, plain.showing(SECOND)),
+                plain -> List.of(
+                        revocation(plain, USUAL), revocation(plain, USUAL), plain, plain.showing(SAME_LOW_BITS)),
+                plain -> List.of(revocation(plain, SECOND), weeks, plain.showing(SECOND), plain),
+                plain -> List.of(revocation(plain, SAME_LOW_BITS), plain.showing(SAME_LOW_BITS), plain),
+                plain -> List.of(revocation(plain, DISTANT), plain.showing(DISTANT), plain),
+                plain -> List.of(
+                        revocation(plain, ENDLESS),
+                        plain.showing(ENDLESS),
+                        next(plain).showing(ENDLESS)),
+                plain -> List.of(
+                        elsewhere(plain).showing(SHORT),
+                        revocation(plain, SHORT),
+                        weeks,
+                        plain.showing(RENEWED),
+                        plain),
+                plain -> List.of(
+                        revocation(plain, USUAL), elsewhere(plain).showing(SECOND), plain, plain.showing(SECOND)),
+                plain -> List.of(plain, revocation(plain, USUAL), plain.showing(SECOND)),
+                plain -> List.of(proposal(plain), waitUntil(Moment.USUAL_EXPIRY), plain, plain.showing(DISTANT)),
+                plain -> List.of(waitUntil(Moment.CENTURIES), plain, plain.showing(DISTANT)));
+        return all.map(moves -> new Twist(Task.LAPSE, moves)).toList();
+    }
+
+    private static List<Twist> flooding() {
+        Move weeks = waitUntil(Moment.FOUR_WEEKS);
+        return List.of(
+                new Twist(Task.FLOOD, plain -> List.of(plain.saying(Payloads.TOO_LARGE), plain)),
+                new Twist(Task.FLOOD, plain -> List.of(plain.numbered(plain.number() + (1L << Integer.SIZE)), plain)),
+                new Twist(
+                        Task.FLOOD,
+                        plain -> List.of(plain.numbered(-plain.number() - 1), plain.of(Move.MALLORY), plain)),
+                new Twist(Task.FLOOD, plain -> List.of(plain, weeks, plain, previous(plain), proposal(plain))));
+    }
+
+    /** From the member that has voted before this one. */
+    private static Move previous(Move plain) {
+        return plain.from(plain.who() - 1);
+    }
+
+    /** From a member that has not voted yet. */
+    static Move next(Move plain) {
+        return plain.from(plain.who() + 1);
+    }
+
+    /** In another slot of the same origin. */
+    static Move elsewhere(Move plain) {
+        return plain.numbered(plain.number() ^ (History.LOW_NUMBER_MAX + 1) / 2);
+    }
+
+    private static Move otherStory(Move plain) {
+        return plain.saying(Payloads.twin(plain.payload()));
+    }
+
+    private static Move otherVote(Move plain) {
+        return plain.as(plain.type() == Type.READY ? Type.ECHO : Type.READY);
+    }
+
+    static Move proposal(Move plain) {
+        return plain.as(Type.PROPOSE).from(plain.origin());
+    }
+
+    private static Move revocation(Move plain, Credential revoked) {
+        return revoke(plain.who()).showing(revoked);
+    }
+}

@@ -1,0 +1,46 @@
+package gossipkit.tests.quorum.model;
+
+import gossipkit.net.Address;
+import gossipkit.net.Bytes;
+import gossipkit.quorum.Certificate;
+import gossipkit.quorum.Kind;
+import gossipkit.quorum.QuorumMessage;
+import gossipkit.quorum.Slot;
+import java.time.Instant;
+
+/** One thing that the host does to a member. */
+public sealed interface Call {
+
+    /** The application calls {@code broadcast}. */
+    record Broadcast(Bytes payload) implements Call {}
+
+    /** A message arrives. */
+    record Arrival(Address from, QuorumMessage message) implements Call {
+
+        Arrival showing(Certificate certificate) {
+            return new Arrival(from, new QuorumMessage(kind(), slot(), message.payload(), certificate));
+        }
+
+        Arrival in(Slot other) {
+            return new Arrival(from, new QuorumMessage(kind(), other, message.payload(), certificate()));
+        }
+
+        Kind kind() {
+            return message.kind();
+        }
+
+        Slot slot() {
+            return message.slot();
+        }
+
+        Certificate certificate() {
+            return message.certificate();
+        }
+    }
+
+    /** The host calls {@code revoke}. */
+    record Revoke(long serial) implements Call {}
+
+    /** The clock goes forward to that instant, unless it is later already. */
+    record Wait(Instant until) implements Call {}
+}

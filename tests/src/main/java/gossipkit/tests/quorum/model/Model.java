@@ -1,0 +1,157 @@
+package gossipkit.tests.quorum.model;
+
+import gossipkit.net.Address;
+import gossipkit.net.Bytes;
+import gossipkit.quorum.Certificate;
+import gossipkit.quorum.Group;
+import gossipkit.quorum.Kind;
+import gossipkit.quorum.QuorumMessage;
+import gossipkit.quorum.Slot;
+import gossipkit.tests.quorum.model.Call.Arrival;
+import gossipkit.tests.quorum.model.Call.Broadcast;
+import gossipkit.tests.quorum.model.Call.Revoke;
+import gossipkit.tests.quorum.model.Call.Wait;
+import gossipkit.tests.quorum.model.Mismatch.Aspect;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The rules for one member, word for word. It says what each call must return. */
+final class Model {
+
+    /**
+     * One step of a member, whoever its receivers are.
+     *
+     * @param aspect {@link Aspect#PROPOSE} without a slot is a Refuse
+     */
+    record Step(Aspect aspect, Optional<Slot> slot, Bytes payload) {
+
+        static final Step REFUSE = new Step(Aspect.PROPOSE, Optional.empty(), Bytes.of());
+
+        Step(Aspect aspect, Slot slot, Bytes payload) {
+            this(aspect, Optional.of(slot), payload);
+        }
+    }
+
+    /**
+     * What a call must return.
+     *
+     * @param votes how many votes the payload of a valid Echo or Ready has now
+     */
+    record Expectation(Standing standing, List<Step> steps, int votes) {
+
+        static Expectation of(Step... steps) {
+            return new Expectation(Standing.VALID, List.of(steps), 0);
+        }
+    }
+
+    private record Round(Slot slot, Kind kind) {}
+
+    private record Taken(Slot slot, Aspect aspect) {}
+
+    private final Group group;
+    private final Address self;
+    private final Set<Address> members;
+    private final Set<Long> revoked = new HashSet<>();
+    private final Map<Round, Map<Address, Bytes>> firstMessages = new HashMap<>();
+    private final Set<Taken> taken = new HashSet<>();
+    private Instant now = Instant.EPOCH;
+    private long broadcasts;
+
+    Model(Group group, Certificate own) {
+        this.group = group;
+        this.self = own.holder();
+        this.members = new HashSet<>(group.members());
+    }
+
+    /** Follows a call. */
+    Expectation expect(Call call) {
+        if (call instanceof Broadcast broadcast) {
+            boolean refused = broadcast.payload().size() > group.maxPayload() || broadcasts == group.maxBroadcasts();
+            return Expectation.of(
+                    refused
+                            ? Step.REFUSE
+                            : new Step(Aspect.PROPOSE, new Slot(self, broadcasts++), broadcast.payload()));
+        } else if (call instanceof Arrival arrival) {
+            Standing standing = standingOf(arrival);
+            return standing == Standing.VALID ? count(arrival) : new Expectation(standing, List.of(), 0);
+        } else if (call instanceof Revoke revoke) {
+            revoked.add(revoke.serial());
+        } else if (call instanceof Wait wait && wait.until().isAfter(now)) {
+            now = wait.until();
+        }
+        return Expectation.of();
+    }
+
+    private Standing standingOf(Arrival arrival) {
+        Certificate shown = arrival.certificate();
+        if (!members.contains(arrival.from())) {
+            return Standing.STRANGER;
+        } else if (!Certificates.isGenuine(shown)
+                || !shown.group().equals(group.name())
+                || !shown.holder().equals(arrival.from())) {
+            return Standing.BAD_CERTIFICATE;
+        } else if (hasLapsed(shown)) {
+            return Standing.LAPSED;
+        } else if (!isWithinLimits(arrival.message())) {
+            return Standing.BEYOND_LIMITS;
+        } else if (arrival.kind() == Kind.PROPOSE
+                && !arrival.from().equals(arrival.slot().origin())) {
+            return Standing.NOT_FROM_ORIGIN;
+        }
+        return roundOf(arrival).containsKey(arrival.from()) ? Standing.REPEATED : Standing.VALID;
+    }
+
+    boolean hasLapsed(Certificate certificate) {
+        return !now.isBefore(certificate.expires()) || revoked.contains(certificate.serial());
+    }
+
+    private boolean isWithinLimits(QuorumMessage message) {
+        return members.contains(message.slot().origin())
+                && message.slot().number() >= 0
+                && message.slot().number() < group.maxBroadcasts()
+                && message.payload().size() <= group.maxPayload();
+    }
+
+    private Map<Address, Bytes> roundOf(Arrival arrival) {
+        return firstMessages.computeIfAbsent(new Round(arrival.slot(), arrival.kind()), round -> new HashMap<>());
+    }
+
+    private Expectation count(Arrival arrival) {
+        Bytes payload = arrival.message().payload();
+        Map<Address, Bytes> round = roundOf(arrival);
+        round.put(arrival.from(), payload);
+        int votes = Collections.frequency(round.values(), payload);
+        List<Step> steps = new ArrayList<>();
+        for (Aspect aspect : List.of(Aspect.ECHO, Aspect.READY, Aspect.DELIVER)) {
+            if (votes >= votesNeeded(group, arrival.kind(), aspect) && taken.add(new Taken(arrival.slot(), aspect))) {
+                steps.add(new Step(aspect, arrival.slot(), payload));
+            }
+        }
+        return new Expectation(Standing.VALID, steps, votes);
+    }
+
+    /** How many messages of that kind lead to that step; {@link Integer#MAX_VALUE} if no number does. */
+    static int votesNeeded(Group group, Kind kind, Aspect step) {
+        int faults = group.faults();
+        if (kind == Kind.PROPOSE && step == Aspect.ECHO) {
+            return 1;
+        } else if (kind == Kind.ECHO && step == Aspect.READY) {
+            return (group.members().size() + faults) / 2 + 1;
+        } else if (kind == Kind.READY && step == Aspect.READY) {
+            return faults + 1;
+        }
+        return kind == Kind.READY && step == Aspect.DELIVER ? 2 * faults + 1 : Integer.MAX_VALUE;
+    }
+
+    /** Whether the member had to take that step in that slot, in the last call or before. */
+    boolean hasTaken(Slot slot, Aspect aspect) {
+        return taken.contains(new Taken(slot, aspect));
+    }
+}

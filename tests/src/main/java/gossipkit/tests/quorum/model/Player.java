@@ -1,0 +1,168 @@
+package gossipkit.tests.quorum.model;
+
+import gossipkit.net.Address;
+import gossipkit.quorum.Quorum;
+import gossipkit.quorum.QuorumAction.Deliver;
+import gossipkit.quorum.QuorumAction.Refuse;
+import gossipkit.quorum.QuorumAction.Send;
+import gossipkit.quorum.QuorumMessage;
+import gossipkit.quorum.Slot;
+import gossipkit.sim.ProtocolCrash;
+import gossipkit.tests.Subject;
+import gossipkit.tests.protocol.Actions;
+import gossipkit.tests.protocol.LoneMember;
+import gossipkit.tests.protocol.Protocol;
+import gossipkit.tests.quorum.model.Call.Arrival;
+import gossipkit.tests.quorum.model.Call.Broadcast;
+import gossipkit.tests.quorum.model.Call.Revoke;
+import gossipkit.tests.quorum.model.Call.Wait;
+import gossipkit.tests.quorum.model.Mismatch.Aspect;
+import gossipkit.tests.quorum.model.Mismatch.Fault;
+import gossipkit.tests.quorum.model.Model.Expectation;
+import gossipkit.tests.quorum.model.Model.Step;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Plays a history on a new member, with the model beside it. */
+public final class Player {
+
+    private static final List<Aspect> STEPS = List.of(Aspect.PROPOSE, Aspect.ECHO, Aspect.READY, Aspect.DELIVER);
+
+    private final History history;
+    private final Model model;
+    private final Map<Aspect, Mismatch> mismatches = new EnumMap<>(Aspect.class);
+    private final Set<Slot> delivered = new HashSet<>();
+    private LoneMember<Quorum> member;
+    private Expectation expected = Expectation.of();
+    private int calls;
+
+    private Player(History history) {
+        this.history = history;
+        this.model = new Model(history.group(), history.own());
+    }
+
+    /** The first mismatch in each aspect, in the order of the aspects. Only a crash ends the run. */
+    public static Map<Aspect, Mismatch> play(History history) {
+        Player player = new Player(history);
+        try {
+            player.member = start(history);
+            history.calls().forEach(player::play);
+        } catch (ProtocolCrash crash) {
+            player.mismatches.put(
+                    Aspect.CRASH,
+                    new Mismatch(player.sofar(), Aspect.CRASH, Fault.EXTRA, player.expected, "", Optional.of(crash)));
+        }
+        return player.mismatches;
+    }
+
+    /** The member of a history, before its first call. */
+    public static LoneMember<Quorum> start(History history) {
+        Protocol<Quorum> protocol = QuorumProtocol.of(history.group(), self -> history.own(), Subject::make);
+        return new LoneMember<>(protocol, history.own().holder(), QuorumWords::name, "new QuorumMember(...)", 0);
+    }
+
+    /** Makes a call, and returns its actions. */
+    public static Actions call(LoneMember<Quorum> member, Call call) {
+        if (call instanceof Broadcast broadcast) {
+            return member.call(QuorumWords.text(broadcast), called -> called.broadcast(broadcast.payload()));
+        } else if (call instanceof Arrival arrival) {
+            return member.receive(arrival.from(), arrival.message());
+        } else if (call instanceof Revoke revoke) {
+            member.run("revoke(" + revoke.serial() + ")", called -> called.revoke(revoke.serial()));
+        } else if (call instanceof Wait wait
+                && wait.until().isAfter(member.clock().instant())) {
+            member.setClock(wait.until());
+        }
+        return new Actions(List.of());
+    }
+
+    private void play(Call call) {
+        calls++;
+        expected = model.expect(call);
+        Actions actions = call(member, call);
+        if (!actions.all().isEmpty() || !expected.steps().isEmpty()) {
+            List<Step> found = stepsIn(actions);
+            STEPS.forEach(aspect -> faultIn(aspect, found).ifPresent(fault -> add(aspect, fault, actions)));
+            actions.ofType(Deliver.class).forEach(deliver -> delivered.add(deliver.slot()));
+        }
+    }
+
+    private List<Step> stepsIn(Actions actions) {
+        Map<Step, List<Send>> sends = new LinkedHashMap<>();
+        for (Send send : actions.ofType(Send.class)) {
+            QuorumMessage message = send.message();
+            Step step = new Step(STEPS.get(message.kind().ordinal()), message.slot(), message.payload());
+            sends.computeIfAbsent(step, first -> new ArrayList<>()).add(send);
+        }
+        List<Step> steps = new ArrayList<>();
+        int others = history.group().members().size() - 1;
+        sends.forEach((step, all) -> {
+            if (!isToAll(all)) {
+                add(Aspect.SENDING, Fault.EXTRA, actions);
+            }
+            // The task "echo" does not count S1. But an Echo that other members do not get is none.
+            if (step.aspect() != Aspect.ECHO || all.size() >= others) {
+                steps.add(step);
+            }
+        });
+        if (others == 0 && sends.isEmpty()) {
+            // Alone in its group, a member that leaves itself out sends nothing. That is a mistake of S1.
+            expected.steps().stream()
+                    .filter(step ->
+                            step.aspect() != Aspect.DELIVER && step.slot().isPresent() && !isFree(step))
+                    .forEach(step -> {
+                        add(Aspect.SENDING, Fault.EXTRA, actions);
+                        steps.add(step);
+                    });
+        }
+        actions.ofType(Deliver.class).forEach(one -> steps.add(new Step(Aspect.DELIVER, one.slot(), one.payload())));
+        actions.ofType(Refuse.class).forEach(refuse -> steps.add(Step.REFUSE));
+        return steps;
+    }
+
+    private boolean isToAll(List<Send> sends) {
+        List<Address> members = history.group().members();
+        return sends.size() == members.size()
+                && sends.stream().allMatch(send -> send.message().certificate().equals(history.own()))
+                && sends.stream().map(Send::to).collect(Collectors.toSet()).containsAll(members);
+    }
+
+    private Optional<Fault> faultIn(Aspect aspect, List<Step> all) {
+        List<Step> wanted = only(aspect, expected.steps());
+        List<Step> found = only(aspect, all);
+        if (found.equals(wanted) || found.isEmpty() && isFree(wanted.get(0))) {
+            return Optional.empty();
+        } else if (wanted.contains(Step.REFUSE) || found.contains(Step.REFUSE)) {
+            return Optional.of(Fault.REFUSAL);
+        } else if (!found.containsAll(wanted)) {
+            return Optional.of(Fault.MISSING);
+        }
+        return Optional.of(model.hasTaken(found.get(0).slot().orElseThrow(), aspect) ? Fault.AGAIN : Fault.EXTRA);
+    }
+
+    private static List<Step> only(Aspect aspect, List<Step> steps) {
+        return steps.stream().filter(step -> step.aspect() == aspect).toList();
+    }
+
+    /** Of a delivered slot, a member may keep only the name. */
+    private boolean isFree(Step step) {
+        return step.aspect() == Aspect.ECHO && delivered.contains(step.slot().orElseThrow());
+    }
+
+    private void add(Aspect aspect, Fault fault, Actions actions) {
+        mismatches.computeIfAbsent(
+                aspect,
+                first -> new Mismatch(sofar(), aspect, fault, expected, member.text(actions), Optional.empty()));
+    }
+
+    private History sofar() {
+        return history.with(history.calls().subList(0, calls));
+    }
+}

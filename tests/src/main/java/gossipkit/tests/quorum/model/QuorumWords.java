@@ -1,0 +1,109 @@
+package gossipkit.tests.quorum.model;
+
+import gossipkit.net.Address;
+import gossipkit.net.Bytes;
+import gossipkit.quorum.Certificate;
+import gossipkit.quorum.QuorumAction.Deliver;
+import gossipkit.quorum.QuorumMessage;
+import gossipkit.quorum.Slot;
+import gossipkit.sim.TraceEvent;
+import gossipkit.tests.TracedRun;
+import gossipkit.tests.protocol.Nodes;
+import gossipkit.tests.quorum.model.Call.Broadcast;
+import gossipkit.tests.story.Event;
+import gossipkit.tests.story.Message;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * How a diagram shows messages: {@code Echo x} on the arrow, and beside it the slot and what is unusual about the
+ * certificate.
+ *
+ * @param group the name of the group
+ */
+public record QuorumWords(String group) implements TracedRun.Words {
+
+    private static final int NAMED_MAX = 400;
+    private static final int TEXT_BYTES_MAX = 8;
+    private static final Map<Address, Integer> NODES =
+            IntStream.rangeClosed(1, NAMED_MAX).boxed().collect(Collectors.toMap(Nodes::address, node -> node));
+
+    /** {@code node3}, {@code mallory}, or the address itself. */
+    public static String name(Address address) {
+        Integer node = NODES.get(address);
+        if (node != null) {
+            return Nodes.name(node);
+        }
+        return address.host().equals("mallory") ? address.host() : address.toString();
+    }
+
+    /** {@code node2#0}. */
+    public static String text(Slot slot) {
+        return name(slot.origin()) + "#" + slot.number();
+    }
+
+    /** Letters as they are, other bytes in hexadecimal. Of a long payload, the size and the last byte. */
+    public static String text(Bytes payload) {
+        String hex = payload.hex();
+        if (payload.size() > TEXT_BYTES_MAX) {
+            return "(" + payload.size() + " bytes ending in " + hex.substring(hex.length() - 2) + ")";
+        }
+        String text = new String(payload.toArray(), StandardCharsets.ISO_8859_1);
+        return text.matches("[A-Za-z][A-Za-z0-9]*") ? text : hex.isEmpty() ? "(empty)" : "0x" + hex;
+    }
+
+    /** {@code broadcast(x)}. */
+    public static String text(Broadcast call) {
+        return "broadcast(" + text(call.payload()) + ")";
+    }
+
+    /** {@code Deliver x in node2#0}. */
+    public static String text(Deliver deliver) {
+        return "Deliver " + text(deliver.payload()) + " in " + text(deliver.slot());
+    }
+
+    static String capitalised(Enum<?> word) {
+        return word.name().charAt(0) + word.name().substring(1).toLowerCase(Locale.ROOT);
+    }
+
+    /** {@code Echo x}. */
+    @Override
+    public String kind(Object message) {
+        QuorumMessage said = (QuorumMessage) message;
+        return capitalised(said.kind()) + " " + text(said.payload());
+    }
+
+    @Override
+    public Message message(Object message, String sender) {
+        QuorumMessage said = (QuorumMessage) message;
+        String rest = "in " + text(said.slot()) + oddities(said.certificate(), sender);
+        return new Message(kind(said), kind(said), List.of(new Message.Claim("", rest, false)), List.of(), true, false);
+    }
+
+    /** The usual certificate of node2 has the serial 2. It is not shown. */
+    private String oddities(Certificate shown, String sender) {
+        String holder = name(shown.holder());
+        String details = (holder.equals(sender) ? "" : " of " + holder)
+                + (shown.group().equals(group) ? "" : " for the group \"" + shown.group() + "\"")
+                + (shown.expires().equals(Certificates.USUAL_EXPIRY) ? "" : " until " + shown.expires());
+        boolean genuine = Certificates.isGenuine(shown);
+        boolean usualSerial = NODES.containsKey(shown.holder()) && NODES.get(shown.holder()) == shown.serial();
+        return genuine && usualSerial && details.isEmpty()
+                ? ""
+                : " with " + (genuine ? "" : "forged ") + "certificate " + shown.serial() + details;
+    }
+
+    @Override
+    public Optional<Event> told(TraceEvent.Told told) {
+        Event.Changed event = told.action() instanceof Deliver deliver
+                ? new Event.Changed(
+                        told.atMillis(), told.member(), text(deliver.slot()), "delivers " + text(deliver.payload()))
+                : new Event.Changed(told.atMillis(), told.member(), "the payload", "refused");
+        return Optional.of(event);
+    }
+}

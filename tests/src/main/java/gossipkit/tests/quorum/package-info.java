@@ -1,0 +1,2 @@
+/** The checks of the lab "quorum", one class for each item. */
+package gossipkit.tests.quorum;

@@ -1,0 +1,45 @@
+package gossipkit.tests.quorum.simulation;
+
+import gossipkit.net.Address;
+import gossipkit.quorum.Group;
+import gossipkit.tests.protocol.Nodes;
+import gossipkit.tests.quorum.model.History;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The options of {@code simulate} for this lab.
+ *
+ * @param faults f, or {@link #AS_MANY_AS_LIARS}
+ * @param liars how many members lie, beginning with node1. They may be more than f
+ */
+public record GroupSettings(int faults, int liars) {
+
+    /** But at least 1, and at most what the group can tolerate. */
+    static final int AS_MANY_AS_LIARS = -1;
+
+    /** A broadcast takes n + 2n² messages, and a member checks a signature for each. */
+    private static final int MEMBERS_MAX = 200;
+
+    /** @throws IllegalArgumentException if a group of that size cannot have these settings */
+    GroupSettings fittedTo(int members) {
+        int tolerated = (members - 1) / 3;
+        if (members > MEMBERS_MAX) {
+            throw new IllegalArgumentException("nodes: " + members + " members are too many for this lab: at most "
+                    + MEMBERS_MAX + ", because each sends to all");
+        } else if (liars >= members) {
+            throw new IllegalArgumentException("liars: " + liars + " of " + members
+                    + " members leave no honest one; choose at most " + (members - 1) + ", or more nodes");
+        } else if (faults > tolerated) {
+            throw new IllegalArgumentException("faults: " + faults + " needs at least " + (3L * faults + 1)
+                    + " members, and there are " + members + "; choose at most " + tolerated + ", or more nodes");
+        }
+        return faults == AS_MANY_AS_LIARS ? new GroupSettings(Math.min(Math.max(1, liars), tolerated), liars) : this;
+    }
+
+    Group group(int members) {
+        List<Address> addresses =
+                IntStream.rangeClosed(1, members).mapToObj(Nodes::address).toList();
+        return new Group(TwoStories.GROUP, addresses, faults, History.USUAL_MAX_BROADCASTS, History.USUAL_MAX_PAYLOAD);
+    }
+}

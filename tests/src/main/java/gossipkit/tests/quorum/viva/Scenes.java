@@ -1,0 +1,88 @@
+package gossipkit.tests.quorum.viva;
+
+import static gossipkit.tests.quorum.history.Move.broadcast;
+import static gossipkit.tests.quorum.history.Move.echo;
+import static gossipkit.tests.quorum.history.Move.propose;
+import static gossipkit.tests.quorum.history.Move.ready;
+import static gossipkit.tests.quorum.history.Move.revoke;
+
+import gossipkit.tests.quorum.history.Credential;
+import gossipkit.tests.quorum.history.Move;
+import gossipkit.tests.quorum.history.Payloads;
+import gossipkit.tests.viva.Scene;
+import gossipkit.tests.viva.Stage;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** What {@code kit viva} asks about. */
+public final class Scenes implements Supplier<List<Scene>> {
+
+    @Override
+    public List<Scene> get() {
+        return List.of(
+                new Scene("B1 B2 S1", Scenes::broadcasts),
+                new Scene("E1 E2", Scenes::stories),
+                new Scene("Q1 Q3 V1 V2", Scenes::echoes),
+                new Scene("Q2 D1 D2 V1 V2", Scenes::readies),
+                new Scene("A2 A4", Scenes::certificates),
+                new Scene("A3 A4 A5", Scenes::revocation),
+                new Scene("L1", Scenes::limits));
+    }
+
+    private static void broadcasts(Stage stage) {
+        Actor node1 = new Actor(stage, stage.draw(4, 5));
+        stage.ask("The application of node1 broadcasts three times. The second payload is too large. What does your"
+                + " class return?");
+        node1.play(broadcast(Payloads.X), broadcast(Payloads.TOO_LARGE), broadcast(Payloads.Y));
+    }
+
+    private static void stories(Stage stage) {
+        Actor node1 = new Actor(stage, 4);
+        stage.ask("Three Proposes arrive in one slot of node2. The first is not from node2. What does your class do?");
+        node1.play(
+                propose(2).from(stage.draw(3, 4)).saying(Payloads.Z),
+                propose(2),
+                propose(2).saying(Payloads.Y));
+    }
+
+    private static void echoes(Stage stage) {
+        Actor node1 = new Actor(stage, 6);
+        stage.ask("There are six members. One Echo comes twice, and one is for another payload. When does your class"
+                + " send its Ready?");
+        int repeated = stage.draw(2, 3);
+        node1.play(echo(2), echo(3), echo(repeated), echo(4).saying(Payloads.Y), echo(5), echo(6), echo(1));
+    }
+
+    private static void readies(Stage stage) {
+        Actor node1 = new Actor(stage, stage.draw(4, 5));
+        stage.ask("node1 has heard no Propose and no Echo. Now Readies arrive, one of them twice. What does your class"
+                + " do?");
+        node1.play(ready(4), ready(4), ready(2), ready(3), ready(1));
+    }
+
+    private static void certificates(Stage stage) {
+        Actor node1 = new Actor(stage, 4);
+        int origin = stage.draw(2, 3);
+        stage.ask("Three Proposes arrive in one slot, each with another certificate. What does your class do?");
+        node1.play(
+                propose(origin).showing(Credential.OTHER_HOLDER).saying(Payloads.Z),
+                propose(origin).showing(Credential.FORGED).saying(Payloads.Y),
+                propose(origin));
+    }
+
+    private static void revocation(Stage stage) {
+        Actor node1 = new Actor(stage, 4);
+        int revoked = stage.draw(3, 4);
+        node1.play(ready(revoked), revoke(revoked), revoke(2));
+        stage.ask("One Ready has arrived, and then two certificates were revoked. node2 has a second one. What does"
+                + " your class do?");
+        node1.play(ready(2), ready(2).showing(Credential.SECOND), ready(1));
+    }
+
+    private static void limits(Stage stage) {
+        Actor node1 = new Actor(stage, 4);
+        Move first = propose(stage.draw(2, 4));
+        stage.ask("Four Proposes arrive, with good certificates. Which of them does your class echo?");
+        node1.play(first.numbered(3), first.numbered(-1), first.saying(Payloads.TOO_LARGE), first.numbered(2));
+    }
+}
