@@ -73,9 +73,12 @@ final class PackageUses {
 
     private boolean isNamedElsewhere(String source) {
         String name = source.substring(source.lastIndexOf('/') + 1);
-        return texts.entrySet().stream()
-                .anyMatch(other ->
-                        !other.getKey().equals(source) && other.getValue().contains(name));
+        String home = ModuleSources.folderOf(source);
+        Set<String> nearby =
+                Stream.concat(Stream.of(home), usersOf(Set.of(home))).collect(Collectors.toSet());
+        return texts.keySet().stream()
+                .filter(other -> !other.equals(source) && nearby.contains(ModuleSources.folderOf(other)))
+                .anyMatch(other -> texts.get(other).contains(name));
     }
 
     private Stream<String> usersOf(Set<String> packages) {

@@ -77,7 +77,7 @@ final class MutantsReview {
             subjects.compileTogether(new SubjectSources(mutant.argument(), lab, files));
             return Optional.empty();
         } catch (UsageError misfit) {
-            String why = misfit.getMessage().replace(mutant.id() + ".diff: ", "");
+            String why = misfit.getMessage().replaceAll("^\\S+\\.diff: |: nothing there reads .*", "");
             return Optional.of(why + "; run " + command + " --refresh");
         } catch (Ungradable why) {
             String first = ClassesReview.reasonOf(why).lines().findFirst().orElse("");
