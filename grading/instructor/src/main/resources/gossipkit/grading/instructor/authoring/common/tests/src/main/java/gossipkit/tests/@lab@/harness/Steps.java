@@ -22,7 +22,8 @@ public final class Steps {
 
     private static Arbitrary<List<Step>> tame() {
         Arbitrary<Long> levels = Arbitraries.longs().between(1, 9);
-        Arbitrary<Step> step = Combinators.combine(Arbitraries.of(KINDS), levels).as(Step::new);
+        Arbitrary<Step> step =
+                Combinators.combine(Arbitraries.of(KINDS), levels).as(Step::new);
         return step.list().ofMinSize(1).ofMaxSize(10);
     }
 
