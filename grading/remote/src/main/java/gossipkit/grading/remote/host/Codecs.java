@@ -75,6 +75,17 @@ final class Codecs {
         return known;
     }
 
+    /** For an argument, which may be null. A set arrives as in the grader's own process: in its order, and unmodifiable. */
+    static Codec ofArgument(Type type) {
+        if (!(type instanceof ParameterizedType generic && generic.getRawType() == Set.class)) {
+            return Codec.nullable(type);
+        }
+        Codec element = Codec.nullable(generic.getActualTypeArguments()[0]);
+        return new Codec.Nullable(new Simple(
+                (to, value) -> Lists.write(to, (Set<?>) value, element::write),
+                from -> Collections.unmodifiableSet(new LinkedHashSet<>(Lists.read(from, element::read)))));
+    }
+
     private static Codec make(Type type) {
         if (type instanceof ParameterizedType generic) {
             Codec[] elements = Arrays.stream(generic.getActualTypeArguments())
@@ -115,8 +126,7 @@ final class Codecs {
         } else if (type == Set.class) {
             return new Simple(
                     (to, value) -> writeSet(to, (Set<?>) value, element),
-                    // Unmodifiable, as in the grader's own process: a change to a copy would go unnoticed.
-                    from -> Collections.unmodifiableSet(new LinkedHashSet<>(Lists.read(from, element::read))));
+                    from -> new LinkedHashSet<>(Lists.read(from, element::read)));
         } else if (type == Map.class) {
             return map(element, elements[1]);
         }

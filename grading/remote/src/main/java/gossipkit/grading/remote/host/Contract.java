@@ -43,7 +43,7 @@ public final class Contract {
 
         static Operation of(int number, Method method) {
             Codec[] arguments = Arrays.stream(method.getGenericParameterTypes())
-                    .map(Codec::nullable)
+                    .map(Codecs::ofArgument)
                     .toArray(Codec[]::new);
             Type returned = method.getGenericReturnType();
             return new Operation(

@@ -116,11 +116,12 @@ class CodecTest {
     }
 
     @Test
-    void aSetThatArrivesCannotBeChanged() throws IOException, NoSuchMethodException {
-        Codec ids = Codec.of(View.class.getDeclaredMethod("ids").getGenericReturnType());
-        ids.write(frame, Set.of("a"));
+    void aSetArgumentKeepsItsOrderAndCannotBeChanged() throws IOException, NoSuchMethodException {
+        Codec ids = Codecs.ofArgument(View.class.getDeclaredMethod("ids").getGenericReturnType());
+        ids.write(frame, new LinkedHashSet<>(Arrays.asList("bc", null, "a")));
         Set<?> read = (Set<?>) ids.read(received());
 
+        assertThat(read.toArray()).containsExactly("bc", null, "a");
         assertThatThrownBy(read::clear).isInstanceOf(UnsupportedOperationException.class);
     }
 
