@@ -23,6 +23,7 @@ import gossipkit.tests.sketch.model.Texts;
 import gossipkit.tests.sketch.model.Transcript;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -134,8 +135,10 @@ public class DigestChecks {
         List<Set<Bytes>> sets = List.of(MEALS, BOTH, MEALS, X);
         List<Filter> digests = sets.stream().map(items -> a.digest(items, RATE)).toList();
         for (int index = 0; index < sets.size(); index++) {
-            String what = "digest number " + (index + 1) + " of b, as that of a";
-            Differences.demandEqual("R2", what, digests.get(index), b.digest(sets.get(index), RATE));
+            String what = "digest number " + (index + 1) + " of b, as that of a for an equal set in reverse order";
+            List<Bytes> reversed = new ArrayList<>(sets.get(index));
+            Collections.reverse(reversed);
+            Differences.demandEqual("R2", what, digests.get(index), b.digest(new LinkedHashSet<>(reversed), RATE));
         }
         Set<Bytes> first = answer(b, digests.get(3), BOTH);
         String then = Texts.items(first);

@@ -240,7 +240,7 @@ exercise:
           - Call Objects.requireNonNull for each argument at the beginning. Do not skip a null in a set.
         equal-calls-give-equal-digests-and-answers:
           - Where do your salts come from? Is the set that lacking returns a new one?
-          - R2 rules out hash codes of objects and the order of Set.of as a source of salts.
+          - R2 rules out hash codes of objects and the order of a set as a source of salts.
           - Take the salt from a counter in a field of the object, and make a new set for each answer.
         any-history-of-digests:
           - Does the digest depend on anything but the given items, the rate and a new salt?

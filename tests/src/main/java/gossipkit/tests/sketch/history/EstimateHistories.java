@@ -13,7 +13,7 @@ public final class EstimateHistories {
     public static final int TRIES = 16;
 
     /** How many {@link #highRanks} has. */
-    public static final int HIGH = 3;
+    public static final int HIGH = 7;
 
     private EstimateHistories() {}
 
@@ -85,20 +85,45 @@ public final class EstimateHistories {
         });
     }
 
-    /** Ranks up to the highest, and so estimates beyond every int, every exact double and every long. */
+    /** Ranks up to the highest, reached in small steps or in leaps. */
     public static Arbitrary<List<Step>> highRanks() {
         return Script.all("high ranks", script -> {
-            int precision = List.of(4, 7, 10).get(script.number() % HIGH);
+            int precision = List.of(4, 7, 10).get(script.number() % 3);
             SketchSettings settings = script.begin(Step.SMALL.withPrecision(precision));
-            for (int magnitude : List.of(20, 29, 31, 32, 33, 36, 44, 54, 62, 63, 64, 65)) {
-                int rank = magnitude - precision;
-                script.then(Step.mergeEqual(settings, rank), Step.estimate());
-                if (rank % 2 == 0 && magnitude > 33) {
-                    script.then(
-                            Step.mergeLoad(settings, script.choices().anyLong(), Math.scalb(0.3, rank)),
-                            Step.estimate());
-                }
+            if (script.number() < 3) {
+                climb(script, settings);
+            } else {
+                leap(script, settings);
             }
         });
+    }
+
+    /** From low ranks straight to high ones: a sum that is updated, and not computed anew, loses its digits. */
+    private static void leap(Script script, SketchSettings settings) {
+        Choices choices = script.choices();
+        int precision = settings.precision();
+        script.then(Step.add(choices.plain()), Step.estimate());
+        if (script.number() == 3) {
+            for (int register : script.draw().shuffled(1 << precision)) {
+                script.then(Step.add(
+                        choices.ranked(precision, register, script.draw().between(53, 58))));
+            }
+        } else {
+            script.then(Step.mergeLoad(settings, choices.anyLong(), Math.scalb(1.0, 58 - precision)));
+        }
+        script.then(Step.estimate());
+    }
+
+    /** Estimates beyond every int, every exact double and every long. */
+    private static void climb(Script script, SketchSettings settings) {
+        int precision = settings.precision();
+        for (int magnitude : List.of(20, 29, 31, 32, 33, 36, 44, 54, 62, 63, 64, 65)) {
+            int rank = magnitude - precision;
+            script.then(Step.mergeEqual(settings, rank), Step.estimate());
+            if (rank % 2 == 0 && magnitude > 33) {
+                script.then(
+                        Step.mergeLoad(settings, script.choices().anyLong(), Math.scalb(0.3, rank)), Step.estimate());
+            }
+        }
     }
 }

@@ -4,7 +4,6 @@ import gossipkit.net.Bytes;
 import gossipkit.sketch.Hash;
 import gossipkit.sketch.Hasher;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,10 +18,6 @@ import java.util.stream.Stream;
  * @param chosen its chosen hash, or none: a replay token can hold a list, but no {@code Optional}
  */
 public record Item(Bytes bytes, List<Hash> chosen) {
-
-    /** The order in which a set arrives in another process, so that both isolations give the same report. */
-    private static final Comparator<Bytes> AS_SENT =
-            Comparator.comparingInt(Bytes::size).thenComparing(Comparator.naturalOrder());
 
     /** An item that is hashed with SHA-256. */
     public static Item plain(String name) {
@@ -46,10 +41,9 @@ public record Item(Bytes bytes, List<Hash> chosen) {
                 .toList();
     }
 
-    /** Those items as an argument of a call. */
+    /** Those items as an argument of a call, in their order. */
     public static Set<Bytes> setOf(Collection<Item> items) {
-        return new LinkedHashSet<>(
-                items.stream().map(Item::bytes).sorted(AS_SENT).toList());
+        return new LinkedHashSet<>(items.stream().map(Item::bytes).toList());
     }
 
     /** The hasher that knows the chosen hashes of those items. */

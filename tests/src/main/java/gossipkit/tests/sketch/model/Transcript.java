@@ -1,5 +1,6 @@
 package gossipkit.tests.sketch.model;
 
+import gossipkit.sketch.Hash;
 import gossipkit.sketch.Hasher;
 import gossipkit.sketch.Sketch;
 import gossipkit.sketch.SketchSettings;
@@ -72,8 +73,15 @@ public final class Transcript implements Run {
             throw e.getCause();
         } finally {
             Supplier<String> ending = outcome;
-            calls.add(() -> new Event.Called(number, name, call.get() + ending.get(), false));
+            calls.add(() -> new Event.Called(number, name, call.get() + ending.get() + chosenHash(arguments), false));
         }
+    }
+
+    /** A reader cannot compute it, and a crash has no drawing that would show it. */
+    private String chosenHash(Object[] arguments) {
+        Hash hash =
+                arguments.length == 1 && arguments[0] != null ? hasher.chosen().get(arguments[0]) : null;
+        return hash == null ? "" : "; " + hash;
     }
 
     @Override
