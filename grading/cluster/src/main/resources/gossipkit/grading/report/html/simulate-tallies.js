@@ -33,7 +33,7 @@ function drawTallies(ring, member, tallies) {
     pen.strokeStyle = colours[colourOf(tally)];
     pen.stroke();
   }
-  if (run.size <= TALLY_WORDS_MEMBERS_MAX) writeTallies(ring, member, tallies);
+  if (tallies.length && run.size <= TALLY_WORDS_MEMBERS_MAX) writeTallies(ring, member, tallies);
 }
 
 // Inside the ring, one below the other.
@@ -41,10 +41,12 @@ function writeTallies(ring, member, tallies) {
   const { pen } = ring;
   const height = Math.max(10, ring.letter * 0.8);
   const lines = tallies.map(({ word, count }) => `${word}: ${count}`);
-  const half = { x: (LETTER_WIDTH * height * Math.max(0, ...lines.map((line) => line.length))) / 2, y: (lines.length * height * 1.2) / 2 };
+  const half = { x: (LETTER_WIDTH * height * Math.max(...lines.map((line) => line.length))) / 2, y: (lines.length * height * 1.2) / 2 };
   const edge = ring.placeAt(member, ring.radius - ring.dot - ring.labelDistance);
   const angle = ring.angle(member);
-  const centre = { x: edge.x - Math.cos(angle) * half.x, y: edge.y - Math.sin(angle) * half.y };
+  // From the middle of the words to their border, in the direction of the member.
+  const reach = Math.min(half.x / Math.abs(Math.cos(angle)), half.y / Math.abs(Math.sin(angle))) + height / 2;
+  const centre = { x: edge.x - Math.cos(angle) * reach, y: edge.y - Math.sin(angle) * reach };
   Object.assign(pen, { fillStyle: colours.card, globalAlpha: 0.85 });
   pen.fillRect(centre.x - half.x, centre.y - half.y, 2 * half.x, 2 * half.y);
   pen.globalAlpha = 1;
