@@ -67,6 +67,6 @@ public class AdmitChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"A1", "A2", "A4"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.trial("A1", history).demandTask(Task.ADMIT);
+        Histories.demand(Task.ADMIT, "A1", history);
     }
 }

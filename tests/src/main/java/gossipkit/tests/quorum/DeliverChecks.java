@@ -94,6 +94,6 @@ public class DeliverChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"Q2", "Q3", "D1", "D2", "V1", "V2"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.trial("Q2", history).demandTask(Task.DELIVER);
+        Histories.demand(Task.DELIVER, "Q2", history);
     }
 }

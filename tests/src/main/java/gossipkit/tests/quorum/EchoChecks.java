@@ -77,12 +77,12 @@ public class EchoChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = "R1")
     void noHistoryBreaksAMember(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.trial("R1", history).demandTask(Task.ROBUST);
+        Histories.demand(Task.ROBUST, "R1", history);
     }
 
     @Property(tries = Histories.COUNT)
     @Check(rules = {"E1", "E2"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.trial("E1", history).demandTask(Task.ECHO);
+        Histories.demand(Task.ECHO, "E1", history);
     }
 }

@@ -83,6 +83,6 @@ public class FloodChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"L1", "L2"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.trial("L1", history).demandTask(Task.FLOOD);
+        Histories.demand(Task.FLOOD, "L1", history);
     }
 }

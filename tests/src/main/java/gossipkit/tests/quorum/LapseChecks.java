@@ -84,6 +84,6 @@ public class LapseChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"A3", "A4", "A5"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.trial("A3", history).demandTask(Task.LAPSE);
+        Histories.demand(Task.LAPSE, "A3", history);
     }
 }

@@ -76,6 +76,6 @@ public class ProposeChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"B1", "B2", "S1", "R1"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.trial("B1", history).demandTask(Task.PROPOSE);
+        Histories.demand(Task.PROPOSE, "B1", history);
     }
 }

@@ -91,6 +91,6 @@ public class ReadyChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"Q1", "Q3", "V1", "V2", "E1", "S1"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.trial("Q1", history).demandTask(Task.READY);
+        Histories.demand(Task.READY, "Q1", history);
     }
 }

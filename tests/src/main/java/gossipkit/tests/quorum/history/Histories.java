@@ -1,9 +1,14 @@
 package gossipkit.tests.quorum.history;
 
+import static gossipkit.tests.quorum.history.Move.ready;
+
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
+import gossipkit.tests.SharedRuns;
 import gossipkit.tests.Trial;
+import gossipkit.tests.quorum.history.Move.Type;
 import gossipkit.tests.quorum.model.Finding;
+import gossipkit.tests.quorum.model.Player;
 import gossipkit.tests.quorum.model.Task;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,8 +20,8 @@ import net.jqwik.api.ArbitrarySupplier;
 /** The histories of a grade: directed, then random, then large ones. All checks get the same, and each is played once. */
 public final class Histories implements ArbitrarySupplier<List<Move>> {
 
-    /** The tries of a check that plays them. */
-    public static final int COUNT = 200;
+    /** The tries of a check that plays them. What the directed and the large ones leave over is random. */
+    public static final int COUNT = 205;
 
     private static final int BROADCASTS = 8;
     private static final List<Function<Draw, List<Move>>> PLANS = plans();
@@ -32,6 +37,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
                     ? Thresholds.twistedLate(draw, Task.READY, twist)
                     : Thresholds.twistedEarly(draw, twist.task(), twist));
         }
+        directed.addAll(Collections.nCopies(2, RandomHistory::ofRivalStories));
         List<Function<Draw, List<Move>>> plans = new ArrayList<>(directed);
         int random = COUNT - directed.size() - LargeHistories.ALL.size();
         for (int done = 0; done < random; done++) {
@@ -54,10 +60,40 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
                 "quorum careless",
                 draw -> switch (draw.number() % 3) {
                     case 0 -> RandomHistory.upTo(Task.ECHO, draw);
-                    case 1 -> RandomHistory.upTo(Task.ADMIT, draw);
-                    default -> Thresholds.extreme(draw, draw.of(Thresholds.EXTREMES));
+                    case 1 -> RandomHistory.upTo(Task.DELIVER, draw);
+                    default -> ignoredMessages(draw);
                 },
                 Move::simpler);
+    }
+
+    /** A class may return early for each of these, before it has looked at both arguments. */
+    private static List<Move> ignoredMessages(Draw draw) {
+        Move plain = ready(2).as(draw.of(List.of(Type.PROPOSE, Type.ECHO, Type.READY)));
+        return List.of(
+                plain.from(Move.MALLORY),
+                plain.showing(Credential.FORGED),
+                plain.showing(Credential.OTHER_GROUP),
+                plain.showing(Credential.EXPIRED),
+                plain.numbered(-1),
+                plain.saying(Payloads.TOO_LARGE),
+                plain,
+                plain);
+    }
+
+    /**
+     * Fails if the history shows a mistake of that task. Under a mutation tester, which cannot share runs, one check
+     * fails for all.
+     *
+     * @param rule is blamed if the class does nothing at all
+     */
+    public static void demand(int task, String rule, List<Move> moves) {
+        if (!Boolean.getBoolean(SharedRuns.MUTATING)) {
+            trial(rule, moves).demandTask(task);
+        } else if (task == Task.ROBUST) {
+            Player.play(new Setup(moves).history())
+                    .values()
+                    .forEach(mismatch -> new Finding(task, rule, mismatch).fail());
+        }
     }
 
     /**

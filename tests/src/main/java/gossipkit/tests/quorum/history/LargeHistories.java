@@ -16,13 +16,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Histories that cross the usual hidden caps. Each has a few moves only, so that it shrinks quickly. */
+/** Histories that cross the usual hidden caps, or go through all awkward values. Few moves make them shrink quickly. */
 final class LargeHistories {
 
     private static final int THOUSAND = Collections.max(Awkward.SIZES);
     private static final Move ROOM = setting(Type.MAX_BROADCASTS, 2 * THOUSAND);
 
     static final List<List<Move>> ALL = List.of(
+            similarPayloads(),
+            similarAddresses(),
             manyBroadcasts(),
             manyMembers(),
             muchJunk(),
@@ -41,6 +43,34 @@ final class LargeHistories {
 
     private static Move eachSender(int times) {
         return setting(Type.EACH_SENDER, times);
+    }
+
+    /** In a slot for each pair of twins, one vote is for the twin. */
+    private static List<Move> similarPayloads() {
+        List<Move> moves = new ArrayList<>();
+        for (int pair = 0; pair < Payloads.SMALL.size() / 2; pair++) {
+            Move first = propose(1 + pair % 3).numbered(pair / 3).saying(2 * pair);
+            Move vote = first.as(Type.ECHO);
+            Move last = first.as(Type.READY);
+            int twin = Payloads.twin(first.payload());
+            moves.addAll(List.of(first, vote.from(1).saying(twin), vote.from(2), vote.from(3)));
+            moves.addAll(List.of(last.from(1).saying(twin), last.from(2), last.from(3), last.from(4)));
+        }
+        return moves;
+    }
+
+    /** Each address votes beside its neighbour, proposes in its neighbour's name, and shows its certificate. */
+    private static List<Move> similarAddresses() {
+        int members = Setup.AWKWARD_ADDRESSES.size();
+        List<Move> moves = new ArrayList<>(List.of(group(members, 3), setting(Type.ADDRESSES, 0)));
+        for (int origin = 1; origin <= members; origin++) {
+            Move lie = propose(origin).saying(Payloads.Y);
+            moves.addAll(List.of(lie.from(origin + 1), lie.showing(Credential.OTHER_HOLDER), propose(origin)));
+        }
+        for (int first : List.of(1, 4)) {
+            moves.addAll(List.of(eachSender(7), echo(first).of(first), eachSender(7), ready(first).of(first + 1)));
+        }
+        return moves;
     }
 
     private static List<Move> manyBroadcasts() {

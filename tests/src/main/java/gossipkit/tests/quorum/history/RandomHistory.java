@@ -1,8 +1,10 @@
 package gossipkit.tests.quorum.history;
 
 import static gossipkit.tests.quorum.history.Move.broadcast;
+import static gossipkit.tests.quorum.history.Move.echo;
 import static gossipkit.tests.quorum.history.Move.group;
 import static gossipkit.tests.quorum.history.Move.propose;
+import static gossipkit.tests.quorum.history.Move.ready;
 import static gossipkit.tests.quorum.history.Move.setting;
 
 import gossipkit.tests.Draw;
@@ -63,6 +65,27 @@ final class RandomHistory {
         draw.shuffled(PROPOSED.size()).forEach(index -> moves.add(broadcast(PROPOSED.get(index))));
         for (int twice = 0; twice < 3; twice++) {
             moves.addAll(Collections.nCopies(2, broadcast(draw.below(Payloads.SMALL.size()))));
+        }
+        return moves;
+    }
+
+    /** More liars than the group allows: in each slot, whole quorums vote for different payloads. */
+    static List<Move> ofRivalStories(Draw draw) {
+        int members = draw.number() % 2 == 0 ? 7 : 10;
+        List<Move> moves = new ArrayList<>(List.of(group(members, 1)));
+        moves.addAll(appearance(draw));
+        Move all = setting(Type.EACH_SENDER, members);
+        Move two = setting(Type.EACH_SENDER, 2);
+        Move three = setting(Type.EACH_SENDER, 3);
+        List<List<Move>> slots = List.of(
+                List.of(all, echo(1), propose(2).saying(Payloads.Z), three, ready(2).saying(Payloads.Y)),
+                List.of(two, ready(2).saying(Payloads.Y), propose(2), all, echo(1), three, ready(4)),
+                List.of(three, ready(1), three, ready(4).saying(Payloads.Y), all, echo(1).saying(Payloads.Z)),
+                List.of(setting(Type.EACH_SENDER, 4), ready(1).saying(Payloads.OWN_STORY), three, ready(5)));
+        for (int number = 0; number < slots.size(); number++) {
+            for (Move move : slots.get(number)) {
+                moves.add(move.isMessage() ? move.numbered(number) : move);
+            }
         }
         return moves;
     }

@@ -66,6 +66,7 @@ record Twist(int task, Function<Move, List<Move>> moves) {
         twists.add(new Twist(Task.ADMIT, plain -> List.of(previous(plain).showing(SECOND), plain.showing(SECOND))));
         twists.add(new Twist(
                 Task.ADMIT, plain -> List.of(elsewhere(plain).showing(SECOND), plain, plain.showing(SECOND))));
+        twists.add(new Twist(Task.ADMIT, plain -> List.of(previous(plain).showing(Credential.FORGED), plain)));
         return twists;
     }
 
@@ -74,7 +75,7 @@ record Twist(int task, Function<Move, List<Move>> moves) {
         Move weeks = waitUntil(Moment.FOUR_WEEKS);
         Stream<Function<Move, List<Move>>> all = Stream.of(
                 plain -> List.of(plain.showing(EXPIRED), plain.showing(EXPIRED), plain),
-                plain -> List.of(plain.showing(ANCIENT), plain),
+                plain -> List.of(plain.showing(ANCIENT), previous(plain).showing(EXPIRED), plain),
                 plain -> List.of(elsewhere(plain).showing(SHORT), expiry, plain.showing(SHORT), plain),
                 plain -> List.of(waitUntil(Moment.BEFORE_SHORT_EXPIRY), plain.showing(SHORT)),
                 plain -> List.of(waitUntil(Moment.AFTER_SHORT_EXPIRY), plain.showing(SHORT), plain.showing(RENEWED)),
@@ -110,7 +111,10 @@ record Twist(int task, Function<Move, List<Move>> moves) {
     private static List<Twist> flooding() {
         Move weeks = waitUntil(Moment.FOUR_WEEKS);
         return List.of(
-                new Twist(Task.FLOOD, plain -> List.of(plain.saying(Payloads.TOO_LARGE), plain)),
+                new Twist(
+                        Task.FLOOD,
+                        plain -> List.of(
+                                previous(plain).saying(Payloads.TOO_LARGE), plain.saying(Payloads.TOO_LARGE), plain)),
                 new Twist(Task.FLOOD, plain -> List.of(plain.numbered(plain.number() + (1L << Integer.SIZE)), plain)),
                 new Twist(
                         Task.FLOOD,

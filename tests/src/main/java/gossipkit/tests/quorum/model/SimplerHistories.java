@@ -30,7 +30,7 @@ final class SimplerHistories {
     /** Enough to keep a mistake that mixes up slots. */
     private static final int SLOTS_KEPT = 4;
 
-    /** No history revokes it. */
+    /** No history revokes it, or one near it. */
     private static final long LASTING_SERIAL = 900_000;
 
     private SimplerHistories() {}
@@ -92,34 +92,36 @@ final class SimplerHistories {
                         new Slot(one.slot().origin(), numbers.indexOf(one.slot().number()))));
     }
 
-    /** The certificates of the earlier votes in the last call's slot never lapse. */
+    /** The earlier votes in the last call's slot keep good certificates. */
     static History withLastingVoters(Mismatch mismatch) {
         History history = mismatch.history();
         Model model = new Model(history.group(), history.own());
         history.calls().forEach(model::expect);
         return missingAnswerTo(mismatch)
-                .map(last -> history.changing(one -> one.kind() != Kind.PROPOSE
-                                && one.kind() == last.kind()
-                                && one.slot().equals(last.slot())
-                                && model.hasLapsed(one.certificate())
-                        ? one.showing(
-                                Certificates.reissued(one.certificate(), LASTING_SERIAL, Certificates.DISTANT_EXPIRY))
-                        : one))
+                .map(last -> history.changing(
+                        one -> isVoteWith(last, one) && model.hasLapsed(one.certificate()) ? lasting(history, one) : one))
                 .orElse(history);
     }
 
-    /** The last sender has only one certificate, which never lapses. */
-    static History withLastingSender(Mismatch mismatch) {
+    /** The last sender, and the votes that its message is counted with, show certificates that are far from lapsing. */
+    static History withLastingSenders(Mismatch mismatch) {
         History history = mismatch.history();
         if (history.calls().stream().noneMatch(call -> call instanceof Revoke || call instanceof Wait)) {
             return history;
         }
         return missingAnswerTo(mismatch)
-                .map(last -> history.changing(one -> one.from().equals(last.from())
-                        ? one.showing(Certificates.reissued(
-                                one.certificate(), LASTING_SERIAL + 1, Certificates.DISTANT_EXPIRY))
-                        : one))
+                .map(last -> history.changing(
+                        one -> one.from().equals(last.from()) || isVoteWith(last, one) ? lasting(history, one) : one))
                 .orElse(history);
+    }
+
+    private static boolean isVoteWith(Arrival last, Arrival other) {
+        return other.kind() != Kind.PROPOSE && other.kind() == last.kind() && other.slot().equals(last.slot());
+    }
+
+    private static Arrival lasting(History history, Arrival arrival) {
+        long serial = LASTING_SERIAL + history.group().members().indexOf(arrival.from());
+        return arrival.showing(Certificates.reissued(arrival.certificate(), serial, Certificates.DISTANT_EXPIRY));
     }
 
     private static Optional<Arrival> missingAnswerTo(Mismatch mismatch) {

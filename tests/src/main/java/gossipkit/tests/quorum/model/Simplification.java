@@ -26,7 +26,7 @@ record Simplification(Function<Mismatch, History> change, Function<Mismatch, Fin
             new Simplification(SimplerHistories::withLowNumbers, blamesSize("L2")),
             new Simplification(without(Standing.LAPSED), blamesAdmission(Task.LAPSE, "A3")),
             new Simplification(SimplerHistories::withLastingVoters, blames(Task.LAPSE, "A4")),
-            new Simplification(SimplerHistories::withLastingSender, blames(Task.LAPSE, "A3")),
+            new Simplification(SimplerHistories::withLastingSenders, blames(Task.LAPSE, "A3")),
             new Simplification(SimplerHistories::withoutTimeAndRevocations, Simplification::blameLapse),
             new Simplification(without(Standing.STRANGER), blamesAdmission(Task.ADMIT, "A1")),
             new Simplification(without(Standing.BAD_CERTIFICATE), blamesAdmission(Task.ADMIT, "A2")),
