@@ -2,7 +2,7 @@
 // Numbers that each member has, such as its votes: arcs around the member, and in a small cluster also words beside it.
 
 // With more members, the words would cover each other. The panel still has them.
-const TALLY_WORDS_MEMBERS_MAX = 10;
+const TALLY_WORDS_MEMBERS_MAX = 8;
 // Room for the halo of a chosen member.
 const TALLY_DISTANCE = 7;
 
