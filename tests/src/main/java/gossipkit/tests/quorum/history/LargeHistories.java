@@ -68,7 +68,11 @@ final class LargeHistories {
             moves.addAll(List.of(lie.from(origin + 1), lie.showing(Credential.OTHER_HOLDER), propose(origin)));
         }
         for (int first : List.of(1, 4)) {
-            moves.addAll(List.of(eachSender(7), echo(first).of(first), eachSender(7), ready(first).of(first + 1)));
+            moves.addAll(List.of(
+                    eachSender(7),
+                    echo(first).of(first),
+                    eachSender(7),
+                    ready(first).of(first + 1)));
         }
         return moves;
     }

@@ -92,15 +92,17 @@ final class SimplerHistories {
                         new Slot(one.slot().origin(), numbers.indexOf(one.slot().number()))));
     }
 
-    /** The earlier votes in the last call's slot keep good certificates. */
+    /** No certificate lapses with which an earlier vote in the last call's slot was cast. */
     static History withLastingVoters(Mismatch mismatch) {
         History history = mismatch.history();
         Model model = new Model(history.group(), history.own());
         history.calls().forEach(model::expect);
-        return missingAnswerTo(mismatch)
-                .map(last -> history.changing(
-                        one -> isVoteWith(last, one) && model.hasLapsed(one.certificate()) ? lasting(history, one) : one))
-                .orElse(history);
+        List<Certificate> lapsed = missingAnswerTo(mismatch).stream()
+                .flatMap(last -> history.arrivals().filter(one -> isVoteWith(last, one)))
+                .map(Arrival::certificate)
+                .filter(model::hasLapsed)
+                .toList();
+        return history.changing(one -> lapsed.contains(one.certificate()) ? lasting(history, one) : one);
     }
 
     /** The last sender, and the votes that its message is counted with, show certificates that are far from lapsing. */
@@ -116,7 +118,9 @@ final class SimplerHistories {
     }
 
     private static boolean isVoteWith(Arrival last, Arrival other) {
-        return other.kind() != Kind.PROPOSE && other.kind() == last.kind() && other.slot().equals(last.slot());
+        return other.kind() != Kind.PROPOSE
+                && other.kind() == last.kind()
+                && other.slot().equals(last.slot());
     }
 
     private static Arrival lasting(History history, Arrival arrival) {
@@ -148,7 +152,11 @@ final class SimplerHistories {
     /** Each Echo of the member arrives at once. That hides the mistake of counting it when it is sent. */
     static History withOwnEchoes(Mismatch mismatch) {
         History history = mismatch.history();
-        if (mismatch.aspect() != Aspect.READY || mismatch.fault() != Fault.EXTRA || !history.endsWith(Kind.ECHO)) {
+        boolean awaited = history.endsWith(Kind.ECHO)
+                && history.arrivals()
+                        .noneMatch(one -> isVoteWith(history.lastArrival().orElseThrow(), one)
+                                && one.from().equals(history.own().holder()));
+        if (mismatch.aspect() != Aspect.READY || mismatch.fault() != Fault.EXTRA || !awaited) {
             return history;
         }
         List<Call> calls = new ArrayList<>();

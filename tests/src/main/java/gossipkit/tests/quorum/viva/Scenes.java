@@ -49,8 +49,9 @@ public final class Scenes implements Supplier<List<Scene>> {
         Actor node1 = new Actor(stage, 6);
         stage.ask("There are six members. One Echo comes twice, and one is for another payload. When does your class"
                 + " send its Ready?");
+        // A diagram has room for five columns, so node6 stays silent.
         int repeated = stage.draw(2, 3);
-        node1.play(echo(2), echo(3), echo(repeated), echo(4).saying(Payloads.Y), echo(5), echo(6), echo(1));
+        node1.play(echo(2), echo(3), echo(repeated), echo(4).saying(Payloads.Y), echo(5), echo(1));
     }
 
     private static void readies(Stage stage) {
