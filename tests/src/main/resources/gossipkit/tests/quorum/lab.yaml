@@ -214,7 +214,7 @@ exercise:
           - "Q3 covers Q1 and Q2 together: one Ready in a slot."
           - Let both rules call one method, which looks at one flag of the slot.
         any-history:
-          - Count the Readies for the last payload in the last slot. What have you sent and delivered there before?
+          - Count the Readies for the last payload in the last slot. Who has voted there before, and what have you done?
           - V2 keeps Echoes, Readies and payloads apart. Q2 and D1 look at the Readies and at nothing else.
           - Give each slot two independent counts and three flags. Use the payload of the Ready that has just arrived.
 

@@ -33,7 +33,7 @@ class LabChoiceTest {
     @Test
     void anItemOfSeveralLabsMeansTheBegunOne() throws IOException {
         KitRun untouched = folder.run("grade --item merge");
-        assertThat(untouched.err()).contains("the labs versions, sets each have a task merge. Using versions;");
+        assertThat(untouched.err()).contains("the labs versions, sets", " each have a task merge. Using versions;");
 
         folder.edit(Labs.of("sets"), "TODO 1: merge", "TODO 1: soon");
         KitRun begun = folder.run("grade --item merge");

@@ -12,7 +12,10 @@ import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.quorum.model.Call.Broadcast;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Message;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,6 +31,7 @@ import java.util.stream.IntStream;
  */
 public record QuorumWords(String group) implements TracedRun.Words {
 
+    private static final int NANO_DIGITS = 9;
     private static final int NAMED_MAX = 400;
     private static final int TEXT_BYTES_MAX = 8;
     private static final Map<Address, Integer> NODES =
@@ -90,12 +94,22 @@ public record QuorumWords(String group) implements TracedRun.Words {
         String holder = name(shown.holder());
         String details = (holder.equals(sender) ? "" : " of " + holder)
                 + (shown.group().equals(group) ? "" : " for the group \"" + shown.group() + "\"")
-                + (shown.expires().equals(Certificates.USUAL_EXPIRY) ? "" : " until " + shown.expires());
+                + (shown.expires().equals(Certificates.USUAL_EXPIRY) ? "" : " until " + text(shown.expires()));
         boolean genuine = Certificates.isGenuine(shown);
         boolean usualSerial = NODES.containsKey(shown.holder()) && NODES.get(shown.holder()) == shown.serial();
         return genuine && usualSerial && details.isEmpty()
                 ? ""
-                : " with " + (genuine ? "" : "forged ") + "certificate " + shown.serial() + details;
+                : ", " + (genuine ? "" : "forged ") + "certificate " + shown.serial() + details;
+    }
+
+    /** A whole date would not fit beside an arrow, so a time of the first day is given in seconds. */
+    private static String text(Instant time) {
+        if (!time.truncatedTo(ChronoUnit.DAYS).equals(Instant.EPOCH)) {
+            return time.toString();
+        }
+        BigDecimal seconds =
+                BigDecimal.valueOf(time.getNano(), NANO_DIGITS).add(BigDecimal.valueOf(time.getEpochSecond()));
+        return seconds.stripTrailingZeros().toPlainString() + " s";
     }
 
     @Override
