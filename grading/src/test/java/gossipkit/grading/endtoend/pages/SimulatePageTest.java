@@ -57,10 +57,11 @@ class SimulatePageTest {
     /** With the reference in the place of the learner's class, and files where they belong. */
     private String[] arguments(String command) {
         List<String> words = List.of(command.split(" "));
-        boolean namesLab = Labs.has(words.get(0));
-        List<String> arguments =
-                new ArrayList<>(List.of("simulate", namesLab ? "solution:" + words.get(0) : "solution"));
-        for (String word : words.subList(namesLab ? 1 : 0, words.size())) {
+        String first = words.get(0);
+        boolean namesSubject = Labs.has(first) || first.startsWith("mutant:");
+        String subject = Labs.has(first) ? "solution:" + first : namesSubject ? first : "solution";
+        List<String> arguments = new ArrayList<>(List.of("simulate", subject));
+        for (String word : words.subList(namesSubject ? 1 : 0, words.size())) {
             boolean isFile = word.startsWith("exercise/");
             boolean isPage = word.endsWith(".html");
             arguments.add(
