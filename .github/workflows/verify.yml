@@ -3,6 +3,8 @@ name: verify
 on:
   push:
   pull_request:
+  schedule:
+    - cron: "43 3 * * 1"
 
 permissions:
   contents: read
@@ -10,7 +12,7 @@ permissions:
 jobs:
   verify:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -26,3 +28,5 @@ jobs:
       - run: .ci/run
         env:
           GOSSIPKIT_AGENTS: required
+      - run: mvn -B -ntp verify -Pexhaustive -Dgroups=weekly
+        if: github.event_name == 'schedule'

@@ -89,6 +89,7 @@ class BatchKitTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void theClassReportNamesTheMutantThatASubmissionIs() throws Exception {
         KnownMutant mutant =
                 KnownMutants.of(Swim.LAB, Equipment.ofKit().mutants().get()).get(0);

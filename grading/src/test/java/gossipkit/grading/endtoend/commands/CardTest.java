@@ -140,6 +140,7 @@ class CardTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void aCardOfAnEarlierVersionIsTrueWithoutTheMutantsAndVariantsThatCameLater() throws IOException {
         Lab lab = Labs.of("versions");
         ObjectNode card = Card.of(
@@ -241,6 +242,7 @@ class CardTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void isProvenByGradingWhatItNames() {
         KnownMutant first = MUTANTS.get(0);
         KnownMutant elsewhere =

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code grading/kit} starts faster with archives of classes, and nothing else depends on them. */
 @Tag("exhaustive")
 @DisabledOnOs(OS.WINDOWS)
+@Tag("weekly")
 class ClassArchivesTest {
 
     @TempDir

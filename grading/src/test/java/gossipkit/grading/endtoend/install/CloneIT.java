@@ -14,6 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 /** Nothing depends on a file that git ignores, on the place of the checkout, or on earlier builds. */
 @Tag("exhaustive")
 @EnabledOnOs(OS.LINUX)
+@Tag("weekly")
 class CloneIT {
 
     @Test

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An author's first steps, with the launcher of a built copy of the checkout. */
 @Tag("exhaustive")
 @EnabledOnOs(OS.LINUX)
+@Tag("weekly")
 class NewLabIT {
 
     private static final Pattern COPIED =

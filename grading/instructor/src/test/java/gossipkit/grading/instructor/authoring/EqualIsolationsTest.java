@@ -32,6 +32,7 @@ class EqualIsolationsTest {
         "../../mutants/variants/swim/generous, 5"
     })
     @Tag("exhaustive")
+    @Tag("weekly")
     void reportsDoNotDependOnWhereAnHonestSubjectRuns(String subject, long seed) throws Ungradable {
         assertThat(ISOLATIONS.holdFor(new Subjects().parse(subject), seed)).isTrue();
     }

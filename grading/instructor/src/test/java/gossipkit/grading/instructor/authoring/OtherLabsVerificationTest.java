@@ -18,6 +18,6 @@ class OtherLabsVerificationTest {
     @ParameterizedTest
     @MethodSource("labs")
     void eachLabKeepsAllItsPromises(Lab lab) {
-        VerificationTest.assertKeepsItsPromises(lab, 1);
+        VerificationTest.assertKeepsItsPromises(lab);
     }
 }

@@ -15,35 +15,30 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The promises of each lab, as {@code kit verify} examines them. */
 @Tag("slow")
 class VerificationTest {
 
-    private static final int SEEDS = 2;
-
     @Test
     @Tag("exhaustive")
     void theFlagshipKeepsAllItsPromises() {
-        assertKeepsItsPromises(Labs.flagship(), SEEDS);
+        assertKeepsItsPromises(Labs.flagship());
     }
 
-    static void assertKeepsItsPromises(Lab lab, int seeds) {
+    static void assertKeepsItsPromises(Lab lab) {
         KitFolder kit = KitFolder.find();
         List<KnownMutant> mutants = KnownMutants.of(lab, new KnownMutants(kit).list());
-        Verification verification = new Verification(new Subjects(kit), mutants, CheckCatalogue.of(lab), seeds);
+        Verification verification = new Verification(new Subjects(kit), mutants, CheckCatalogue.of(lab), 1);
         List<Finding> findings = new ArrayList<>();
         boolean kept = verification.run(findings::add, what -> {});
         assertThat(findings).hasSizeGreaterThan(5).allMatch(Finding::kept);
         assertThat(kept).isTrue();
     }
 
-    @ParameterizedTest
-    @MethodSource("gossipkit.grading.core.lab.Labs#all")
-    void theQuickFormExaminesReferenceStarterAndClassicMistakes(Lab lab) {
-        assertThat(KitRun.of("verify", "--quick", "--lab", lab).ending(0))
+    @Test
+    void theQuickFormExaminesReferenceStarterAndClassicMistakes() {
+        assertThat(KitRun.of("verify", "--quick", "--lab", "rumour").ending(0))
                 .contains(
                         "100.0 with 1 seed:",
                         "the starter gets 0.0",

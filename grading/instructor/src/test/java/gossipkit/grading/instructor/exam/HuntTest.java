@@ -100,6 +100,7 @@ class HuntTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void showingAndMendingEarnHalfEach() throws IOException {
         Bug bug = bug("leave-keeps-the-incarnation");
         hunt("hunt").deal(roster(5), List.of(bug), 1);

@@ -71,6 +71,7 @@ class VivaTest {
     @ParameterizedTest
     @MethodSource("labsWithAViva")
     @Tag("exhaustive")
+    @Tag("weekly")
     void anotherRightImplementationGetsFiveQuestionsWithFourDifferentAnswers(Lab lab) throws Ungradable {
         SubjectSources sources =
                 Samples.variants(lab, KitFolder.find(), SUBJECTS).get(0);

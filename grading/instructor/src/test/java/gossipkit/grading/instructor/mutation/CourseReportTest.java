@@ -50,6 +50,7 @@ class CourseReportTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void eachLabHasARowAndAPageThatNamesIt() {
         String screen = report("--lab", "seal,versions", "--min-score", "100").ending(0);
 

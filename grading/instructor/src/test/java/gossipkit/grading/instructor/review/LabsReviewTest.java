@@ -76,6 +76,7 @@ class LabsReviewTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void eachExampleTestWorksAsALearnersTest() {
         Subjects subjects = new Subjects(KIT);
         try (IsolatedTests isolated = IsolatedTests.start()) {
