@@ -96,6 +96,6 @@ public class CoolChecks {
 
     @Provide
     Arbitrary<List<Step>> answers() {
-        return Step.conversations(Kind.KNOWN, Kind.PUSH, Kind.TICK, Kind.PUBLISH);
+        return Step.repetitive(Kind.KNOWN, Kind.PUSH, Kind.TICK, Kind.PUBLISH);
     }
 }

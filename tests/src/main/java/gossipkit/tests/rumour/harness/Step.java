@@ -65,12 +65,17 @@ public record Step(Kind kind, int peer, int first, int last) {
 
     /** Up to twelve steps in which those kinds of things happen, about rumours that last. */
     public static Arbitrary<List<Step>> conversations(Kind... kinds) {
-        return conversations(Samples.LASTING, kinds);
+        return conversations(Samples.LASTING, Values.PEERS.size(), LENGTH_MAX, kinds);
     }
 
-    /** The same, and some of the rumours end on the way. */
+    /** Longer ones with two rumours and two peers, in which the same thing happens to a rumour again and again. */
+    public static Arbitrary<List<Step>> repetitive(Kind... kinds) {
+        return conversations(2, 2, 2 * LENGTH_MAX, kinds);
+    }
+
+    /** As {@link #conversations}, and some of the rumours end on the way. */
     public static Arbitrary<List<Step>> withEnds(Kind... kinds) {
-        return conversations(Samples.TAME, kinds);
+        return conversations(Samples.TAME, Values.PEERS.size(), LENGTH_MAX, kinds);
     }
 
     /** Conversations in which everything happens, as {@link Scripts#growing}. */
@@ -156,17 +161,14 @@ public record Step(Kind kind, int peer, int first, int last) {
                 .toList();
     }
 
-    private static Arbitrary<List<Step>> conversations(int rumourCount, Kind... kinds) {
+    private static Arbitrary<List<Step>> conversations(int rumourCount, int peers, int lengthMax, Kind... kinds) {
         Arbitrary<Integer> rumours = Arbitraries.integers().between(0, rumourCount - 1);
         return Combinators.combine(
-                        Arbitraries.of(kinds),
-                        Arbitraries.integers().between(0, Values.PEERS.size() - 1),
-                        rumours,
-                        rumours)
+                        Arbitraries.of(kinds), Arbitraries.integers().between(0, peers - 1), rumours, rumours)
                 .as(Step::new)
                 .list()
                 .ofMinSize(1)
-                .ofMaxSize(LENGTH_MAX)
+                .ofMaxSize(lengthMax)
                 .withSizeDistribution(RandomDistribution.uniform());
     }
 
