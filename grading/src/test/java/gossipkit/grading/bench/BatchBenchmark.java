@@ -11,6 +11,7 @@ import gossipkit.grading.core.submission.KnownMutants;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -45,7 +46,8 @@ class BatchBenchmark {
         for (String mutant : mutants) {
             SubjectCopy.submission(mutant, submissions.resolve(mutant.replace(':', '-')));
         }
-        Files.writeString(folder.resolve("seed.txt"), SECRET);
+        Path seed = Files.writeString(folder.resolve("seed.txt"), SECRET);
+        Files.setPosixFilePermissions(seed, PosixFilePermissions.fromString("rw-------"));
 
         // Maven gets fewer of them, since it takes so long.
         Comparison<Double> rates = new Comparison<Double>()
