@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.base.AwakeClock;
 import gossipkit.grading.core.base.GraderFault;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -11,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -34,15 +36,22 @@ public final class KillSwitch {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final Duration limit;
+    private final AwakeClock clock;
     private int timeOuts;
     private WorkerThread worker;
     private ExecutorService executor;
     private long seenRun;
     private long computedBefore;
+    private long seenSince;
 
     /** @param limit what one run may compute */
     public KillSwitch(Duration limit) {
+        this(limit, System::nanoTime);
+    }
+
+    KillSwitch(Duration limit, LongSupplier nanoTime) {
         this.limit = limit;
+        this.clock = new AwakeClock(nanoTime, limit);
         renewWorker();
     }
 
@@ -103,13 +112,14 @@ public final class KillSwitch {
 
     private boolean hangs(long run) {
         long computed = THREADS.getThreadCpuTime(worker.getId());
+        long now = clock.nanos();
         if (run != seenRun) {
             seenRun = run;
             computedBefore = computed;
+            seenSince = now;
         }
         return run != Stopwatch.IDLE
-                && (computed - computedBefore > limit.toNanos()
-                        || System.nanoTime() - run > IDLE_FACTOR * limit.toNanos());
+                && (computed - computedBefore > limit.toNanos() || now - seenSince > IDLE_FACTOR * limit.toNanos());
     }
 
     private void abandonWorker() {

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.base.AwakeClock;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.CompiledTests;
@@ -97,12 +98,12 @@ final class TestProcess implements AutoCloseable {
         request.clear();
         request.u8(TestProtocol.RUN);
         request.text(name);
-        long start = System.nanoTime();
+        AwakeClock clock = new AwakeClock(System::nanoTime, Limits.COMPUTING_OF_TEST);
         try {
             Decoder answer = exchange();
             int kind = answer.u8();
             for (int calls = 1; kind == TestProtocol.CALL; calls++) {
-                if (calls > Limits.CALLS_OF_TEST || System.nanoTime() - start > ASLEEP_NANOS) {
+                if (calls > Limits.CALLS_OF_TEST || clock.nanos() > ASLEEP_NANOS) {
                     return new TestResult(Outcome.TIMED_OUT, "the test " + STOPPED);
                 }
                 request.clear();

@@ -1,6 +1,8 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.base.AwakeClock;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
 /**
  * Kills a process that computes too much, for one answer or in all, or that neither answers nor computes. The clock
@@ -25,6 +27,7 @@ final class Watchdog implements AutoCloseable {
 
     private final Process process;
     private final long limitNanos;
+    private final AwakeClock clock;
     private volatile long lifeNanos;
 
     private volatile long since = IDLE;
@@ -39,7 +42,12 @@ final class Watchdog implements AutoCloseable {
      * @param life what it may compute in all
      */
     Watchdog(Process process, Duration limit, Duration life) {
+        this(process, limit, life, System::nanoTime);
+    }
+
+    Watchdog(Process process, Duration limit, Duration life, LongSupplier nanoTime) {
         this.process = process;
+        this.clock = new AwakeClock(nanoTime, limit.dividedBy(2));
         this.lifeNanos = life.toNanos();
         this.limitNanos = limit.toNanos();
         Thread thread = new Thread(this::watch, "watchdog");
@@ -89,16 +97,16 @@ final class Watchdog implements AutoCloseable {
     private void watch() {
         long watched = IDLE;
         long watchedSince = IDLE;
-        long looked = System.nanoTime();
+        long looked = clock.nanos();
         ProcessorTime before = null;
         while (!closed && process.isAlive()) {
             long start = since;
-            long now = System.nanoTime();
-            if (start != IDLE && start != watched && now - start > LOOK_NANOS) {
+            long now = clock.nanos();
+            if (start != IDLE && start != watched && System.nanoTime() - start > LOOK_NANOS) {
                 watched = start;
                 before = times();
                 // Not since the exchange began: what was waited for until now is in no difference.
-                watchedSince = System.nanoTime();
+                watchedSince = clock.nanos();
             } else if (start != IDLE && start == watched && now - looked > LOOK_NANOS) {
                 looked = now;
                 bit = isOver(now - watchedSince, times().minus(before)) && start == since;

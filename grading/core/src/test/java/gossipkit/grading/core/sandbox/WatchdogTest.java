@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.core.fixtures.SuspendedTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -116,6 +118,17 @@ class WatchdogTest {
             assertThat(ended(process)).isTrue();
             assertThat(watchdog.hasBitten()).isFalse();
             assertThat(watchdog.sawLifeSpent()).isTrue();
+        }
+    }
+
+    @Test
+    void aSuspensionOfTheGraderKillsNobody() throws IOException {
+        Process process = shell("read answer");
+        SuspendedTime time = new SuspendedTime();
+        try (Watchdog watchdog = new Watchdog(process, Duration.ofMinutes(1), LONG, time)) {
+            watchdog.exchangeBegins();
+            CompletableFuture.anyOf(time.resumed(), process.onExit()).join();
+            assertThat(watchdog.hasBitten()).isFalse();
         }
     }
 
