@@ -5,7 +5,10 @@ import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,26 +22,45 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Grades the reference with many seeds in a row, and says a line for each. */
-public final class Soak {
+/**
+ * Grades a right solution with many seeds in a row, and says a line for each.
+ *
+ * @param variant the name of one of the lab's correct variants; empty for the reference
+ */
+public record Soak(Lab lab, Optional<String> variant) {
 
     /** What is said of a seed with which nothing failed. */
     static final String PASSED = "passed";
 
-    private Soak() {}
-
     /**
      * In this JVM.
      *
-     * @param grader of the reference's lab; need not explain failures
+     * @param grader of the lab; need not explain failures
      * @param first the first seed
      * @param lines told {@link #PASSED} or what went wrong, seed by seed
      */
-    public static void here(Grader grader, LoadedSubject reference, long first, int seeds, Consumer<String> lines) {
+    public void here(Subjects subjects, Grader grader, long first, int seeds, Consumer<String> lines) {
+        LoadedSubject subject = load(subjects);
         for (long seed = first; seed < first + seeds; seed++) {
-            GradeReport report = grader.grade(reference, seed, Optional.empty());
-            lines.accept(report.isPerfect() ? PASSED : report.seedText() + ": " + told(report));
+            GradeReport report = grader.grade(subject, seed, Optional.empty());
+            lines.accept(passes(report) ? PASSED : report.seedText() + ": " + told(report));
         }
+    }
+
+    private LoadedSubject load(Subjects subjects) {
+        try {
+            return subjects.load(
+                    variant.isEmpty()
+                            ? subjects.reference(lab).sources()
+                            : subjects.find(subjects.kit().variants(lab).resolve(variant.get())));
+        } catch (Ungradable why) {
+            throw why.asFault();
+        }
+    }
+
+    /** A variant need not have the bonus. */
+    private boolean passes(GradeReport report) {
+        return variant.isEmpty() ? report.isPerfect() : report.score().equals(Points.of(report.maxScore()));
     }
 
     /** Score and bonus, or why there is none, and what failed first. */
@@ -54,13 +76,12 @@ public final class Soak {
     /**
      * In one warm JVM for each core: jqwik cannot run concurrently in one JVM.
      *
-     * @param lab whose reference
      * @param first the first seed
      * @param progress told about each seed that is done
      * @return what {@link #here} says there
      * @throws GraderFault if a worker died
      */
-    static List<String> inWorkers(Lab lab, long first, int seeds, Progress progress) {
+    List<String> inWorkers(long first, int seeds, Progress progress) {
         int workers = Math.min(Runtime.getRuntime().availableProcessors(), seeds);
         AtomicInteger done = new AtomicInteger();
         Runnable oneMore = () -> progress.ended(done.incrementAndGet(), seeds);
@@ -70,7 +91,7 @@ public final class Soak {
             for (int worker = 0; worker < workers; worker++) {
                 long from = first + (long) seeds * worker / workers;
                 long to = first + (long) seeds * (worker + 1) / workers;
-                parts.add(readers.submit(() -> part(lab, from, Math.toIntExact(to - from), oneMore)));
+                parts.add(readers.submit(() -> part(from, Math.toIntExact(to - from), oneMore)));
             }
             return joined(parts);
         } finally {
@@ -78,9 +99,11 @@ public final class Soak {
         }
     }
 
-    private static List<String> part(Lab lab, long first, int seeds, Runnable oneMore) throws IOException {
-        Process worker =
-                KitProcess.start(List.of(), List.of("soak", lab.id(), Long.toString(first), Integer.toString(seeds)));
+    private List<String> part(long first, int seeds, Runnable oneMore) throws IOException {
+        List<String> command =
+                new ArrayList<>(List.of("soak", lab.id(), Long.toString(first), Integer.toString(seeds)));
+        variant.ifPresent(name -> command.add("--variant=" + name));
+        Process worker = KitProcess.start(List.of(), command);
         List<String> lines = new ArrayList<>();
         try (BufferedReader output = worker.inputReader(StandardCharsets.UTF_8)) {
             for (String line = output.readLine(); line != null; line = output.readLine()) {

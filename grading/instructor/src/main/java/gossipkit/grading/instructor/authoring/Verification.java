@@ -3,7 +3,6 @@ package gossipkit.grading.instructor.authoring;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
-import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.ClassicMistake;
@@ -33,18 +32,13 @@ import java.util.stream.Stream;
 /** Goes through all that the kit promises, one thing after another. */
 public final class Verification {
 
-    private static final int FAILURES_TOLD_MAX = 10;
     private static final long SEED = 1;
     private static final Points UNDESERVED_MAX = Points.of(5);
-    /** More than that are shared among the cores. */
-    private static final int SEEDS_HERE_MAX = 50;
 
     /** A separate process takes longer, and so do all mutants: they get one seed for so many, and not without end. */
     private static final int SEEDS_FOR_ONE_COSTLY = 5;
 
     private static final int COSTLY_MAX = 50;
-
-    private static final int SEEDS_OF_VARIANTS_MAX = 5;
 
     private final Subjects subjects;
     private final List<KnownMutant> mutants;
@@ -56,6 +50,7 @@ public final class Verification {
     private final Grader explaining;
     private final Map<Subject, GradeReport> explained = new HashMap<>();
     private final MutantKills kills;
+    private final RightSolutions rightSolutions;
 
     private Consumer<String> doing = what -> {};
 
@@ -63,7 +58,7 @@ public final class Verification {
      * @param subjects finds, compiles and loads
      * @param mutants the known mistakes of the lab
      * @param checks those of the lab
-     * @param seeds with how many seeds the reference is graded; each mutant with a fifth of them, at most 50
+     * @param seeds with how many seeds the reference and each variant are graded; each mutant with a fifth of them, at most 50
      */
     public Verification(Subjects subjects, List<KnownMutant> mutants, CheckCatalogue checks, int seeds) {
         this.subjects = subjects;
@@ -74,6 +69,7 @@ public final class Verification {
         this.starter = subjects.starter(lab);
         this.outcomes = new Grader(checks, SuiteSettings.outcomesOnly());
         this.explaining = new Grader(checks, SuiteSettings.explaining());
+        this.rightSolutions = new RightSolutions(subjects, outcomes, SEED, seeds);
         this.kills = new MutantKills(checks, SEED, Math.max(1, Math.min(seeds / SEEDS_FOR_ONE_COSTLY, COSTLY_MAX)));
     }
 
@@ -91,7 +87,7 @@ public final class Verification {
                         this::reference,
                         this::starter,
                         this::trivialSubjects,
-                        this::variants,
+                        () -> rightSolutions.variants(doing),
                         () -> killed(mutants, "each mutant"),
                         this::classicMistakes,
                         this::reportsAgree,
@@ -127,29 +123,7 @@ public final class Verification {
     }
 
     private Finding reference() {
-        Progress progress = (done, total) -> doing.accept("seed " + done + " of " + total);
-        List<String> lines = seeds > SEEDS_HERE_MAX ? Soak.inWorkers(lab, SEED, seeds, progress) : soakedHere(progress);
-        List<String> failures =
-                lines.stream().filter(line -> !line.equals(Soak.PASSED)).toList();
-        String some = failures.stream().limit(FAILURES_TOLD_MAX).collect(Collectors.joining("; "));
-        String detail = failures.isEmpty() ? "no failures" : failures.size() + " failed, " + some;
-        return new Finding(
-                        "the reference gets 100.0" + (lab.bonus().isPresent() ? " and bonus 100.0" : "") + " with "
-                                + seeds + (seeds == 1 ? " seed" : " seeds"),
-                        failures.isEmpty(),
-                        detail)
-                .blaming(
-                        subjects.kit().solution(lab),
-                        "it or a check is wrong; run grading/kit grade " + reference.argument() + " --seed N");
-    }
-
-    private List<String> soakedHere(Progress progress) {
-        List<String> lines = new ArrayList<>();
-        Soak.here(outcomes, load(reference), SEED, seeds, line -> {
-            lines.add(line);
-            progress.ended(lines.size(), seeds);
-        });
-        return lines;
+        return rightSolutions.reference(doing);
     }
 
     private Finding starter() {
@@ -184,25 +158,6 @@ public final class Verification {
         boolean nonePasses = report.allItems().stream()
                 .noneMatch(item -> item.checks().stream().anyMatch(CheckReport::passed));
         return report.verdict() == Verdict.GRADED && nonePasses;
-    }
-
-    /** Several seeds for each: such a class may break a check on few of them. */
-    private Finding variants() {
-        List<SubjectSources> variants = Samples.variants(lab, subjects.kit(), subjects);
-        List<String> accused = new ArrayList<>();
-        for (SubjectSources sources : variants) {
-            LoadedSubject variant = load(sources);
-            for (long seed = SEED; seed < SEED + Math.min(seeds, SEEDS_OF_VARIANTS_MAX); seed++) {
-                GradeReport report = outcomes.grade(variant, seed, Optional.empty());
-                // Some have no bonus.
-                if (!report.score().equals(Points.of(report.maxScore()))) {
-                    accused.add(sources.name() + ", seed " + seed + ": " + Soak.told(report));
-                }
-            }
-        }
-        String detail = accused.isEmpty() ? variants.size() + " of them" : String.join("; ", accused);
-        return new Finding("other right implementations get 100.0 too", accused.isEmpty(), detail)
-                .blaming(subjects.kit().variants(lab), "a variant is wrong, or a check demands more than the rules");
     }
 
     Finding killed(List<KnownMutant> some, String which) {

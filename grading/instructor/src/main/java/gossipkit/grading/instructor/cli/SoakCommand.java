@@ -3,13 +3,13 @@ package gossipkit.grading.instructor.cli;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Soak;
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -31,17 +31,18 @@ final class SoakCommand implements Callable<Integer> {
     @Parameters(index = "2", paramLabel = "COUNT", description = "How many seeds.")
     private int count;
 
+    @Option(names = "--variant", paramLabel = "NAME", description = "Grade this correct variant instead.")
+    private Optional<String> variant = Optional.empty();
+
     SoakCommand(Equipment equipment) {
         this.equipment = equipment;
     }
 
     @Override
-    public Integer call() throws Ungradable {
-        LoadedSubject reference = equipment
-                .loader()
-                .load(equipment.subjects().reference(Labs.of(lab)).sources());
+    public Integer call() {
+        Soak soak = new Soak(Labs.of(lab), variant);
         PrintWriter out = spec.commandLine().getOut();
-        Soak.here(equipment.outcomes(Labs.of(lab)), reference, first, count, line -> {
+        soak.here(equipment.subjects(), equipment.outcomes(soak.lab()), first, count, line -> {
             out.println(line);
             out.flush();
         });

@@ -43,8 +43,9 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             paramLabel = "K",
-            description = "Number of seeds for grading the reference (default 20; with --quick, 1)."
-                    + " Each mutant is graded with a fifth of them, at most 50.")
+            description =
+                    "Number of seeds for grading the reference and each correct variant (default 20; with --quick, 1)."
+                            + " Each mutant is graded with a fifth of them, at most 50.")
     private Optional<Integer> seeds = Optional.empty();
 
     @Option(
