@@ -25,7 +25,7 @@ public interface BroadcastProtocol {
     /**
      * That member is gone, or the link to it (P1, P3).
      *
-     * @param peer where it received messages; one that is no peer changes nothing
+     * @param peer where it received messages; it need not be a peer
      */
     List<BroadcastAction> peerDown(Address peer);
 
