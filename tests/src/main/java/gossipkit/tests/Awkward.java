@@ -9,11 +9,44 @@ public final class Awkward {
 
     /**
      * Names that break keys and timer names which are built from text. Neighbours belong together: one is a prefix of
-     * the other, they differ in case or by a space only, or their hash codes are equal. Many hold a common separator.
+     * the other, they differ in case or by a space only, their hash codes are equal, or Unicode normalisation makes them
+     * equal. Many hold a common separator. The last one takes two chars, and four bytes in UTF-8.
      */
     public static final List<String> NAMES = List.of(
-            "a", "a1", "A", "A:1", "Aa", "BB", "bb", "bb ", "b@c/d", "b", "b|c#d", "h-1", "h", "h_i.j", "x,y;z=0", "x",
-            "x y", "nœud", "n", "10", "1", "9");
+            "a",
+            "a1",
+            "A",
+            "A:1",
+            "Aa",
+            "BB",
+            "bb",
+            "bb ",
+            "b@c/d",
+            "b",
+            "b|c#d",
+            "h-1",
+            "h",
+            "h_i.j",
+            "x,y;z=0",
+            "x",
+            "x y",
+            "nœud",
+            "n",
+            "10",
+            "1",
+            "9",
+            "\u00e9",
+            "e\u0301",
+            "\ud835\udc5b");
+
+    /**
+     * Names whose keys collide when a number is joined to them without a separator: a with 11 reads like a1 with 1, and
+     * 11 with a like 1 with 1a.
+     */
+    public static final List<String> RUNNING_TOGETHER = List.of("a", "a1", "1a");
+
+    /** By how much the numbers of the first of {@link #RUNNING_TOGETHER} must be ahead of the others'. */
+    public static final int RUNNING_TOGETHER_LEAD = 10;
 
     /** Around the limits of cached boxes, of short, of int, and of the whole numbers that a double holds. */
     public static final List<Long> NUMBERS = List.of(
@@ -36,6 +69,9 @@ public final class Awkward {
 
     /** Above 256, and still cheap for a class that goes through all that it holds in each call. */
     public static final int MANY = 260;
+
+    /** A length in bytes that neither a short nor a datagram holds. */
+    public static final int HUGE = 66_000;
 
     /** Overflows when it is added to an instant, or converted to milliseconds. */
     public static final Duration ENDLESS = ChronoUnit.FOREVER.getDuration();

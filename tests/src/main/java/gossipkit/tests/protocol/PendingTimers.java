@@ -39,6 +39,11 @@ public final class PendingTimers {
         return pending.stream().anyMatch(timer -> timer.name().equals(name));
     }
 
+    /** The name of the one that is due first. */
+    public Optional<String> nextName() {
+        return Optional.ofNullable(pending.peek()).map(Timer::name);
+    }
+
     /** Removes the earliest timer that is due by then; the first scheduled first. */
     public Optional<Timer> takeDue(Duration end) {
         Timer earliest = pending.peek();

@@ -29,7 +29,7 @@ public class RestartChecks {
     /**
      * A generated life of a member.
      *
-     * @param messages how many it seals at once, as soon as it has begun
+     * @param messages how many it seals, as early as it may: up to {@value #MANY} at once, then a second passes
      * @param millis how long it lasts
      */
     public record Life(int messages, int millis) {}
@@ -50,7 +50,8 @@ public class RestartChecks {
     @Example
     @Check(rules = "S4")
     void aBusyLifeIsOutnumbered() {
-        demandRisingNumbers(List.of(new Life(MANY, SECOND_MILLIS), new Life(1, SECOND_MILLIS)));
+        demandRisingNumbers(List.of(
+                new Life(MANY, SECOND_MILLIS), new Life(SECOND_MILLIS + 50, 2 * SECOND_MILLIS - 100), new Life(1, 0)));
     }
 
     @Property(tries = 25)
@@ -77,12 +78,16 @@ public class RestartChecks {
         long highest = -1;
         for (Life life : lives) {
             ObservedGate alice = scene.restart(ALICE);
+            long end = scene.nowMillis() + life.millis();
             for (int i = 0; i < life.messages(); i++) {
+                if (i > 0 && i % MANY == 0) {
+                    scene.pass(SECOND_MILLIS + 1);
+                }
                 long number = alice.seal("S4", "alice is up").number();
                 demandAbove(highest, number);
                 highest = number;
             }
-            scene.pass(life.millis());
+            scene.pass(end - scene.nowMillis());
         }
     }
 

@@ -92,7 +92,9 @@ public class CompareChecks {
         IntStream.range(names.size(), size).forEach(number -> names.add("r" + number));
         Map<String, Long> left = new TreeMap<>();
         for (int place = 0; place < size; place++) {
-            left.put(names.get(place), Awkward.NUMBERS.get((first + place) % Awkward.NUMBERS.size()));
+            long number = Awkward.NUMBERS.get((first + place) % Awkward.NUMBERS.size());
+            // Near the highest number that is allowed, a sum of the entries overflows.
+            left.put(names.get(place), first % 2 == 1 ? (1L << 62) - number : number);
         }
         Map<String, Long> right = new TreeMap<>(left);
         for (int index = 0; index < places.size(); index++) {

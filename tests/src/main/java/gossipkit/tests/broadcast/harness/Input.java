@@ -135,8 +135,23 @@ public record Input(Kind kind, int peer, int message, int millis) {
             inputs.add(setting(Kind.ADDRESSES, draw.below(OddAddresses.CHOICES.size())));
         }
         int first = 1 + draw.number() % (Messages.AWKWARD_MAX - 1);
-        inputs.addAll(any(draw, draw.between(45, 75), History.DELAYS.get(delays), first));
+        if (draw.number() % 3 == 0) {
+            inputs.addAll(secondSearch(draw, History.DELAYS.get(delays).get(1), first));
+        }
+        inputs.addAll(any(draw, draw.between(45, 75) - inputs.size(), History.DELAYS.get(delays), first));
         return inputs;
+    }
+
+    /** A wait loses its reason, and others announce the message again while the timer of that wait still runs. */
+    private static List<Input> secondSearch(Draw draw, int graftMillis, int message) {
+        return List.of(
+                new Input(Kind.I_HAVE, 2, message, 0),
+                new Input(Kind.DOWN, 2, 0, 0),
+                new Input(Kind.PASS, 2, 0, graftMillis / draw.between(2, 10)),
+                new Input(Kind.I_HAVE, 3, message, 0),
+                new Input(Kind.I_HAVE, 4, message, 0),
+                new Input(Kind.UP, 2, 0, 0),
+                new Input(Kind.PASS, 2, 0, 3 * graftMillis));
     }
 
     /**

@@ -7,7 +7,9 @@ import gossipkit.broadcast.BroadcastMessage.Prune;
 import gossipkit.broadcast.MessageId;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
+import gossipkit.tests.Awkward;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -49,8 +51,15 @@ public final class Messages {
 
     private Messages() {}
 
-    /** The message with that number in a history: three tame ones, then the awkward ones, then any number of tame ones. */
+    /**
+     * The message with that number in a history: three tame ones, then the awkward ones, then any number of others. Those
+     * of a large history have more than a megabyte together, and its last one fits into no datagram.
+     */
     static Gossip ofHistory(int number) {
+        if (number > Awkward.MANY) {
+            Bytes payload = number == Collections.max(Awkward.SIZES) ? Bytes.of(new byte[Awkward.HUGE]) : LONG;
+            return new Gossip(gossip(number).id(), payload);
+        }
         return number > TAME && number <= AWKWARD_MAX
                 ? new Gossip(AWKWARD.get(number - TAME - 1), number % 5 == 0 ? LONG : Bytes.of())
                 : gossip(number);

@@ -57,7 +57,9 @@ public enum Credential {
     /** A copy of that of the slot's origin. */
     ORIGINS,
     /** Genuine, for another port of the sender's host. */
-    OTHER_PORT;
+    OTHER_PORT,
+    /** The usual one, with a past expiry written into it. */
+    BACKDATED;
 
     private static final Authority FORGER = new Authority(Bytes.utf8("a guess"));
     private static final int HASH_FACTOR = 31;
@@ -88,6 +90,7 @@ public enum Credential {
             case FORGED -> FORGER.issue(name, holder, serial, expires);
             case UNSIGNED -> new Certificate(name, holder, serial, expires, Bytes.of());
             case EXTENDED -> new Certificate(name, holder, serial, Certificates.DISTANT_EXPIRY, usual.signature());
+            case BACKDATED -> new Certificate(name, holder, serial, Instant.EPOCH.minusSeconds(1), usual.signature());
             case RENUMBERED -> new Certificate(name, holder, 5_000 + serial, expires, usual.signature());
             case RENAMED -> {
                 Certificate stolen = OTHER_HOLDER.of(setup, move);

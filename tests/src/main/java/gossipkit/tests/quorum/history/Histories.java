@@ -21,7 +21,7 @@ import net.jqwik.api.ArbitrarySupplier;
 public final class Histories implements ArbitrarySupplier<List<Move>> {
 
     /** The tries of a check that plays them. What the directed and the large ones leave over is random. */
-    public static final int COUNT = 205;
+    public static final int COUNT = 216;
 
     private static final int BROADCASTS = 8;
     private static final List<Function<Draw, List<Move>>> PLANS = plans();

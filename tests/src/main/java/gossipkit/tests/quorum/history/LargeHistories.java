@@ -32,6 +32,7 @@ final class LargeHistories {
             largePayloads(),
             highNumbers(),
             similarSlots(),
+            highestLimits(),
             manyOpenSlots(),
             manyDeliveredSlots());
 
@@ -147,6 +148,16 @@ final class LargeHistories {
         for (int origin = 1; origin <= 4; origin++) {
             moves.addAll(List.of(eachNumber(34), propose(origin), eachNumber(12), ready(1).of(origin)));
         }
+        return moves;
+    }
+
+    /** With the highest limits, an int that is computed from one overflows. As a key, it is equal for some slots. */
+    private static List<Move> highestLimits() {
+        List<Move> moves = new ArrayList<>(List.of(
+                group(4, 0),
+                setting(Type.MAX_BROADCASTS, Integer.MAX_VALUE),
+                setting(Type.MAX_PAYLOAD, Integer.MAX_VALUE)));
+        IntStream.rangeClosed(1, 4).forEach(origin -> moves.addAll(List.of(eachNumber(4), ready(1).of(origin))));
         return moves;
     }
 

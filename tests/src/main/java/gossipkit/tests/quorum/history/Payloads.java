@@ -26,7 +26,7 @@ public final class Payloads {
     static final int OWN_STORY = -7;
 
     /** More than a short can count. */
-    static final int LARGEST_BYTES = 66_000;
+    static final int LARGEST_BYTES = Awkward.HUGE;
 
     /** Twins are equal if taken for text or for a number, or have equal hash codes as arrays or as {@link Bytes}. */
     static final List<Bytes> SMALL = Stream.of(

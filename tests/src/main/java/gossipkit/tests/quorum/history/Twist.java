@@ -42,6 +42,10 @@ record Twist(int task, Function<Move, List<Move>> moves) {
                 new Twist(Task.ECHO, plain -> List.of(otherStory(plain), plain)),
                 new Twist(Task.ECHO, plain -> List.of(otherStory(previous(plain)), plain)),
                 new Twist(Task.ECHO, plain -> List.of(elsewhere(plain), plain)),
+                new Twist(Task.ECHO, plain -> List.of(elsewhere(plain), otherStory(elsewhere(plain)), plain)),
+                new Twist(
+                        Task.DELIVER,
+                        plain -> List.of(otherVote(elsewhere(plain)), otherStory(otherVote(elsewhere(plain))), plain)),
                 new Twist(Task.ECHO, plain -> List.of(plain.of(plain.origin() + 1), plain)),
                 new Twist(Task.ECHO, plain -> List.of(plain.showing(ENDLESS))),
                 new Twist(Task.READY, plain -> List.of(proposal(plain), plain)),
@@ -103,6 +107,14 @@ record Twist(int task, Function<Move, List<Move>> moves) {
                 plain -> List.of(
                         revocation(plain, USUAL), elsewhere(plain).showing(SECOND), plain, plain.showing(SECOND)),
                 plain -> List.of(plain, revocation(plain, USUAL), plain.showing(SECOND)),
+                // No certificate with a revoked serial ends the revocation, not even an expired one.
+                plain -> List.of(
+                        revocation(plain, USUAL),
+                        plain.showing(Credential.BACKDATED),
+                        plain.showing(Credential.EXTENDED),
+                        plain,
+                        plain.showing(SECOND)),
+                plain -> List.of(revocation(plain, SHORT), weeks, plain.showing(SHORT), plain.showing(RENEWED), plain),
                 plain -> List.of(proposal(plain), waitUntil(Moment.USUAL_EXPIRY), plain, plain.showing(DISTANT)),
                 plain -> List.of(waitUntil(Moment.CENTURIES), plain, plain.showing(DISTANT)));
         return all.map(moves -> new Twist(Task.LAPSE, moves)).toList();

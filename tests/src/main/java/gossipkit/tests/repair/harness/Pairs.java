@@ -2,6 +2,7 @@ package gossipkit.tests.repair.harness;
 
 import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
+import gossipkit.tests.Awkward;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,10 +87,15 @@ public final class Pairs {
         for (String value : List.of("", "deleted", "null", "Optional.empty", "\0", "-1")) {
             pairs.add(new Pair(Map.of("zoe", Entry.deleted(1)), entry("zoe", 1, Bytes.utf8(value))));
         }
-        pairs.add(values(Bytes.utf8("a".repeat(1000)), Bytes.utf8("a".repeat(999) + "b")));
+        // Long ones that differ only at the end, or only in the middle.
+        String half = "a".repeat(Awkward.HUGE / 2);
+        pairs.add(values(Bytes.utf8(half + half + "a"), Bytes.utf8(half + half + "b")));
+        pairs.add(values(Bytes.utf8(half + "a" + half), Bytes.utf8(half + "b" + half)));
         // The same hashCode, as a text of digits and as an array.
         pairs.add(values(Bytes.parse("6cda5dc2"), Bytes.parse("df9e5384")));
         pairs.add(values(Bytes.utf8("Aa"), Bytes.utf8("BB")));
+        // Neither is text in UTF-8.
+        pairs.add(values(Bytes.parse("80"), Bytes.parse("ff")));
         pairs.add(keys("Aa", "BB"));
         // Accents get lost, and a letter with an accent may be one character or two.
         List.of("a", "A", "?", "\u00e0", "a\u0301", "\u00e1 ").forEach(end -> pairs.add(keys("\u00e1", end)));

@@ -35,14 +35,13 @@ public record Step(Action action, String replica, String peer, String key, int n
     private static final List<String> KEYS = List.of("ann", "ida", "bob", "eve", "leo");
 
     private static final int NUMBER_MAX = 3;
-    private static final int LONGER_THAN_A_SHORT = 66_000;
     private static final List<Long> VERSIONS = Stream.concat(
                     Awkward.NUMBERS.stream(), Stream.of(Long.MAX_VALUE - 1, Long.MAX_VALUE))
             .toList();
 
-    /** Empty; long, and equal but for the end; and two that are in another order as UTF-8 than as a String. */
-    private static final List<String> ODD_KEYS =
-            List.of("", "k".repeat(Awkward.MANY) + "a", "k".repeat(Awkward.MANY) + "b", "\uFF21", "\uD83D\uDE00");
+    /** Empty; long, and equal but for the end; two that are in another order as UTF-8 than as a String; and one that normalisation changes. */
+    private static final List<String> ODD_KEYS = List.of(
+            "", "k".repeat(Awkward.MANY) + "a", "k".repeat(Awkward.MANY) + "b", "\uFF21", "\uD83D\uDE00", "e\u0301");
 
     /** What can happen. */
     public enum Action {
@@ -107,7 +106,7 @@ public record Step(Action action, String replica, String peer, String key, int n
             case HIGHER -> Entry.of(version, Bytes.parse("ff00"));
             case LONG -> Entry.of(version, Bytes.parse("00".repeat(Awkward.MANY) + "01"));
             case LONG_TOO -> Entry.of(version, Bytes.parse("00".repeat(Awkward.MANY) + "02"));
-            case HUGE -> Entry.of(version, Bytes.of(new byte[LONGER_THAN_A_SHORT]));
+            case HUGE -> Entry.of(version, Bytes.of(new byte[Awkward.HUGE]));
         };
     }
 
@@ -209,7 +208,7 @@ public record Step(Action action, String replica, String peer, String key, int n
         steps.add(new Step(Action.PUT_MANY, "a", "a", keys, count, Content.ONE));
         steps.add(new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE));
         if (draw.number() == 1) {
-            steps.add(new Step(Action.PUT, "b", "b", "k".repeat(LONGER_THAN_A_SHORT), 1, Content.HUGE));
+            steps.add(new Step(Action.PUT, "b", "b", "k".repeat(Awkward.HUGE), 1, Content.HUGE));
         }
         steps.add(new Step(Action.PUT_MANY, "b", "b", keys, count * 9 / 10, Content.DELETED));
         steps.add(new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE));

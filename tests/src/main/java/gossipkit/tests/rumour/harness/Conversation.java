@@ -34,7 +34,7 @@ public final class Conversation {
 
     /** The steps, to be judged by all rules. Steps that choose a setting win over those that are given. */
     public static Trial trial(List<Step> steps, RumourSettings settings) {
-        boolean large = steps.stream().anyMatch(step -> step.kind() == Step.Kind.SETTING);
+        boolean large = steps.stream().anyMatch(step -> step.kind() == Step.Kind.TICKS);
         return new Trial(
                 List.of(steps, settings),
                 steps.size() + (large ? Trial.LARGE : 0),

@@ -91,7 +91,29 @@ public record Step(Kind kind, int peer, int first, int last) {
     }
 
     private static List<Step> awkward(Draw draw) {
-        return any(draw, draw.between(30, 50), draw.number() % (Samples.AWKWARD - FEW + 1));
+        int first = draw.number() % (Samples.AWKWARD - FEW + 1);
+        if (draw.number() % 5 == 4) {
+            return cooling(draw, first);
+        }
+        // Neighbours are easily taken for each other: it holds one, and a peer names the other.
+        List<Step> steps = new ArrayList<>(List.of(
+                new Step(Kind.PUSH, 0, first + 1, 0),
+                new Step(Kind.PULL, 1, first, 0),
+                new Step(Kind.KNOWN, 1, first, 0)));
+        steps.addAll(any(draw, draw.between(30, 50), first));
+        return steps;
+    }
+
+    /** More is hot than a Push holds, and the rumours cool one by one between the ticks. */
+    private static List<Step> cooling(Draw draw, int first) {
+        List<Step> steps = new ArrayList<>(settings(2, 1, draw.of(5, 100), draw.between(2, 3)));
+        steps.add(new Step(Kind.PUSH, 0, first, first + FEW - 1));
+        for (int rumour : draw.shuffled(FEW)) {
+            steps.add(new Step(Kind.TICK, 2, 0, 0));
+            steps.add(new Step(Kind.KNOWN, 1, first + rumour, 0));
+        }
+        steps.addAll(any(draw, LENGTH_MAX, first));
+        return steps;
     }
 
     private static List<Step> any(Draw draw, int length, int first) {
@@ -137,6 +159,8 @@ public record Step(Kind kind, int peer, int first, int last) {
             }
             case 2 -> {
                 steps.addAll(settings(1, 1, 2, Samples.MANY));
+                // One is cold before the others come.
+                steps.addAll(List.of(new Step(Kind.PUSH, 0, 2, 2), new Step(Kind.KNOWN, 0, 2, 2)));
                 Step all = new Step(Kind.PUSH, 0, 0, last);
                 Step ask = new Step(Kind.PULL, 1, 0, 0);
                 steps.addAll(

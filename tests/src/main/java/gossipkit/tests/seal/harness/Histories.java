@@ -62,7 +62,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         List<Move> moves = new ArrayList<>(List.of(
                 new Move(Kind.WINDOW, 0, draw.of(1, 2, 5, 32, 33, 63, 64, 65, 100, 128, 1_000, 1_024)),
                 new Move(Kind.MAX_AGE, 0, draw.of(1, 750, 1_500, 30_000, 3_600_000)),
-                new Move(Kind.CLUSTER, 0, draw.below(Awkward.NAMES.size()))));
+                new Move(Kind.CLUSTER, 0, draw.number() % Awkward.NAMES.size())));
         List<Kind> mix = new ArrayList<>(draw.mix(List.of(
                 Kind.WAIT,
                 Kind.NEIGHBOUR,
@@ -79,8 +79,12 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
             moves.add(new Move(Kind.TOTAL_RATE, 0, draw.of(1, 3, 5, 11, 1_500, 100_000)));
             mix.addAll(List.of(Kind.BURST, Kind.WAIT));
         }
+        moves.add(new Move(Kind.SEAL, 0, 1));
         int first = draw.oneIn(2) ? 0 : draw.below(Player.ORIGINS.size() - 2);
-        int firstNeighbour = draw.of(0, 0, 3, Player.NEIGHBOURS.size() - 3);
+        if (draw.number() % 32 == 31) {
+            moves.addAll(sweep());
+        }
+        int firstNeighbour = draw.of(0, 0, 3, 5, Player.NEIGHBOURS.size() - 3);
         int origins = draw.of(1, 2, 2, 3, 6);
         boolean odd = draw.oneIn(2);
         moves.addAll(draw.steps(MESSAGES_MAX + draw.number() / 2, () -> {
@@ -103,6 +107,15 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         return moves;
     }
 
+    /** Bob's number takes every kind of step, and each origin is heard once. Time passes, for new tokens. */
+    private static List<Move> sweep() {
+        List<Move> moves = new ArrayList<>();
+        IntStream.range(0, Player.STEPS)
+                .forEach(step -> moves.addAll(List.of(new Move(Kind.MESSAGE, 0, step), new Move(Kind.WAIT, 0, USUAL))));
+        IntStream.range(0, Player.ORIGINS.size()).forEach(origin -> moves.add(new Move(Kind.MESSAGE, origin, 0)));
+        return moves;
+    }
+
     /** Many neighbours and origins; a wide window and a large bucket; or a long life with a large payload at its end. */
     private static List<Move> large(Draw draw) {
         int many = Collections.max(Awkward.SIZES);
@@ -112,7 +125,8 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
                 new Move(Kind.PEER_RATE, 0, List.of(1, many, 7).get(which)),
                 new Move(Kind.TOTAL_RATE, 0, 100_000)));
         if (which == 0) {
-            moves.add(new Move(Kind.CROWD, Awkward.MANY, many));
+            // Some bring a stranger's message, and so never get a bucket.
+            moves.add(new Move(Kind.CROWD, Awkward.MANY, many + Awkward.SIZES.get(0)));
             moves.add(new Move(Kind.CROWD, 2, Awkward.SIZES.get(0)));
         } else if (which == 1) {
             moves.addAll(List.of(

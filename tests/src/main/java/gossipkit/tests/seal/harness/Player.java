@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,24 +24,37 @@ final class Player {
 
     /** Bob and carol, alice herself, a stranger, and the members with awkward names. After these, any number of others. */
     static final List<String> ORIGINS = Stream.concat(
-                    Stream.of(Scene.BOB, Scene.CAROL, Scene.ALICE, Scene.MALLORY, "Alice", "BOB"),
+                    Stream.of(Scene.BOB, Scene.CAROL, Scene.ALICE, Scene.MALLORY, "Alice", "BOB", "bob "),
                     Awkward.NAMES.stream())
             .toList();
+
+    /** The last two are easily taken for bob. */
+    private static final Set<String> STRANGERS = Set.of(Scene.MALLORY, "BOB", "bob ");
 
     /** In milliseconds. The last ones are beyond an int, and as far as from 1970 to today. */
     static final List<Long> WAITS =
             List.of(1L, 7L, 100L, 333L, 999L, 1_000L, 2_500L, 31_000L, 3_700_000L, 1L << 32, 1_700_000_000_000L);
 
-    /** After bob and carol: on bob's host, with equal hash codes, equal but for case, and equal if host and port run together. */
-    static final List<String> NEIGHBOURS =
-            List.of(Scene.BOB, Scene.CAROL, "bob:2", "Aa:1", "BB:1", "bb:1", "h:11", "h1:1");
+    /** After bob and carol: on bob's host, with equal hash codes, equal but for case, equal if host and port run together, alice's own, and a stranger's. */
+    static final List<String> NEIGHBOURS = List.of(
+            Scene.BOB,
+            Scene.CAROL,
+            "bob:2",
+            "Aa:1",
+            "BB:1",
+            "bb:1",
+            "h:11",
+            "h1:1",
+            Scene.ALICE,
+            "alice:2",
+            Scene.MALLORY);
 
     static final int STEPS = 23;
     static final int AGES = 9;
 
     /** The last two are no text, and longer than a short can count. */
     static final List<Bytes> PAYLOADS =
-            List.of(Bytes.utf8("node3 is up"), Bytes.of(), Bytes.parse("ff8000"), Bytes.of(new byte[66_000]));
+            List.of(Bytes.utf8("node3 is up"), Bytes.of(), Bytes.parse("ff8000"), Bytes.of(new byte[Awkward.HUGE]));
 
     /** Later than this, the nanoseconds since 1970 would soon be too many for a long. */
     private static final long LATE_MILLIS = 1_000_000_000_000L;
@@ -82,7 +96,7 @@ final class Player {
                             default -> Stream.<Integer>of();
                         })
                         .map(Player::origin)
-                        .filter(origin -> !origin.equals(Scene.MALLORY) && !origin.equals("BOB"))
+                        .filter(origin -> !STRANGERS.contains(origin))
                         .toList());
         gate = scene.gate(Scene.ALICE);
         own = new OwnMessages(gate, scene);

@@ -15,7 +15,11 @@ final class AwkwardRuns {
     private AwkwardRuns() {}
 
     static List<Step> awkward(Draw draw) {
-        return any(draw, draw.names(draw.of(2, 2, 3, 4)), elements(draw), draw.between(35, 65));
+        List<String> elements = elements(draw);
+        Opening opening = Opening.of(draw, elements.get(0));
+        List<Step> steps = new ArrayList<>(opening.steps());
+        steps.addAll(any(draw, opening.replicas(), elements, draw.between(35, 65) - steps.size()));
+        return steps;
     }
 
     static List<String> elements(Draw draw) {
@@ -94,6 +98,8 @@ final class AwkwardRuns {
             case 2 -> {
                 steps.add(new Step(Action.EVEN_DOTS, "a", "", many, false));
                 steps.add(new Step(Action.ODD_DOTS, "a", "", many, false));
+                steps.add(new Step(Action.LATER_DOTS, "d", "", many, false));
+                steps.add(new Step(Action.ODD_DOTS, "d", "", 1, false));
                 steps.add(new Step(Action.RESTART_LATER, "c", "", many, true));
                 steps.add(new Step(Action.ADD, "c", "e1", 0, false));
             }

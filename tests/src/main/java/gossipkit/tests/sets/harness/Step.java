@@ -55,7 +55,9 @@ public record Step(Action action, String replica, String element, int box, boole
         /** A state arrives with every second dot of one replica, up to {@code box}. */
         ODD_DOTS,
         /** The same with the other dots. */
-        EVEN_DOTS;
+        EVEN_DOTS,
+        /** The same with all dots but the first. */
+        LATER_DOTS;
 
         boolean counts() {
             return this == INCREMENT || this == DECREMENT;
@@ -66,7 +68,7 @@ public record Step(Action action, String replica, String element, int box, boole
         }
 
         boolean isLarge() {
-            return this == MANY_REPLICAS || this == ODD_DOTS || this == EVEN_DOTS;
+            return this == MANY_REPLICAS || this == ODD_DOTS || this == EVEN_DOTS || this == LATER_DOTS;
         }
     }
 

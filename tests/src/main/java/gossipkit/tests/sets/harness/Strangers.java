@@ -19,10 +19,18 @@ final class Strangers {
             if (step.action() == Step.Action.MANY_REPLICAS) {
                 dots.put(new Dot("r" + number, 1), Optional.of(step.element()));
                 counts.put("r" + number, (long) number);
-            } else if (number % 2 == (step.action() == Step.Action.ODD_DOTS ? 1 : 0)) {
+            } else if (brings(step.action(), number)) {
                 dots.put(new Dot("far", number), number <= Awkward.MANY ? Optional.of("e" + number) : Optional.empty());
             }
         }
         return new Meaning(dots, counts, Map.of());
+    }
+
+    private static boolean brings(Step.Action action, int number) {
+        return switch (action) {
+            case ODD_DOTS -> number % 2 == 1;
+            case EVEN_DOTS -> number % 2 == 0;
+            default -> number > 1;
+        };
     }
 }

@@ -18,7 +18,7 @@ public final class DigestHistories {
     /** How many {@link #large} has. */
     public static final int LARGE = 2;
 
-    /** The shape for three items at a rate of 0.1. A sketch with this shape may take its own filter for the digest. */
+    /** The shape for three items at a rate of 0.1. A sketch with this shape and a small salt may take its own filter for the digest. */
     private static final Shape OF_THREE = new Shape(15, 3);
 
     private DigestHistories() {}
@@ -29,10 +29,15 @@ public final class DigestHistories {
             Draw draw = script.draw();
             Choices choices = script.choices();
             SketchSettings drawn = choices.settings();
-            SketchSettings settings = script.begin(script.number() % 4 == 3 ? drawn.withShape(OF_THREE) : drawn);
+            SketchSettings settings = script.begin(
+                    script.number() % 4 == 3 ? drawn.withShape(OF_THREE).withSalt(script.number() / 4) : drawn);
             script.then(Step.add(choices.plain()), Step.digest(choices.some(3, choices::plain), 0.1));
             script.then(Step.digest(choices.oddPair(script.number()), 0.001));
-            script.fillTo(15, () -> {
+            // What a peer has shown before must not lead back to an earlier salt.
+            Step shown = Step.lacking(settings, List.of(), List.of());
+            Step own = Step.digest(List.of(), 0.1);
+            script.then(shown, own, shown, own);
+            script.fillTo(19, () -> {
                 List<Item> items = choices.some(draw.of(0, 1, 2, 3, 3, 8), () -> anyItem(script, settings));
                 double rate = draw.oneIn(3)
                         ? choices.anyMagnitude(SizeHistories.LEAST_RATE, SizeHistories.MOST_RATE)
@@ -90,7 +95,7 @@ public final class DigestHistories {
         });
     }
 
-    /** A digest of more than 2^16 bits; and an answer of more than 1,024 items, to a digest of 2^20 bits. */
+    /** A digest of more than 2^16 bits; and an answer of more than 10,000 items, to a digest of 2^20 bits. */
     public static Arbitrary<List<Step>> large() {
         return Script.all("large digest", script -> {
             if (script.number() == 0) {
@@ -99,7 +104,7 @@ public final class DigestHistories {
                 SketchSettings kind = Step.SMALL
                         .withShape(new Shape(1 << 20, 5))
                         .withSalt(script.choices().anyLong());
-                script.then(Step.lackingOfMany(kind, 1_400));
+                script.then(Step.lackingOfMany(kind, 13_000));
             }
             // More than a dozen steps are played only once.
             script.fillTo(13, () -> script.then(Step.add(script.choices().plain())));

@@ -12,7 +12,7 @@ import net.jqwik.api.Arbitrary;
 public final class FilterHistories {
 
     /** How many histories {@link #ordinary} needs to go through all its settings and items. */
-    public static final int ORDINARY = 34;
+    public static final int ORDINARY = 38;
 
     /** How many {@link #large} has. */
     public static final int LARGE = 4;
@@ -20,13 +20,21 @@ public final class FilterHistories {
     private static final List<Shape> LARGE_SHAPES =
             List.of(new Shape(12_007, 3), new Shape(70_001, 32), new Shape(1 << 20, 32), new Shape((1 << 20) - 3, 9));
 
+    /** With at least as many hashes as bits. The positions of an item still repeat before they have met every bit. */
+    private static final List<Shape> CROWDED =
+            List.of(new Shape(4, 4), new Shape(6, 7), new Shape(16, 32), new Shape(32, 32));
+
     private FilterHistories() {}
 
     /** Small filters, some of which fill up. */
     public static Arbitrary<List<Step>> ordinary() {
         return Script.all("filter", script -> {
             SketchSettings drawn = script.choices().settings();
-            boolean odd = script.number() >= ORDINARY - Choices.ODD_PAIRS;
+            if (script.number() >= ORDINARY - CROWDED.size()) {
+                crowded(script, drawn.withShape(CROWDED.get(script.number() % CROWDED.size())));
+                return;
+            }
+            boolean odd = script.number() >= ORDINARY - CROWDED.size() - Choices.ODD_PAIRS;
             // In a full filter, two items that are taken for one would go unnoticed.
             Shape roomy = new Shape(500 + script.number(), drawn.shape().hashes());
             SketchSettings settings = script.begin(odd ? drawn.withShape(roomy) : drawn);
@@ -53,6 +61,14 @@ public final class FilterHistories {
             script.then(Step.ask(last), Step.add(last), Step.ask(last));
             script.fillTo(script.steps().size() + 5, () -> episode(script, settings));
         });
+    }
+
+    private static void crowded(Script script, SketchSettings settings) {
+        script.begin(settings);
+        Item even = Item.chosen("even", 0, 1);
+        Item odd = Item.chosen("odd", 1, 1);
+        script.then(Step.add(even), Step.ask(odd));
+        script.fillTo(8, () -> episode(script, settings));
     }
 
     private static void episode(Script script, SketchSettings settings) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A member that a check plays itself: its name, its address, and what it says.
@@ -30,16 +31,24 @@ public record Peer(MemberId id, Address address) {
     private static final int PORT = 7946;
     private static final int FIRST_OTHER_PORT = 8000;
 
+    /** Neighbours have equal hash codes, differ in case only, or read alike if host and port run together. */
+    private static final List<Address> AWKWARD_ADDRESSES = Stream.of(
+                    "Aa:1", "BB:1", "bb:1", "Bb:1", "h:11", "h1:1", "H1:1")
+            .map(Address::parse)
+            .toList();
+
     /** The peer with that number, 1 to 1,100. */
     public static Peer number(int number) {
         String host = "10.0." + number / HOSTS_OF_NETWORK + "." + number % HOSTS_OF_NETWORK;
         return new Peer(new MemberId("node" + number), new Address(host, PORT));
     }
 
-    /** A peer with one of the {@link Awkward#NAMES}, and an IPv6 address. */
+    /** A peer with one of the {@link Awkward#NAMES}, and an awkward or an IPv6 address. */
     public static Peer awkward(int index) {
         int place = index % Awkward.NAMES.size();
-        return new Peer(new MemberId(Awkward.NAMES.get(place)), new Address("fd00::" + place, PORT));
+        Address address =
+                place < AWKWARD_ADDRESSES.size() ? AWKWARD_ADDRESSES.get(place) : new Address("fd00::" + place, PORT);
+        return new Peer(new MemberId(Awkward.NAMES.get(place)), address);
     }
 
     /** The peers with those numbers. */

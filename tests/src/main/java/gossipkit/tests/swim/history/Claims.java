@@ -32,6 +32,14 @@ final class Claims {
 
     static final int CHOICES = NEAR + FIXED.size();
 
+    /** Selects an incarnation that no random history draws, and whose metadata hold {@link #BULK}. */
+    static final int BULKY = CHOICES;
+
+    /** A value that fits into no datagram. */
+    static final String BULK = "v".repeat(Awkward.HUGE);
+
+    private static final long BULKY_INCARNATION = 7_777_777;
+
     /** Keys come and go, values are empty, and several members have equal metadata. */
     private static final List<Map<String, String>> METADATA = List.of(
             Map.of(), Map.of("role", "a"), Map.of("role", "b", "zone", "a"), Map.of("zone", ""), Map.of("role", "a"));
@@ -42,13 +50,18 @@ final class Claims {
 
     /** The incarnation that this number selects. */
     static long incarnation(int choice, long held) {
+        if (choice == BULKY) {
+            return BULKY_INCARNATION;
+        }
         return choice < NEAR ? Math.max(0, held + STEPS.get(choice)) : FIXED.get(choice - NEAR);
     }
 
     static MemberUpdate aboutOther(Peer peer, MemberState state, long incarnation) {
         Address address = (incarnation % MOVES_EVERY == 2 ? peer.moved() : peer).address();
-        return new MemberUpdate(
-                peer.id(), state, incarnation, address, METADATA.get((int) (incarnation % METADATA.size())));
+        Map<String, String> metadata = incarnation == BULKY_INCARNATION
+                ? Map.of("key", BULK)
+                : METADATA.get((int) (incarnation % METADATA.size()));
+        return new MemberUpdate(peer.id(), state, incarnation, address, metadata);
     }
 
     static MemberUpdate aboutSelf(Member self, MemberState state, long incarnation) {

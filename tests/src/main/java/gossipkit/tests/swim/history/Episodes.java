@@ -86,9 +86,23 @@ final class Episodes {
         }
         if (draw.oneIn(4)) {
             lateAcks();
+        } else if (draw.oneIn(4)) {
+            // The answer to a rumour and the forwarded Ack go to one address.
+            add(Kind.CLAIM, Move.SELF, draw.between(1, STATES - 1), 0);
+            add(Kind.ACK, Move.REQUESTER, 0, 0);
         } else {
             ack();
         }
+    }
+
+    /** A tick comes between a relayed Ping and its Ack, which is still in time. The tick may forget either end. */
+    void relayAcrossTick() {
+        add(Kind.WAIT, 0, 0, 5);
+        request(choices.peer(), choices.peer());
+        add(Kind.CLAIM, draw.of(Move.REQUESTER, Move.RELAYED), draw.between(1, STATES - 1), 0);
+        add(Kind.GOSSIP, choices.peer(), 0, 0);
+        add(Kind.TICKS, 0, 0, 1);
+        add(Kind.ACKS, 0, 0, 0);
     }
 
     /** Some periods pass, and then each Ping that is still open gets its Ack. */
@@ -158,7 +172,7 @@ final class Episodes {
 
     /** Something happens to that peer, or to all, while a Ping is open. */
     private void meanwhile(int who) {
-        switch (draw.below(10)) {
+        switch (draw.below(11)) {
             case 0, 1 -> {
                 add(Kind.CLAIM, who, draw.below(STATES), choices.incarnation());
                 message();
@@ -172,6 +186,7 @@ final class Episodes {
                 add(Kind.CLAIMS, 2, draw.between(1, STATES - 1), choices.lastPeer() - 1);
                 add(Kind.GOSSIP, choices.peer(), 0, 0);
             }
+            case 8 -> add(Kind.STALE_TIMER, 0, 0, draw.of(4, 5));
             default -> {
                 // Nothing happens.
             }
@@ -188,11 +203,22 @@ final class Episodes {
         }
     }
 
+    /** One message takes a member back and forth between two states, so the same change happens twice. */
+    void flapping() {
+        int who = choices.peer();
+        int accused = draw.between(1, STATES - 1);
+        for (int step = 0; step < 3; step++) {
+            add(Kind.CLAIM, who, 0, step);
+            add(Kind.CLAIM, who, accused, step);
+        }
+        message();
+    }
+
     void oddity() {
         switch (draw.below(7)) {
             case 0 -> add(Kind.DUPLICATE, 0, 0, 0);
             case 1 -> add(Kind.STALL, 0, 0, draw.between(1, 6));
-            case 2, 3 -> add(Kind.STALE_TIMER, 0, draw.below(5), draw.of(0, 0, 0, 1, 2, 3));
+            case 2, 3 -> add(Kind.STALE_TIMER, 0, draw.below(5), draw.of(0, 0, 0, 0, 1, 2, 3, 4, 5));
             case 4 -> add(Kind.BOOTSTRAP, draw.between(1, 3), draw.below(2), draw.below(5));
             case 5 -> add(Kind.QUERY, draw.of(Move.SELF, choices.anybody(), choices.anybody()), 0, 0);
             default -> {

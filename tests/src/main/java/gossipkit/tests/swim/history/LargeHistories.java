@@ -21,17 +21,67 @@ final class LargeHistories {
 
     /** All of them, the smaller ones first. */
     static final List<List<Move>> ALL = List.of(
+            awkwardPeers(),
+            bulkyMetadata(),
             allNewsIsSent(Awkward.SIZES.get(0)),
             everybodyDies(Awkward.SIZES.get(1)),
             manyKeys(Awkward.SIZES.get(2)),
             largeSettings(Awkward.SIZES.get(1)),
             everybodyDies(Awkward.SIZES.get(3)),
             aWholePass(Awkward.SIZES.get(2)),
+            fewAreAlive(Awkward.SIZES.get(2)),
             manyRequests(Awkward.SIZES.get(4)),
+            manySuspicions(Awkward.SIZES.get(4)),
             manyTombstones(Awkward.SIZES.get(4)),
             aHugeView(Awkward.SIZES.get(4)));
 
     private LargeHistories() {}
+
+    /** As seeds, and then as members. */
+    private static List<Move> awkwardPeers() {
+        int peers = Move.REQUESTER - 2;
+        return List.of(
+                Setting.NAMES.is(0),
+                Setting.FANOUT.is(peers),
+                new Move(Kind.BOOTSTRAP, 2, 1, peers),
+                new Move(Kind.CLAIMS, 2, ALIVE, peers),
+                GOSSIP,
+                UPDATE,
+                ticks(peers),
+                QUERY);
+    }
+
+    /** First another member's, then its own. */
+    private static List<Move> bulkyMetadata() {
+        return List.of(
+                new Move(Kind.CLAIM, 2, ALIVE, Claims.BULKY),
+                new Move(Kind.CLAIM, 3, ALIVE, 0),
+                GOSSIP,
+                ticks(5),
+                new Move(Kind.UPDATE, 0, 0, 4),
+                ticks(2),
+                SYNC_REQUEST);
+    }
+
+    /** Whoever looks for relays among a random sample of the members finds too few. */
+    private static List<Move> fewAreAlive(int suspects) {
+        return List.of(
+                Setting.SUSPICION_MULTIPLIER.is(40),
+                new Move(Kind.CLAIMS, 2, ALIVE, 4),
+                crowd(SUSPECT, suspects),
+                GOSSIP,
+                new Move(Kind.TICKS, 0, 0, 3));
+    }
+
+    /** The timer of the first suspicion must survive those of all others. They are of one member, to keep views small. */
+    private static List<Move> manySuspicions(int timers) {
+        List<Move> moves = new ArrayList<>(List.of(new Move(Kind.CLAIM, 2, SUSPECT, 0)));
+        for (int timer = 0; timer < timers; timer++) {
+            moves.addAll(List.of(new Move(Kind.CLAIM, 3, SUSPECT, 1), GOSSIP));
+        }
+        moves.add(new Move(Kind.STALL, 0, 0, 20));
+        return moves;
+    }
 
     private static List<Move> allNewsIsSent(int peers) {
         return List.of(crowd(ALIVE, peers), GOSSIP, UPDATE, ticks(2 * peers + 2), QUERY);

@@ -7,6 +7,7 @@ import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.model.Finding;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
 final class Player {
 
     private static final List<String> KEYS = List.of("role", "zone", "", "Role", "a=b, c");
-    private static final List<String> VALUES = List.of("a", "b", "", " A ");
+    private static final List<String> VALUES = List.of("a", "b", "", " A ", Claims.BULK);
     private static final Duration MILLISECOND = Duration.ofMillis(1);
 
     private final WatchedMember watched;
@@ -85,16 +86,22 @@ final class Player {
             case 1 -> MILLISECOND;
             case 2 -> config.probeTimeout().minus(MILLISECOND);
             case 3 -> watched.untilNextTick().minus(MILLISECOND);
+            case 5 ->
+                watched.untilNextTick().minus(config.probeTimeout().dividedBy(2).truncatedTo(ChronoUnit.MILLIS));
             default -> config.probeInterval();
         };
     }
 
-    /** A name that has fired; or its first word, alone or with an end that is no number; or the empty name. */
+    /**
+     * A name that has fired; its first word, alone or with an end that is no number; the empty name; or that of a running
+     * timer with another beginning or end.
+     */
     private String staleName(Move move) {
         List<String> fired = watched.firedTimers();
         String name = fired.isEmpty() ? "timer" : fired.get(Math.max(0, fired.size() - 1 - move.what()));
         String word = name.replaceFirst("(?s)(\\P{Alpha}).*", "$1");
-        return List.of(name, word, word + "?", "").get(move.number());
+        String running = watched.member().timers().nextName().orElse(name);
+        return List.of(name, word, word + "?", "", "?" + running, running + "?").get(move.number());
     }
 
     private void call(Move move) {

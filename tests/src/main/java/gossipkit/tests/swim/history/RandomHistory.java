@@ -89,10 +89,12 @@ final class RandomHistory {
         weigh.accept(episodes::rumour, 2);
         weigh.accept(episodes::relay, 3);
         weigh.accept(episodes::severalRelays, 2);
+        weigh.accept(episodes::relayAcrossTick, 1);
         weigh.accept(episodes::probe, 4);
         weigh.accept(episodes::accusedMember, 3);
         weigh.accept(episodes::secondLife, 2);
         weigh.accept(episodes::twins, 1);
+        weigh.accept(episodes::flapping, 1);
         weigh.accept(() -> add(Kind.TICKS, 0, 1, draw.of(1, 1, 2, 4)), 2);
         weigh.accept(() -> add(Kind.WAIT, 0, 0, draw.below(5)), 2);
         weigh.accept(() -> add(Kind.DRAIN, 0, 0, DRAIN_TICKS / 2), 2);

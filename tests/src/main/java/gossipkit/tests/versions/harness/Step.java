@@ -125,7 +125,46 @@ public record Step(Action action, String replica, int client, String from) {
     }
 
     private static List<Step> awkward(Draw draw) {
-        return any(draw, draw.names(draw.of(2, 3, 3, 4)), draw.between(35, 65));
+        if (draw.number() % 6 == 5) {
+            return runningTogether(draw);
+        }
+        return draw.number() % 18 == 0
+                ? inLockstep(draw)
+                : any(draw, draw.names(draw.of(2, 3, 3, 4)), draw.between(35, 65));
+    }
+
+    /** Two replicas do the same in each round. Successive states are then alike in size, and some in their hash codes. */
+    private static List<Step> inLockstep(Draw draw) {
+        Action action = draw.number() % 36 == 0 ? Action.DELETE : Action.WRITE_SAME;
+        int client = SHARED_CLIENTS.get(0);
+        List<Step> steps = new ArrayList<>();
+        for (int round = 0; round < 4; round++) {
+            steps.addAll(List.of(
+                    new Step(action, "a", client, "a"),
+                    new Step(action, "b", client, "b"),
+                    new Step(Action.MERGE, "a", client, "b"),
+                    new Step(Action.MERGE, "c", client, "a"),
+                    new Step(Action.READ, "c", client, "c")));
+        }
+        steps.addAll(any(draw, List.of("a", "b", "c"), LENGTH_MAX));
+        return steps;
+    }
+
+    /** The events of different replicas have names that read alike. */
+    private static List<Step> runningTogether(Draw draw) {
+        List<String> replicas = Awkward.RUNNING_TOGETHER;
+        Step overwrite = new Step(Action.WRITE, replicas.get(0), SHARED_CLIENTS.get(2), replicas.get(0));
+        List<Step> steps = new ArrayList<>(Collections.nCopies(Awkward.RUNNING_TOGETHER_LEAD, overwrite));
+        for (int round = 0; round < 3; round++) {
+            int client = draw.of(SHARED_CLIENTS);
+            for (String replica : replicas) {
+                steps.add(new Step(Action.READ, draw.of(replicas), client, replica));
+                steps.add(new Step(Action.WRITE, replica, client, replica));
+                steps.addAll(draw.steps(2, () -> new Step(Action.MERGE, draw.of(replicas), client, replica)));
+            }
+        }
+        steps.addAll(any(draw, replicas, LENGTH_MAX / 2));
+        return steps;
     }
 
     /** It ends with a merge, so that states are compared in it. */
