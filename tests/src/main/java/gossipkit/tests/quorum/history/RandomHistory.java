@@ -81,7 +81,8 @@ final class RandomHistory {
                 List.of(all, echo(1), propose(2).saying(Payloads.Z), three, ready(2).saying(Payloads.Y)),
                 List.of(two, ready(2).saying(Payloads.Y), propose(2), all, echo(1), three, ready(4)),
                 List.of(three, ready(1), three, ready(4).saying(Payloads.Y), all, echo(1).saying(Payloads.Z)),
-                List.of(setting(Type.EACH_SENDER, 4), ready(1).saying(Payloads.OWN_STORY), three, ready(5)));
+                List.of(setting(Type.EACH_SENDER, 4), ready(1).saying(Payloads.OWN_STORY), three, ready(5)),
+                List.of(two, echo(1).saying(Payloads.OWN_STORY), setting(Type.EACH_SENDER, members - 2), echo(3)));
         for (int number = 0; number < slots.size(); number++) {
             for (Move move : slots.get(number)) {
                 moves.add(move.isMessage() ? move.numbered(number) : move);

@@ -171,7 +171,8 @@ public record Step(Action action, String replica, String peer, String key, int n
                 Action.GIVE)));
         mix.addAll(Collections.nCopies(mix.size() * 2 / 3, Action.PUT));
         mix.addAll(List.of(Action.LOSE, Action.WHOLE_SYNC, Action.WHOLE_SYNC));
-        List<String> replicas = List.of("a", "b", "b:2").subList(0, draw.between(2, 3));
+        List<String> replicas =
+                List.of("a", "b", draw.number() % 2 == 0 ? "b:2" : "B").subList(0, draw.between(2, 3));
         int lowest = draw.oneIn(3) ? 0 : draw.below(NUMBER_MAX + VERSIONS.size() - 1);
         List<String> favourites = draw.mix(keys);
         List<Content> contents = draw.mix(List.of(Content.values()).subList(0, Content.HUGE.ordinal()));

@@ -3,6 +3,7 @@ package gossipkit.tests.swim.history;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Draw;
 import gossipkit.tests.swim.history.Move.Kind;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The parts of which random histories are made. Each is a few moves that belong together. */
@@ -119,6 +120,10 @@ final class Episodes {
         if (draw.oneIn(2)) {
             add(Kind.ACK, draw.of(Move.TARGET, choices.peer(), choices.peer()), 0, draw.of(0, 0, 1, draw.below(5)));
             add(Kind.TICKS, 0, 1, 1);
+        } else if (draw.oneIn(4)) {
+            // The tick that ends the period comes late.
+            add(Kind.STALL, 0, 0, draw.between(2, 7));
+            add(Kind.TICKS, 0, 1, 1);
         }
     }
 
@@ -201,6 +206,20 @@ final class Episodes {
             add(draw.oneIn(3) ? Kind.SYNC_REQUEST : Kind.GOSSIP, choices.peer(), 0, 0);
             add(Kind.TICKS, 0, 1, draw.of(0, 1, 2));
         }
+    }
+
+    /** A message comes again after its subject has died, and may be forgotten. Then it is news once more. */
+    void lateCopy() {
+        int who = choices.stranger();
+        Move carrier =
+                new Move(draw.of(List.of(Kind.SYNC, Kind.GOSSIP, Kind.PING, Kind.SYNC_REQUEST)), choices.peer(), 0, 0);
+        add(Kind.CLAIM, who, 0, Claims.TEN);
+        history.accept(carrier);
+        add(Kind.CLAIM, who, draw.between(2, STATES - 1), 0);
+        add(carrier.kind() == Kind.PING ? Kind.GOSSIP : Kind.PING, choices.peer(), 0, 0);
+        add(Kind.TICKS, 0, 1, 2);
+        add(Kind.CLAIM, who, 0, Claims.TEN);
+        history.accept(carrier);
     }
 
     /** One message takes a member back and forth between two states, so the same change happens twice. */

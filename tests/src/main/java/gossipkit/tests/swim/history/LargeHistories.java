@@ -23,6 +23,7 @@ final class LargeHistories {
     static final List<List<Move>> ALL = List.of(
             awkwardPeers(),
             bulkyMetadata(),
+            manyRefutations(12),
             allNewsIsSent(Awkward.SIZES.get(0)),
             everybodyDies(Awkward.SIZES.get(1)),
             manyKeys(Awkward.SIZES.get(2)),
@@ -61,6 +62,20 @@ final class LargeHistories {
                 new Move(Kind.UPDATE, 0, 0, 4),
                 ticks(2),
                 SYNC_REQUEST);
+    }
+
+    /** Each Ack has room for the refutation only. The suspicion that it leaves out must not count as sent. */
+    private static List<Move> manyRefutations(int times) {
+        List<Move> moves = new ArrayList<>(List.of(
+                Setting.MAX_PIGGYBACK.is(1),
+                Setting.SUSPICION_MULTIPLIER.is(40),
+                new Move(Kind.CLAIMS, 3, ALIVE, 4),
+                new Move(Kind.CLAIM, 2, SUSPECT, 0)));
+        for (int time = 0; time < times; time++) {
+            moves.addAll(List.of(new Move(Kind.CLAIM, Move.SELF, SUSPECT, 0), new Move(Kind.PING, 2, 0, 0)));
+        }
+        moves.add(new Move(Kind.DRAIN, 0, 0, 30));
+        return moves;
     }
 
     /** Whoever looks for relays among a random sample of the members finds too few. */

@@ -94,6 +94,7 @@ final class RandomHistory {
         weigh.accept(episodes::accusedMember, 3);
         weigh.accept(episodes::secondLife, 2);
         weigh.accept(episodes::twins, 1);
+        weigh.accept(episodes::lateCopy, 1);
         weigh.accept(episodes::flapping, 1);
         weigh.accept(() -> add(Kind.TICKS, 0, 1, draw.of(1, 1, 2, 4)), 2);
         weigh.accept(() -> add(Kind.WAIT, 0, 0, draw.below(5)), 2);
