@@ -39,7 +39,10 @@ public record Step(Action action, String replica, String peer, String key, int n
                     Awkward.NUMBERS.stream(), Stream.of(Long.MAX_VALUE - 1, Long.MAX_VALUE))
             .toList();
 
-    /** Empty; long, and equal but for the end; two that are in another order as UTF-8 than as a String; and one that normalisation changes. */
+    /**
+     * Empty; long, and equal but for the end; two that are in another order as UTF-8 than as a String; and one that
+     * Unicode normalisation changes.
+     */
     private static final List<String> ODD_KEYS = List.of(
             "", "k".repeat(Awkward.MANY) + "a", "k".repeat(Awkward.MANY) + "b", "\uFF21", "\uD83D\uDE00", "e\u0301");
 

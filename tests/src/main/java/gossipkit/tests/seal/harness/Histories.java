@@ -80,11 +80,11 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
             mix.addAll(List.of(Kind.BURST, Kind.WAIT));
         }
         moves.add(new Move(Kind.SEAL, 0, 1));
-        int first = draw.oneIn(2) ? 0 : draw.below(Player.ORIGINS.size() - 2);
+        int first = draw.oneIn(2) ? 0 : draw.below(Parties.ORIGINS.size() - 2);
         if (draw.number() % 32 == 31) {
             moves.addAll(sweep());
         }
-        int firstNeighbour = draw.of(0, 0, 3, 5, Player.NEIGHBOURS.size() - 3);
+        int firstNeighbour = draw.of(0, 0, 3, 5, Parties.NEIGHBOURS.size() - 3);
         int origins = draw.of(1, 2, 2, 3, 6);
         boolean odd = draw.oneIn(2);
         moves.addAll(draw.steps(MESSAGES_MAX + draw.number() / 2, () -> {
@@ -112,7 +112,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         List<Move> moves = new ArrayList<>();
         IntStream.range(0, Player.STEPS)
                 .forEach(step -> moves.addAll(List.of(new Move(Kind.MESSAGE, 0, step), new Move(Kind.WAIT, 0, USUAL))));
-        IntStream.range(0, Player.ORIGINS.size()).forEach(origin -> moves.add(new Move(Kind.MESSAGE, origin, 0)));
+        IntStream.range(0, Parties.ORIGINS.size()).forEach(origin -> moves.add(new Move(Kind.MESSAGE, origin, 0)));
         return moves;
     }
 

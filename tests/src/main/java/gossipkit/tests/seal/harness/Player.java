@@ -15,39 +15,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Brings the messages of a history to alice's gate, with the rules beside it, until a verdict is wrong. */
 final class Player {
 
-    /** Bob and carol, alice herself, a stranger, and the members with awkward names. After these, any number of others. */
-    static final List<String> ORIGINS = Stream.concat(
-                    Stream.of(Scene.BOB, Scene.CAROL, Scene.ALICE, Scene.MALLORY, "Alice", "BOB", "bob "),
-                    Awkward.NAMES.stream())
-            .toList();
-
-    /** The last two are easily taken for bob. */
-    private static final Set<String> STRANGERS = Set.of(Scene.MALLORY, "BOB", "bob ");
-
     /** In milliseconds. The last ones are beyond an int, and as far as from 1970 to today. */
     static final List<Long> WAITS =
             List.of(1L, 7L, 100L, 333L, 999L, 1_000L, 2_500L, 31_000L, 3_700_000L, 1L << 32, 1_700_000_000_000L);
-
-    /** After bob and carol: on bob's host, with equal hash codes, equal but for case, equal if host and port run together, alice's own, and a stranger's. */
-    static final List<String> NEIGHBOURS = List.of(
-            Scene.BOB,
-            Scene.CAROL,
-            "bob:2",
-            "Aa:1",
-            "BB:1",
-            "bb:1",
-            "h:11",
-            "h1:1",
-            Scene.ALICE,
-            "alice:2",
-            Scene.MALLORY);
 
     static final int STEPS = 23;
     static final int AGES = 9;
@@ -95,8 +71,8 @@ final class Player {
                             case CROWD -> IntStream.range(0, move.who()).boxed();
                             default -> Stream.<Integer>of();
                         })
-                        .map(Player::origin)
-                        .filter(origin -> !STRANGERS.contains(origin))
+                        .map(Parties::origin)
+                        .filter(Parties::isMember)
                         .toList());
         gate = scene.gate(Scene.ALICE);
         own = new OwnMessages(gate, scene);
@@ -108,10 +84,6 @@ final class Player {
                 .filter(move -> move.kind() == kind)
                 .map(Move::choice)
                 .findFirst();
-    }
-
-    private static String origin(int number) {
-        return number < ORIGINS.size() ? ORIGINS.get(number) : "member" + number;
     }
 
     Optional<Mistake> play() {
@@ -128,7 +100,7 @@ final class Player {
         switch (move.kind()) {
             case WAIT ->
                 scene.pass(Math.min(WAITS.get(move.choice()), nowMillis() > LATE_MILLIS ? 1L << 32 : Long.MAX_VALUE));
-            case NEIGHBOUR -> neighbour = neighbour(move.who());
+            case NEIGHBOUR -> neighbour = Parties.neighbour(move.who());
             case AGE -> age = move.choice();
             case FORGE -> forgery = move.choice();
             case COPY -> {
@@ -141,7 +113,7 @@ final class Player {
                 IntStream.range(0, move.choice())
                         .forEach(count -> own.seal(PAYLOADS.get(payload)).ifPresent(sealed::add));
             case MESSAGE -> {
-                return send(origin(move.who()), move.choice());
+                return send(Parties.origin(move.who()), move.choice());
             }
             case BURST, CROWD -> {
                 return sendMany(move);
@@ -158,10 +130,6 @@ final class Player {
         return Optional.empty();
     }
 
-    private static String neighbour(int number) {
-        return number < NEIGHBOURS.size() ? NEIGHBOURS.get(number) : Scene.BOB + ":" + number;
-    }
-
     private Optional<Mistake> send(String origin, int step) {
         sealed.add(scene.message(origin, number(origin, step), PAYLOADS.get(payload), age()));
         return bring(sealed.get(sealed.size() - 1));
@@ -171,8 +139,8 @@ final class Player {
         boolean crowd = move.kind() == Kind.CROWD;
         Optional<Mistake> mistake = Optional.empty();
         for (int count = 0; count < move.choice() && mistake.isEmpty(); count++) {
-            neighbour = crowd ? neighbour(count) : neighbour;
-            mistake = send(origin(crowd ? count % move.who() : move.who()), 0);
+            neighbour = crowd ? Parties.neighbour(count) : neighbour;
+            mistake = send(Parties.origin(crowd ? count % move.who() : move.who()), 0);
         }
         return mistake;
     }

@@ -18,7 +18,10 @@ public final class DigestHistories {
     /** How many {@link #large} has. */
     public static final int LARGE = 2;
 
-    /** The shape for three items at a rate of 0.1. A sketch with this shape and a small salt may take its own filter for the digest. */
+    /**
+     * The shape for three items at a rate of 0.1. A sketch with this shape and a small salt may take its own filter for
+     * the digest.
+     */
     private static final Shape OF_THREE = new Shape(15, 3);
 
     private DigestHistories() {}

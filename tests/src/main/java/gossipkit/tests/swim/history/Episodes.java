@@ -3,7 +3,6 @@ package gossipkit.tests.swim.history;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Draw;
 import gossipkit.tests.swim.history.Move.Kind;
-import java.util.List;
 import java.util.function.Consumer;
 
 /** The parts of which random histories are made. Each is a few moves that belong together. */
@@ -98,7 +97,7 @@ final class Episodes {
 
     /** A tick comes between a relayed Ping and its Ack, which is still in time. The tick may forget either end. */
     void relayAcrossTick() {
-        add(Kind.WAIT, 0, 0, 5);
+        add(Kind.WAIT, 0, 0, Player.SHORTLY_BEFORE_TICK);
         request(choices.peer(), choices.peer());
         add(Kind.CLAIM, draw.of(Move.REQUESTER, Move.RELAYED), draw.between(1, STATES - 1), 0);
         add(Kind.GOSSIP, choices.peer(), 0, 0);
@@ -196,30 +195,6 @@ final class Episodes {
                 // Nothing happens.
             }
         }
-    }
-
-    /** A member goes, and comes back a little later: newer, or as it was, which wins only if it is forgotten. */
-    void secondLife() {
-        int who = draw.oneIn(3) ? choices.stranger() : choices.peer();
-        for (int state : new int[] {draw.of(1, 1, 2), draw.of(2, 3), draw.of(0, 1), draw.of(1, 2)}) {
-            add(Kind.CLAIM, who, state, draw.of(0, 0, 1));
-            add(draw.oneIn(3) ? Kind.SYNC_REQUEST : Kind.GOSSIP, choices.peer(), 0, 0);
-            add(Kind.TICKS, 0, 1, draw.of(0, 1, 2));
-        }
-    }
-
-    /** A message comes again after its subject has died, and may be forgotten. Then it is news once more. */
-    void lateCopy() {
-        int who = choices.stranger();
-        Move carrier =
-                new Move(draw.of(List.of(Kind.SYNC, Kind.GOSSIP, Kind.PING, Kind.SYNC_REQUEST)), choices.peer(), 0, 0);
-        add(Kind.CLAIM, who, 0, Claims.TEN);
-        history.accept(carrier);
-        add(Kind.CLAIM, who, draw.between(2, STATES - 1), 0);
-        add(carrier.kind() == Kind.PING ? Kind.GOSSIP : Kind.PING, choices.peer(), 0, 0);
-        add(Kind.TICKS, 0, 1, 2);
-        add(Kind.CLAIM, who, 0, Claims.TEN);
-        history.accept(carrier);
     }
 
     /** One message takes a member back and forth between two states, so the same change happens twice. */

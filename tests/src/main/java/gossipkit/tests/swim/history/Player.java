@@ -17,6 +17,9 @@ import java.util.stream.IntStream;
 /** Plays the moves of a history. */
 final class Player {
 
+    /** Selects a wait that ends half a probeTimeout before the next tick. */
+    static final int SHORTLY_BEFORE_TICK = 5;
+
     private static final List<String> KEYS = List.of("role", "zone", "", "Role", "a=b, c");
     private static final List<String> VALUES = List.of("a", "b", "", " A ", Claims.BULK);
     private static final Duration MILLISECOND = Duration.ofMillis(1);
@@ -86,7 +89,7 @@ final class Player {
             case 1 -> MILLISECOND;
             case 2 -> config.probeTimeout().minus(MILLISECOND);
             case 3 -> watched.untilNextTick().minus(MILLISECOND);
-            case 5 ->
+            case SHORTLY_BEFORE_TICK ->
                 watched.untilNextTick().minus(config.probeTimeout().dividedBy(2).truncatedTo(ChronoUnit.MILLIS));
             default -> config.probeInterval();
         };

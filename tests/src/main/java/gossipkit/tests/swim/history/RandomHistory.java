@@ -20,12 +20,14 @@ final class RandomHistory {
     private final List<Move> moves = new ArrayList<>();
     private final Choices choices;
     private final Episodes episodes;
+    private final Comebacks comebacks;
     private final List<Runnable> mix = new ArrayList<>();
 
     RandomHistory(Draw draw) {
         this.draw = draw;
         choices = new Choices(draw);
         episodes = new Episodes(draw, choices, moves::add);
+        comebacks = new Comebacks(draw, choices, moves::add);
     }
 
     /** A history with unusual settings and a mix of its own. */
@@ -92,9 +94,9 @@ final class RandomHistory {
         weigh.accept(episodes::relayAcrossTick, 1);
         weigh.accept(episodes::probe, 4);
         weigh.accept(episodes::accusedMember, 3);
-        weigh.accept(episodes::secondLife, 2);
+        weigh.accept(comebacks::secondLife, 2);
         weigh.accept(episodes::twins, 1);
-        weigh.accept(episodes::lateCopy, 1);
+        weigh.accept(comebacks::lateCopy, 1);
         weigh.accept(episodes::flapping, 1);
         weigh.accept(() -> add(Kind.TICKS, 0, 1, draw.of(1, 1, 2, 4)), 2);
         weigh.accept(() -> add(Kind.WAIT, 0, 0, draw.below(5)), 2);
