@@ -58,7 +58,8 @@ public final class Verification {
      * @param subjects finds, compiles and loads
      * @param mutants the known mistakes of the lab
      * @param checks those of the lab
-     * @param seeds with how many seeds the reference and each variant are graded; each mutant with a fifth of them, at most 50
+     * @param seeds with how many seeds the reference and each variant are graded; each mutant with a fifth of them, at
+     *     most 50
      */
     public Verification(Subjects subjects, List<KnownMutant> mutants, CheckCatalogue checks, int seeds) {
         this.subjects = subjects;
