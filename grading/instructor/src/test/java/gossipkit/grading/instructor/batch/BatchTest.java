@@ -184,10 +184,11 @@ class BatchTest {
     void aStuckWorkerIsKilledWithAllThatItStarted() throws IOException {
         handIn("alice", "wait");
 
-        BatchResult result = FakeBatch.run(FakeBatch.order(submissions, out), desk, Duration.ofSeconds(5));
+        // Long enough for each of the two workers to start on a loaded machine.
+        BatchResult result = FakeBatch.run(FakeBatch.order(submissions, out), desk, Duration.ofSeconds(12));
 
         assertThat(result.grades()).extracting(Grade::verdict).containsExactly(Verdict.GRADER_ERROR);
-        assertThat(report("alice", "report.json")).contains("did not finish within 5 s");
+        assertThat(report("alice", "report.json")).contains("did not finish within 12 s");
         List<String> log = FakeBatch.log(desk);
         assertThat(log)
                 .hasSize(2)
