@@ -11,6 +11,7 @@ import java.time.Duration;
 public final class Budget {
 
     private long steps;
+    private long stepsOfCallMax;
     private long nanos;
 
     /** A whole one. */
@@ -21,12 +22,24 @@ public final class Budget {
     /** Another grade begins. */
     public synchronized void renew() {
         steps = Limits.STEPS_OF_GRADE;
+        stepsOfCallMax = 0;
         nanos = Limits.COMPUTING_OF_GRADE.toNanos();
     }
 
     /** A call took so many steps. */
     public synchronized void spendSteps(long taken) {
         steps -= taken;
+        stepsOfCallMax = Math.max(stepsOfCallMax, taken);
+    }
+
+    /** The steps of all calls of this grade so far. */
+    public synchronized long stepsOfGrade() {
+        return Limits.STEPS_OF_GRADE - steps;
+    }
+
+    /** The steps of its longest call. A separate process reports a call together with the view that follows it. */
+    public synchronized long stepsOfCallMax() {
+        return stepsOfCallMax;
     }
 
     /** A process of the subject's has ended, which computed for so long. */
