@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.LinkedHashMap;
@@ -62,6 +63,18 @@ final class SourceSearch {
         return new SubjectSources(name, wanted.lab(), used.texts(), Optional.of(selection));
     }
 
+    /** The labs whose class somebody has worked on, or else those whose class is there. */
+    List<Lab> labs() throws IOException, Ungradable {
+        List<WantedClass> classes = Labs.all().stream()
+                .map(lab -> WantedClass.of(lab, lab.exercise()))
+                .toList();
+        inventory.openArchives(file -> classes.stream().anyMatch(one -> one.isWrittenIn(file)));
+        boolean anyWritten = first(classes, WantedClass::isWrittenIn).isPresent();
+        return present(classes, anyWritten ? WantedClass::isWrittenIn : WantedClass::mayBeIn)
+                .map(WantedClass::lab)
+                .toList();
+    }
+
     /**
      * The text of the file with that class, without what it refers to.
      *
@@ -83,9 +96,12 @@ final class SourceSearch {
     }
 
     private Optional<WantedClass> first(List<WantedClass> classes, BiPredicate<WantedClass, SourceFile> isIn) {
+        return present(classes, isIn).findFirst();
+    }
+
+    private Stream<WantedClass> present(List<WantedClass> classes, BiPredicate<WantedClass, SourceFile> isIn) {
         return classes.stream()
-                .filter(wanted -> inventory.sources().stream().anyMatch(file -> isIn.test(wanted, file)))
-                .findFirst();
+                .filter(wanted -> inventory.sources().stream().anyMatch(file -> isIn.test(wanted, file)));
     }
 
     private UsedFiles used(WantedClass wanted, SourceFile main, TypeIndex<SourceFile> helpers)

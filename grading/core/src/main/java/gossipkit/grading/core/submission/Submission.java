@@ -72,8 +72,26 @@ public record Submission(String name, Optional<String> learnerId, String folder,
         return open((tree, limit) -> new TestSearch(name, tree, limit).find(lab));
     }
 
-    private interface Reader {
-        SubjectSources read(SourceTree tree, UnpackLimit limit) throws IOException, Ungradable;
+    /**
+     * The labs whose class its author has worked on; if there are none, those whose class is in it at all.
+     *
+     * @throws Ungradable if it cannot be opened
+     */
+    public List<Lab> labs() throws Ungradable {
+        return open((tree, limit) -> new SourceSearch(name, tree, limit).labs());
+    }
+
+    /**
+     * The labs in whose packages it has tests.
+     *
+     * @throws Ungradable if it cannot be opened
+     */
+    public List<Lab> labsOfTests() throws Ungradable {
+        return open((tree, limit) -> new TestSearch(name, tree, limit).labs());
+    }
+
+    private interface Reader<T> {
+        T read(SourceTree tree, UnpackLimit limit) throws IOException, Ungradable;
     }
 
     private interface Query {
@@ -84,7 +102,7 @@ public record Submission(String name, Optional<String> learnerId, String folder,
         return open((tree, limit) -> query.ask(new SourceSearch(name, tree, limit)));
     }
 
-    private SubjectSources open(Reader reader) throws Ungradable {
+    private <T> T open(Reader<T> reader) throws Ungradable {
         try {
             for (Path upload : uploads.values()) {
                 requireOrdinary(upload);

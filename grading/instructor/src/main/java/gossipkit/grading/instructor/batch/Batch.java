@@ -128,6 +128,6 @@ public final class Batch {
         KnownMistakes known = failures.isEmpty() ? KnownMistakes.of(List.of()) : mistakes.apply(failures);
         Setting setting =
                 new Setting(order.lab(), KitVersion.text(), order.seed().told(), order.isolation(), order.anonymous());
-        return ClassReport.of(gathering, known, setting, gradebook.problems(), course.comments());
+        return ClassReport.of(gathering, known, setting, gradebook.sheet(), course.comments());
     }
 }

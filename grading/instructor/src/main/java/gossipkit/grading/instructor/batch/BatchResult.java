@@ -29,6 +29,7 @@ public record BatchResult(List<Grade> grades, int gradedNow, Submissions submiss
     /** What the batch says at its end: some lines, each ended by {@code \n}. */
     public String summary(BatchOrder order) {
         String text = grades.size() + " submissions: " + counts() + "\n"
+                + "graded as the lab " + order.lab() + "\n"
                 + submissions.naming() + "\n"
                 + "graded now: " + gradedNow + "; the others were graded before, are identical to"
                 + " another one, or could not be read\n"

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  *
  * @param setting what was graded how
  * @param attention who has no grade, and why: what needs a person
+ * @param marks what the gradebook has
  * @param scores how the scores of the others lie
  * @param shared the mistakes that several make
  * @param verdicts how many have which, also those that nobody has
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
 public record ClassReport(
         Setting setting,
         List<Gradebook.Problem> attention,
+        MarkSheet marks,
         Scores scores,
         List<SharedMistake> shared,
         SortedMap<Verdict, Integer> verdicts,
@@ -87,14 +89,10 @@ public record ClassReport(
     /**
      * The report on all that was gathered.
      *
-     * @param problems where submissions and roster do not fit each other
+     * @param marks what the gradebook has; an anonymous report does not use it
      */
     public static ClassReport of(
-            Gathering gathering,
-            KnownMistakes mistakes,
-            Setting setting,
-            List<Gradebook.Problem> problems,
-            Comments comments) {
+            Gathering gathering, KnownMistakes mistakes, Setting setting, MarkSheet marks, Comments comments) {
         List<Entry> named = gathering.entries();
         List<Entry> entries = setting.anonymous ? anonymous(named) : named;
         List<Entry> graded = entries.stream().filter(Entry::isGraded).toList();
@@ -103,7 +101,8 @@ public record ClassReport(
                 .toList();
         return new ClassReport(
                 setting,
-                attention(entries, setting.anonymous ? List.of() : problems),
+                attention(entries, setting.anonymous ? List.of() : marks.problems()),
+                setting.anonymous ? MarkSheet.of(entries) : marks,
                 Scores.of(graded),
                 SharedMistake.of(graded, gathering.mistakes(), comments),
                 verdicts(entries),

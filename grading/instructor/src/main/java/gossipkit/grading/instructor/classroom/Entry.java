@@ -59,8 +59,13 @@ public record Entry(
 
     /** Makes the name safe to print. */
     public Entry {
-        name = Harmless.line(name, NAME_CHARS_MAX);
+        name = printable(name);
         failed = List.copyOf(failed);
+    }
+
+    /** The name of a submission, as its entry has it. */
+    static String printable(String name) {
+        return Harmless.line(name, NAME_CHARS_MAX);
     }
 
     /** What that report says. */

@@ -127,6 +127,24 @@ public final class Gradebook {
         return Stream.concat(strangers().stream(), learners).toList();
     }
 
+    /** What the class report shows of the marks. */
+    public MarkSheet sheet() {
+        List<Problem> zeros = new ArrayList<>();
+        Map<String, List<MarkSheet.Author>> authors = new HashMap<>();
+        for (LearnerResult result : results()) {
+            String name = Harmless.line(roster.labelOf(result.learner()), Harmless.CHARS_MAX);
+            Optional<Points> points = result.writtenMark().map(Mark::points);
+            if (points.equals(Optional.of(Points.ZERO))) {
+                zeros.add(new Problem(name, result.remark()));
+            }
+            for (String submission : result.submissions()) {
+                authors.computeIfAbsent(Entry.printable(submission), first -> new ArrayList<>())
+                        .add(new MarkSheet.Author(name, points));
+            }
+        }
+        return new MarkSheet(problems(), zeros, roster.format().isPresent() ? authors : Map.of());
+    }
+
     private List<Problem> strangers() {
         List<Problem> strangers = new ArrayList<>();
         matches.forEach((name, match) -> match.doubt()

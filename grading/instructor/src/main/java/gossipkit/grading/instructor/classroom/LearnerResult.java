@@ -15,6 +15,10 @@ record LearnerResult(Learner learner, List<String> submissions, Optional<Mark> m
         return problem.isEmpty();
     }
 
+    Optional<Mark> writtenMark() {
+        return mark.filter(given -> isWritten());
+    }
+
     /** Only for one that is not written. */
     Gradebook.Problem problemIn(Roster roster) {
         return new Gradebook.Problem(roster.labelOf(learner), problem.orElseThrow());

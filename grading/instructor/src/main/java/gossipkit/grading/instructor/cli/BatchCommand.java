@@ -9,6 +9,7 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.instructor.batch.Batch;
 import gossipkit.grading.instructor.batch.BatchOrder;
@@ -19,8 +20,10 @@ import gossipkit.grading.instructor.batch.Graders;
 import gossipkit.grading.instructor.batch.Job;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueuedGraders;
+import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.batch.WorkerPool;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
+import gossipkit.grading.instructor.classroom.SubmittedLab;
 import gossipkit.grading.instructor.compat.ClassSchema;
 import gossipkit.grading.instructor.compat.EarlierQueue;
 import java.io.PrintWriter;
@@ -43,6 +46,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Grade all submissions in a folder.",
             "A submission is a folder, an archive (zip or tar.gz) or a .java file.",
+            "Without --lab, the lab is the one that the submissions are for.",
             "If interrupted, the next run resumes."
         },
         exitCodeListHeading = "Exit status:%n",
@@ -139,7 +143,7 @@ final class BatchCommand implements Callable<Integer> {
 
     private BatchOrder order() {
         return new BatchOrder(
-                lab.one(),
+                lab(),
                 folder,
                 out(),
                 seedOption.seed(),
@@ -147,6 +151,11 @@ final class BatchCommand implements Callable<Integer> {
                 hint.steps(),
                 hidden.shown(),
                 anonymous);
+    }
+
+    private Lab lab() {
+        SubmittedLab submitted = new SubmittedLab(Submissions.in(folder, out()).all(), tests);
+        return lab.isGiven() ? submitted.confirm(lab.one()) : submitted.find();
     }
 
     private void gradeHere(List<Job> jobs, Graders.Answers answers, int count) {

@@ -107,7 +107,7 @@ final class Classes {
                 gathering,
                 mistakes,
                 new Setting(Swim.LAB, "1.0.0", OptionalLong.of(7), "process", anonymous),
-                List.of(),
+                MarkSheet.of(gathering.entries()),
                 Comments.NONE);
     }
 
