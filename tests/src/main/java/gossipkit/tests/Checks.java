@@ -10,6 +10,9 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE)
 public @interface Checks {
 
+    /** In place of an item: the checks are the lab's guarantees. They name no rules, and decide the pass but no points. */
+    String GUARANTEES = "guarantee";
+
     /** The id of the item that the checks count for, as in the lab's card. */
     String value();
 }

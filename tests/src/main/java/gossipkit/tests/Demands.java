@@ -19,6 +19,18 @@ public final class Demands {
     }
 
     /**
+     * For the symptom of a classic mistake. Call it before the demands that the same mistake breaks too.
+     *
+     * @param seen whether the run shows the symptom
+     * @throws RuleBroken {@linkplain RuleBroken#asSymptom() as a symptom}, if it does
+     */
+    public static void demandNoSymptom(String rule, boolean seen, String expected, Object found) {
+        if (seen) {
+            throw new RuleBroken(rule, expected, String.valueOf(found)).asSymptom();
+        }
+    }
+
+    /**
      * @param rule the rule that demands it
      * @param what what is compared, put before what is expected
      * @throws RuleBroken if the two are not equal

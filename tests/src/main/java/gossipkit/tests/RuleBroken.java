@@ -11,6 +11,7 @@ public final class RuleBroken extends AssertionError {
     private final String expected;
     private final String found;
     private final String about;
+    private final boolean symptom;
 
     /**
      * @param rule the id of the rule that is broken
@@ -25,11 +26,26 @@ public final class RuleBroken extends AssertionError {
      * @param about the name of the member whose story explains it: what is said, asked and believed of it
      */
     public RuleBroken(String rule, String expected, String found, String about) {
+        this(rule, expected, found, about, false);
+    }
+
+    private RuleBroken(String rule, String expected, String found, String about, boolean symptom) {
         super(rule + ": expected " + expected + ", found " + found);
         this.rule = rule;
         this.expected = expected;
         this.found = found;
         this.about = about;
+        this.symptom = symptom;
+    }
+
+    /** The same, where what was found is the symptom of the classic mistake that lists this check in the card. */
+    public RuleBroken asSymptom() {
+        return new RuleBroken(rule, expected, found, about, true);
+    }
+
+    /** Whether what was found is the symptom of a classic mistake. */
+    public boolean isSymptom() {
+        return symptom;
     }
 
     /** The id of the rule that is broken. */

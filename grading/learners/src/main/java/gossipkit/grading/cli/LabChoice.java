@@ -2,6 +2,7 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.SampleJson;
@@ -25,9 +26,13 @@ record LabChoice(Equipment equipment, PrintWriter err) {
         return checkId.replaceFirst("\\..*", "");
     }
 
-    /** The labs that have an item of that name. */
+    /** The labs that have an item of that name; for that of the guarantees, those that have any. */
     static List<Lab> withItem(String itemId) {
-        return Labs.all().stream().filter(lab -> lab.item(itemId).isPresent()).toList();
+        return Labs.all().stream()
+                .filter(lab -> lab.item(itemId).isPresent()
+                        || itemId.equals(Item.GUARANTEES.id())
+                                && !lab.guarantees().isEmpty())
+                .toList();
     }
 
     /** The learner's class of the default lab. */

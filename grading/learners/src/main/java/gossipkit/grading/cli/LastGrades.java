@@ -2,6 +2,7 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
@@ -87,7 +88,8 @@ record LastGrades(Path file) {
         if (!store(grade) || !subject.isOfKit()) {
             return report;
         }
-        return report.with(byName(report.items(), grade), byName(report.bonusItems(), grade));
+        return report.with(byName(report.items(), grade), byName(report.bonusItems(), grade))
+                .withGuarantees(checksByName(report.guarantees(), grade));
     }
 
     private boolean store(Grade grade) {
@@ -110,11 +112,15 @@ record LastGrades(Path file) {
 
     private static Grade gradeOf(Subject subject, GradeReport report) {
         Stream<CheckReport> ofBonus = report.bonusItems().stream().flatMap(item -> item.writtenFailures().stream());
+        Stream<Item> ofGuarantees =
+                Stream.of(Item.GUARANTEES).filter(any -> !report.guarantees().isEmpty());
         return new Grade(
                 argumentFor(subject),
                 report.lab(),
-                report.allItems().stream().map(item -> item.item().id()).toList(),
-                tokensOf(Stream.concat(report.mistakes().stream(), ofBonus)),
+                Stream.concat(report.allItems().stream().map(ItemReport::item), ofGuarantees)
+                        .map(Item::id)
+                        .toList(),
+                tokensOf(Stream.concat(report.inOrderOfReading().stream(), ofBonus)),
                 tokensOf(report.allFailures().stream().filter(CheckReport::isUnwritten)));
     }
 
@@ -132,12 +138,13 @@ record LastGrades(Path file) {
 
     private static List<ItemReport> byName(List<ItemReport> items, Grade grade) {
         return items.stream()
-                .map(item -> new ItemReport(
-                        item.item(),
-                        item.points(),
-                        item.checks().stream()
-                                .map(check -> grade.failure(check.id()).isPresent() ? check.replayedByName() : check)
-                                .toList()))
+                .map(item -> new ItemReport(item.item(), item.points(), checksByName(item.checks(), grade)))
+                .toList();
+    }
+
+    private static List<CheckReport> checksByName(List<CheckReport> checks, Grade grade) {
+        return checks.stream()
+                .map(check -> grade.failure(check.id()).isPresent() ? check.replayedByName() : check)
                 .toList();
     }
 

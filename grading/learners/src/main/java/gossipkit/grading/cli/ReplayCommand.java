@@ -183,7 +183,7 @@ final class ReplayCommand implements Callable<Integer> {
         CheckReport check =
                 told.seedIsHidden() ? full.withoutSeed() : target.remembered() ? full.replayedByName() : full;
         if (result.passed()) {
-            screen.println("  " + check.id() + "  " + paint.good("PASSED") + ": no rule is broken");
+            screen.println("  " + check.id() + "  " + paint.good("PASSED") + ": " + FailureText.whatHeld(check));
             text.drawing(check).forEach(screen::println);
         } else {
             screen.print(LauncherScript.withOwnName(text.full(check)));

@@ -4,59 +4,101 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
-import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
-import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * No check needs a later task than its own. The proof is the reference as its author would have it after each task:
- * {@code mutants/stages} takes the last task away, then the one before it, and so on.
+ * {@code mutants/stages} takes the last task away, then the one before it, and so on. {@code -Dlab=LAB} chooses a lab.
  */
 @Tag("slow")
 class StagesTest {
 
-    private static final int TASKS = Swim.LAB.exercise().items().size();
+    private static final Pattern THROWN_TODO = Pattern.compile("UnsupportedOperationException\\(\"TODO (\\d+)[^\"]*\"");
 
     private final Subjects subjects = new Subjects();
-    private final Grader grader = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.explaining());
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9})
-    @Tag("exhaustive")
-    void whatIsDoneHasFullPointsAndWhatIsNotWrittenBreaksNoRule(int tasksDone) throws IOException, Ungradable {
-        GradeReport report = grader.grade(referenceAfter(tasksDone), tasksDone, Optional.empty());
-
-        assertThat(report.items().subList(0, tasksDone))
-                .allSatisfy(
-                        item -> assertThat(item.failures()).as(item.item().id()).isEmpty());
-        assertThat(report.items().subList(tasksDone, TASKS))
-                .flatExtracting(ItemReport::failures)
-                .filteredOn(check -> check.outcome() == Outcome.FAILED)
-                .allSatisfy(check -> assertThat(check.message().orElseThrow().text())
-                        .as(check.id())
-                        .doesNotContain("UnsupportedOperationException"));
+    static Stream<Arguments> stages() {
+        return Labs.all().stream()
+                .filter(lab -> System.getProperty("lab", lab.id()).equals(lab.id()))
+                .flatMap(lab ->
+                        IntStream.range(1, lab.exercise().items().size()).mapToObj(done -> Arguments.of(lab, done)));
     }
 
-    private LoadedSubject referenceAfter(int tasksDone) throws IOException, Ungradable {
-        Map<String, String> files =
-                new TreeMap<>(subjects.find("solution").base().files());
-        for (int task = TASKS; task > tasksDone; task--) {
+    @ParameterizedTest
+    @MethodSource("stages")
+    void whatIsNotDoneThrowsAsInTheStarter(Lab lab, int tasksDone) throws IOException, Ungradable {
+        List<String> open = todos(subjects.starter(lab).sources())
+                .filter(todo -> Integer.parseInt(todo.group(1)) > tasksDone)
+                .map(MatchResult::group)
+                .toList();
+
+        assertThat(todos(referenceAfter(lab, tasksDone)).map(MatchResult::group))
+                .containsAll(open);
+    }
+
+    @ParameterizedTest
+    @MethodSource("stages")
+    @Tag("exhaustive")
+    void whatIsDoneHasFullPointsAndWhatIsNotWrittenBreaksNoRule(Lab lab, int tasksDone) throws IOException, Ungradable {
+        GradeReport report = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly())
+                .grade(subjects.load(referenceAfter(lab, tasksDone)), tasksDone, Optional.empty());
+        List<ItemReport> items = report.items();
+
+        assertThat(ItemReport.failures(items.subList(0, tasksDone)))
+                .map(StagesTest::told)
+                .isEmpty();
+        assertThat(report.failures())
+                .filteredOn(check -> check.outcome() == Outcome.FAILED)
+                .map(StagesTest::told)
+                .noneMatch(text -> text.contains("UnsupportedOperationException"));
+        assertThat(ItemReport.failures(items.subList(tasksDone + 1, items.size())))
+                .as("classic mistakes in tasks that are not even the next one")
+                .filteredOn(CheckReport::showsClassicMistake)
+                .map(StagesTest::told)
+                .isEmpty();
+        if (report.hasEnoughPoints() && report.classicMistakes().isEmpty()) {
+            assertThat(report.unmetGuarantees()).map(StagesTest::told).isEmpty();
+        }
+    }
+
+    private static String told(CheckReport check) {
+        return check.id() + ": " + check.message().orElseThrow().text();
+    }
+
+    private static Stream<MatchResult> todos(SubjectSources sources) {
+        return sources.base().files().values().stream()
+                .flatMap(text -> THROWN_TODO.matcher(text).results());
+    }
+
+    private SubjectSources referenceAfter(Lab lab, int tasksDone) throws IOException, Ungradable {
+        SortedMap<String, String> files =
+                new TreeMap<>(subjects.reference(lab).sources().base().files());
+        for (int task = lab.exercise().items().size(); task > tasksDone; task--) {
             String diff = Files.readString(
-                    KitFolder.find().root().resolve("mutants/stages/swim/without-task-" + task + ".diff"));
+                    subjects.kit().root().resolve("mutants/stages/" + lab + "/without-task-" + task + ".diff"));
             for (String file : diff.split("(?m)^(?=\\+\\+\\+ )")) {
                 SourceEdit edit = SourceEdit.read(file);
                 String name = edit.path().orElseThrow();
@@ -64,6 +106,6 @@ class StagesTest {
                 files.put(name, edit.apply(files.get(name)));
             }
         }
-        return subjects.load(subjects.compile(Swim.sources("the reference after task " + tasksDone, files)));
+        return new SubjectSources("the reference after task " + tasksDone, lab, files);
     }
 }

@@ -49,7 +49,7 @@ final class BonusRun {
             return Result.without(subject.bonus().problem());
         }
         try {
-            int before = catalogue.base().size();
+            int before = catalogue.base().size() + catalogue.guarantees().size();
             SuiteResult essential = suite.run(subject, seed, checks(true), after(before, progress));
             if (isUntouched(essential.checks())) {
                 return Result.NONE;
@@ -71,7 +71,9 @@ final class BonusRun {
     }
 
     private Progress after(int before, Progress progress) {
-        return (done, total) -> progress.ended(before + done, catalogue.checks().size());
+        return (done, total) -> progress.ended(
+                before + done,
+                catalogue.checks().size() + catalogue.guarantees().size());
     }
 
     /** Nobody has begun with it as long as the calls that the first class does not have are not written. */

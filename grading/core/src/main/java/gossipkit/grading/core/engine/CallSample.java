@@ -39,7 +39,7 @@ public final class CallSample {
             made = 0;
             allowance = new RecordedMember.Allowance(CALLS_OF_CHECK);
         }
-        open = wanted && counts && !next.hidden();
+        open = wanted && counts && !next.hidden() && !next.isGuarantee();
     }
 
     /** That try is over. */

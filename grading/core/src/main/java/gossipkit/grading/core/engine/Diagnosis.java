@@ -10,6 +10,7 @@ import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
 import gossipkit.sim.InvariantBroken;
 import gossipkit.sim.ProtocolCrash;
+import gossipkit.tests.GuaranteeBroken;
 import gossipkit.tests.RuleBroken;
 import java.util.Optional;
 import org.opentest4j.TestAbortedException;
@@ -57,7 +58,10 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
             return crashed(crash.get());
         }
         if (thrown instanceof RuleBroken broken) {
-            return of(Outcome.FAILED, failure(broken), broken.rule());
+            return ofRule(broken);
+        }
+        if (thrown instanceof GuaranteeBroken broken) {
+            return of(Outcome.FAILED, Failure.ofGuarantee(safe(broken.getMessage()), broken.about()), "guarantee");
         }
         if (thrown instanceof InvariantBroken broken) {
             return of(Outcome.FAILED, Failure.of(safe(broken.getMessage())), broken.invariant());
@@ -65,9 +69,13 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         return thrown instanceof TestAbortedException ? aborted(thrown) : byOrigin(thrown);
     }
 
-    private static Failure failure(RuleBroken broken) {
+    /** A symptom is a kind of its own, so that shrinking neither loses nor finds a classic mistake. */
+    private static Diagnosis ofRule(RuleBroken broken) {
         Mismatch texts = Mismatch.of(broken.expected(), broken.found()).within(CHARS_MAX, CHARS_MAX);
-        return Failure.ofRule(broken.rule(), texts.expected(), texts.found(), broken.about());
+        Failure failure = Failure.ofRule(broken.rule(), texts.expected(), texts.found(), broken.about());
+        return broken.isSymptom()
+                ? of(Outcome.FAILED, failure.asSymptom(), broken.rule() + " symptom")
+                : of(Outcome.FAILED, failure, broken.rule());
     }
 
     private static Diagnosis byOrigin(Throwable thrown) {

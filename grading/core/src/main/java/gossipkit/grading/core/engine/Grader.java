@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Grades subjects, one after another; nothing else knows how to. */
 public final class Grader {
@@ -59,7 +60,7 @@ public final class Grader {
      *
      * @param subject what to grade
      * @param seed rules everything that is chosen at random
-     * @param item only that item, of the base or of the bonus, or all of both
+     * @param item only that item, of the base or of the bonus, or {@link Item#GUARANTEES}; or else everything
      * @param progress told about each check that has ended
      */
     public GradeReport grade(LoadedSubject subject, long seed, Optional<Item> item, Progress progress) {
@@ -121,7 +122,8 @@ public final class Grader {
                 return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.FORBIDDEN, impure.get());
             }
             BonusRun.Result bonus = item.isEmpty() ? bonusRun.of(subject, seed, progress) : alone(subject, item.get());
-            return graded(subject, seed, Rubric.items(catalogue.lab(), result.checks(), item), result.printed(), bonus);
+            return graded(subject, seed, Rubric.items(catalogue.lab(), result.checks(), item), result.printed(), bonus)
+                    .withGuarantees(Rubric.guarantees(result.checks()));
         } catch (GraderFault fault) {
             String reason = told(fault);
             return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.GRADER_ERROR, reason);
@@ -135,8 +137,11 @@ public final class Grader {
         return missing ? List.of() : checks(item);
     }
 
+    /** The guarantees come last: the steps that they take must cost no points. */
     private List<CheckInfo> checks(Optional<Item> item) {
-        return item.map(catalogue::of).orElseGet(catalogue::base);
+        return item.map(catalogue::of)
+                .orElseGet(() -> Stream.concat(catalogue.base().stream(), catalogue.guarantees().stream())
+                        .toList());
     }
 
     /** What is to say of the bonus, if nothing but that item is graded. */

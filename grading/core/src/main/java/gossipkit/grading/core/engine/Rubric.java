@@ -29,7 +29,9 @@ public final class Rubric {
      * @return a report for each item asked for, also for one without checks
      */
     public static List<ItemReport> items(Lab lab, List<CheckResult> results, Optional<Item> item) {
-        return items(results, item.map(List::of).orElseGet(lab.exercise()::items));
+        return item.equals(Optional.of(Item.GUARANTEES))
+                ? List.of()
+                : items(results, item.map(List::of).orElseGet(lab.exercise()::items));
     }
 
     /**
@@ -44,12 +46,25 @@ public final class Rubric {
      * The same report with the points that its outcomes are worth now: whoever changes the marking grades nothing anew.
      */
     public static GradeReport scoredAnew(GradeReport report) {
-        return report.with(scoredAnew(report.lab(), report.items()), scoredAnew(report.lab(), report.bonusItems()));
+        Lab lab = report.lab();
+        return report.with(scoredAnew(lab, report.items()), scoredAnew(lab, report.bonusItems()))
+                .withGuarantees(toldBy(lab, report.guarantees()));
     }
 
     private static List<ItemReport> scoredAnew(Lab lab, List<ItemReport> items) {
         return items.stream()
-                .map(item -> item(lab.item(item.item().id()).orElse(item.item()), item.checks()))
+                .map(item -> item(lab.item(item.item().id()).orElse(item.item()), toldBy(lab, item.checks())))
+                .toList();
+    }
+
+    private static List<CheckReport> toldBy(Lab lab, List<CheckReport> checks) {
+        return checks.stream().map(check -> check.toldBy(lab)).toList();
+    }
+
+    /** What came of the guarantees among those results. A report gives their figures; {@code replay} draws the run. */
+    static List<CheckReport> guarantees(List<CheckResult> results) {
+        return ofItem(results, Item.GUARANTEES).stream()
+                .map(CheckReport::withoutDiagram)
                 .toList();
     }
 

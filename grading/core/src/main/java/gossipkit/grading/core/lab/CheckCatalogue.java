@@ -28,6 +28,7 @@ public final class CheckCatalogue {
 
     private final Lab lab;
     private final List<CheckInfo> checks;
+    private final List<CheckInfo> guarantees;
 
     /**
      * @param lab whose checks they are
@@ -37,17 +38,36 @@ public final class CheckCatalogue {
      */
     public CheckCatalogue(Lab lab, Collection<Class<?>> shown, Collection<Class<?>> hidden) {
         this.lab = lab;
-        checks = Stream.concat(
+        List<CheckInfo> all = Stream.concat(
                         shown.stream().flatMap(type -> checksIn(type, false)),
                         hidden.stream().flatMap(type -> checksIn(type, true)))
                 .sorted(ORDER)
                 .toList();
         Set<String> ids = new HashSet<>();
-        for (CheckInfo check : checks) {
+        for (CheckInfo check : all) {
             if (!ids.add(check.id())) {
                 throw new GraderFault("two checks have the id " + check.id());
             }
         }
+        checks = all.stream().filter(check -> !check.isGuarantee()).toList();
+        guarantees = inOrderOfCard(all.stream().filter(CheckInfo::isGuarantee).toList());
+    }
+
+    /** Each guarantee needs its check: one that is not looked at would let every class pass. */
+    private List<CheckInfo> inOrderOfCard(List<CheckInfo> found) {
+        for (CheckInfo check : found) {
+            if (check.hidden()) {
+                throw new GraderFault("the check " + check.id() + " is hidden, but a guarantee cannot be");
+            }
+            if (lab.guarantee(check.id()).isEmpty()) {
+                throw new GraderFault("the check " + check.id() + " is about no guarantee in the card of " + lab);
+            }
+        }
+        return lab.guarantees().stream()
+                .map(guarantee -> find(found, guarantee.check())
+                        .orElseThrow(() -> new GraderFault(
+                                "the card of " + lab + " has a guarantee without a check: " + guarantee.check())))
+                .toList();
     }
 
     /**
@@ -89,6 +109,7 @@ public final class CheckCatalogue {
             throw new GraderFault(type.getName() + " is not marked @Checks");
         }
         Item item = lab.item(checks.value())
+                .or(() -> Optional.of(Item.GUARANTEES).filter(none -> none.id().equals(checks.value())))
                 .orElseThrow(() -> new GraderFault(type.getName() + " is about the item " + checks.value()
                         + ", which the card of " + lab + " does not have"));
         return ReflectionSupport.findMethods(
@@ -102,14 +123,21 @@ public final class CheckCatalogue {
         return lab;
     }
 
-    /** All of them, those of the bonus last. */
+    /** All that earn points, those of the bonus last. */
     public List<CheckInfo> checks() {
         return checks;
     }
 
     /** Those that count for that item. */
     public List<CheckInfo> of(Item item) {
-        return checks.stream().filter(check -> check.item().equals(item)).toList();
+        return item.equals(Item.GUARANTEES)
+                ? guarantees
+                : checks.stream().filter(check -> check.item().equals(item)).toList();
+    }
+
+    /** Those of the guarantees, in the order of the card. */
+    public List<CheckInfo> guarantees() {
+        return guarantees;
     }
 
     /** Those of the exercise itself. */
@@ -124,6 +152,10 @@ public final class CheckCatalogue {
 
     /** The check with that id. */
     public Optional<CheckInfo> check(String id) {
+        return find(checks, id).or(() -> find(guarantees, id));
+    }
+
+    private static Optional<CheckInfo> find(List<CheckInfo> checks, String id) {
         return checks.stream().filter(check -> check.id().equals(id)).findFirst();
     }
 }

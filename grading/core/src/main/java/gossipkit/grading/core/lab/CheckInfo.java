@@ -51,6 +51,11 @@ public record CheckInfo(
                 method);
     }
 
+    /** Whether it is about a guarantee, and so decides the pass but no points. */
+    public boolean isGuarantee() {
+        return item.equals(Item.GUARANTEES);
+    }
+
     private static String kebab(String camel) {
         return camel.replaceAll("([a-z0-9])([A-Z])", "$1-$2")
                 .replaceAll("([A-Z])([A-Z][a-z])", "$1-$2")

@@ -3,15 +3,25 @@ package gossipkit.grading.core.lab;
 import java.util.List;
 
 /**
- * Nobody passes with such a mistake, whatever the score. A class makes it if one of the checks fails and blames that
- * rule.
+ * Nobody passes with such a mistake, whatever the score. A class makes it if one of the checks sees its symptom.
  *
  * @param letter its letter in the instructions
  * @param name in a few words
  * @param rule the rule that it breaks
  * @param checks the ids of the checks that notice it
+ * @param marked whether these checks mark the symptom. If not, each of their failures that blames the rule shows it
  */
-public record ClassicMistake(String letter, String name, Rule rule, List<String> checks) {
+public record ClassicMistake(String letter, String name, Rule rule, List<String> checks, boolean marked) {
+
+    /**
+     * Whether a failure shows it.
+     *
+     * @param blamed the id of the rule that the failure blames
+     * @param symptom whether the check has marked it as a symptom
+     */
+    public boolean isShownBy(String check, String blamed, boolean symptom) {
+        return checks.contains(check) && rule.id().equals(blamed) && (symptom || !marked);
+    }
 
     /** As reports name it: {@code no indirect probe (A)}. */
     @Override

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.lab;
 
+import gossipkit.tests.Checks;
 import java.util.Comparator;
 
 /**
@@ -12,6 +13,9 @@ import java.util.Comparator;
  * @param points what it is worth
  */
 public record Item(String id, boolean bonus, int number, String category, int points) implements Comparable<Item> {
+
+    /** Stands in for an item in the checks of guarantees. It is in no marking table. */
+    public static final Item GUARANTEES = new Item(Checks.GUARANTEES, false, Integer.MAX_VALUE, "Guarantee", 0);
 
     private static final Comparator<Item> IN_ORDER =
             Comparator.comparing(Item::bonus).thenComparingInt(Item::number);

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param bonus a second class, which is reported separately
  * @param simulation a {@link gossipkit.tests.simulation.SimulatedLab}, if its members form clusters
  * @param over the same, with members of another lab below them, by the name of that lab
+ * @param guarantees what nobody passes without, in the order of the instructions
  * @param classicMistakes the mistakes that nobody passes with, in the order of their letters
  * @param essential the ids of the checks without which an item is worth nothing
  * @param hints of each check, by its id: from a question to nearly the answer
@@ -34,6 +35,7 @@ public record Lab(
         Optional<Part> bonus,
         Optional<Class<?>> simulation,
         Map<String, Class<?>> over,
+        List<Guarantee> guarantees,
         List<ClassicMistake> classicMistakes,
         Set<String> essential,
         Map<String, List<String>> hints) {
@@ -69,6 +71,11 @@ public record Lab(
     /** The item with that id. */
     public Optional<Item> item(String itemId) {
         return items().stream().filter(item -> item.id().equals(itemId)).findFirst();
+    }
+
+    /** The guarantee that the check with that id is about. */
+    public Optional<Guarantee> guarantee(String checkId) {
+        return guarantees.stream().filter(one -> one.check().equals(checkId)).findFirst();
     }
 
     /** All rules, those of the bonus last. */

@@ -45,6 +45,7 @@ final class LabCard {
                 bonus,
                 card.find("simulation").map(node -> type(node, node.text())),
                 card.find("over").map(LabCard::types).orElse(Map.of()),
+                card.find("guarantees").map(this::guarantees).orElse(List.of()),
                 mistakes(exercise),
                 Collections.unmodifiableSet(essential),
                 Collections.unmodifiableMap(hints));
@@ -117,6 +118,16 @@ final class LabCard {
         }
     }
 
+    private List<Guarantee> guarantees(CardNode all) {
+        List<Guarantee> guarantees = new ArrayList<>();
+        all.entries().forEach((name, guarantee) -> {
+            String check = Item.GUARANTEES.id() + "." + name;
+            guarantees.add(new Guarantee(check, guarantee.get("says").text()));
+            hints.put(check, guarantee.get("hints").texts());
+        });
+        return List.copyOf(guarantees);
+    }
+
     private List<ClassicMistake> mistakes(Part exercise) {
         return card.get("classicMistakes").entries().entrySet().stream()
                 .map(mistake -> mistake(mistake.getKey(), mistake.getValue(), exercise))
@@ -129,10 +140,15 @@ final class LabCard {
                 .filter(rule -> rule.id().equals(id.text()))
                 .findFirst()
                 .orElseThrow(() -> id.wrong("is not among the rules: " + id.text()));
+        Optional<CardNode> marking = mistake.find("symptomIn");
+        if (marking.isPresent() && mistake.find("checks").isPresent()) {
+            throw mistake.wrong("has both symptomIn and checks: keep one");
+        }
         return new ClassicMistake(
                 letter,
                 mistake.get("name").text(),
                 broken,
-                mistake.get("checks").texts());
+                marking.orElseGet(() -> mistake.get("checks")).texts(),
+                marking.isPresent());
     }
 }

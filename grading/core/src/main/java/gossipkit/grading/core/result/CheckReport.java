@@ -4,6 +4,8 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.ShellWord;
 import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.tests.Run;
@@ -60,7 +62,7 @@ public record CheckReport(
                 check.rules(),
                 result.outcome(),
                 broken(result),
-                result.failure().map(failure -> new Message(failure.rule().flatMap(check.lab()::rule), failure)),
+                result.failure().map(failure -> Message.of(check.lab(), check.id(), failure)),
                 // A hint would look for a mistake in what is not there.
                 wrong && !unwritten ? check.hints() : List.of(),
                 result.token().map(Token::toString),
@@ -98,9 +100,36 @@ public record CheckReport(
         return todo().isPresent();
     }
 
+    /** Whether the class was seen to do wrong in it: not merely to stop at a TODO, or to be cut off. */
+    public boolean isViolated() {
+        return outcome == Outcome.FAILED || outcome == Outcome.CRASHED && !isUnwritten();
+    }
+
     /** The TODO that stopped it, if one did. */
     public Optional<Todo> todo() {
         return message.flatMap(told -> told.failure().todo());
+    }
+
+    /** Whether it is the check of a guarantee. */
+    public boolean isGuarantee() {
+        return rules.isEmpty() && id.startsWith(Item.GUARANTEES.id() + ".");
+    }
+
+    /** Whether it failed with the symptom of a classic mistake. */
+    public boolean showsClassicMistake() {
+        return message.flatMap(Message::mistake).isPresent();
+    }
+
+    /** Whether it failed with the symptom of that mistake. */
+    boolean shows(ClassicMistake mistake) {
+        return message.filter(told -> Message.shows(mistake, id, told.failure()))
+                .isPresent();
+    }
+
+    /** The same in the words of that lab's card, which may have changed since the check ran. */
+    public CheckReport toldBy(Lab lab) {
+        Optional<Message> anew = message.map(told -> Message.of(lab, id, told.failure()));
+        return new CheckReport(id, essential, hidden, rules, outcome, broken, anew, hints, replay, diagram, alone);
     }
 
     /** What the member held when the check failed, if the lab tells it. */

@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
  * @param place the line of the class that threw, if one did
  * @param calls how many calls the check made in the first try that failed; 0 if that is not known
  * @param state what the member held then, if the lab tells it
+ * @param symptom whether the check has marked it as the symptom of a classic mistake
  */
 public record Failure(
         Optional<String> rule,
@@ -25,7 +26,8 @@ public record Failure(
         Optional<Todo> todo,
         Optional<Place> place,
         int calls,
-        Optional<StateTable> state) {
+        Optional<StateTable> state,
+        boolean symptom) {
 
     /** A line of the subject. */
     public record Place(String file, int line) {
@@ -53,7 +55,7 @@ public record Failure(
     /** The subject threw. */
     public static Failure thrown(String found, Optional<Todo> todo, Optional<Place> place) {
         return new Failure(
-                Optional.empty(), Optional.empty(), found, Optional.empty(), todo, place, 0, Optional.empty());
+                Optional.empty(), Optional.empty(), found, Optional.empty(), todo, place, 0, Optional.empty(), false);
     }
 
     /** A rule is broken. */
@@ -66,21 +68,41 @@ public record Failure(
                 Optional.empty(),
                 Optional.empty(),
                 0,
-                Optional.empty());
+                Optional.empty(),
+                false);
+    }
+
+    /** A guarantee is broken, as those figures show. */
+    public static Failure ofGuarantee(String figures, Optional<String> about) {
+        return new Failure(
+                Optional.empty(),
+                Optional.empty(),
+                figures,
+                about,
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                Optional.empty(),
+                false);
+    }
+
+    /** This, as the symptom of a classic mistake. */
+    public Failure asSymptom() {
+        return new Failure(rule, expected, found, about, todo, place, calls, state, true);
     }
 
     /** This, with a sentence added to what was found. */
     public Failure withNote(String note) {
-        return new Failure(rule, expected, found + "\n" + note, about, todo, place, calls, state);
+        return new Failure(rule, expected, found + "\n" + note, about, todo, place, calls, state, symptom);
     }
 
     /** This, found after so many calls. */
     public Failure after(int count) {
-        return new Failure(rule, expected, found, about, todo, place, count, state);
+        return new Failure(rule, expected, found, about, todo, place, count, state, symptom);
     }
 
     /** This, with what the member held. */
     public Failure withState(Optional<StateTable> table) {
-        return new Failure(rule, expected, found, about, todo, place, calls, table);
+        return new Failure(rule, expected, found, about, todo, place, calls, table, symptom);
     }
 }

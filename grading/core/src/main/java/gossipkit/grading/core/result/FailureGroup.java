@@ -19,9 +19,10 @@ import java.util.stream.Stream;
  */
 public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport> repeats) {
 
-    /** Failures that say nothing about the class's code come last. */
+    /** A classic mistake prevents the pass, and so comes first. Failures that say nothing about the class's code come last. */
     private static final Comparator<Failed> TELLING_FIRST = Comparator.comparing(
                     (Failed failed) -> failed.check().outcome() == Outcome.NOT_RUN)
+            .thenComparing(failed -> !failed.check().showsClassicMistake())
             .thenComparing(failed -> failed.check().hidden());
 
     /** The earliest task that checks a rule is the one that teaches it, and has the hints for it. */

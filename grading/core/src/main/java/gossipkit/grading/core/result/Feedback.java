@@ -37,11 +37,10 @@ public record Feedback(List<Adjustment> adjustments, List<String> comments) {
         return new Points(Math.max(0, Math.min(Points.of(100).tenths(), tenths)));
     }
 
-    /** Whether the adjusted score passes. No points make up for a classic mistake that the checks have found. */
+    /** Whether the adjusted score passes. No points make up for a guarantee or a classic mistake. */
     public boolean passes(GradeReport report) {
         return points(report.score()).compareTo(Points.of(report.lab().passMark())) >= 0
-                && (report.verdict() != Verdict.GRADED
-                        || report.classicMistakes().isEmpty());
+                && (report.verdict() != Verdict.GRADED || report.works());
     }
 
     /** The final mark and how it comes about, a line each; nothing if it is the score. */

@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param verdict whether there is a grade
  * @param reason why not, or what is special about this grade
  * @param items the items that were asked for, in the rubric's order: those of the exercise itself, or one of any kind
+ * @param guarantees the checks of the lab's guarantees; none if only one item was asked for
  * @param bonusItems those of the bonus, if all was asked for and there is something in it
  * @param bonusProblem why the bonus could not be graded, if there is one that could not
  * @param printed what the subject printed, not part of {@code report.json}
@@ -38,6 +40,7 @@ public record GradeReport(
         Verdict verdict,
         Optional<String> reason,
         List<ItemReport> items,
+        List<CheckReport> guarantees,
         List<ItemReport> bonusItems,
         Optional<String> bonusProblem,
         String printed,
@@ -54,7 +57,7 @@ public record GradeReport(
 
     private static final int PERCENT = 100;
 
-    /** One without a bonus. */
+    /** One without guarantees and without a bonus. */
     public GradeReport(
             String kit,
             Lab lab,
@@ -68,7 +71,7 @@ public record GradeReport(
         this(kit, lab, subject, seed, isolation, verdict, reason, items, List.of(), Optional.empty(), printed);
     }
 
-    /** One that says nothing about files. */
+    /** One without guarantees, that says nothing about files. */
     public GradeReport(
             String kit,
             Lab lab,
@@ -90,6 +93,7 @@ public record GradeReport(
                 verdict,
                 reason,
                 items,
+                List.of(),
                 bonusItems,
                 bonusProblem,
                 printed,
@@ -102,6 +106,8 @@ public record GradeReport(
         reason = reason.map(Harmless::block);
         bonusProblem = bonusProblem.map(Harmless::block);
         printed = Harmless.block(printed);
+        // Absent in the grades that earlier releases have kept.
+        guarantees = guarantees == null ? List.of() : guarantees;
     }
 
     /** The seed in words. */
@@ -112,7 +118,19 @@ public record GradeReport(
     /** The same, had the subject run elsewhere. */
     public GradeReport withIsolation(Isolation another) {
         return new GradeReport(
-                kit, lab, subject, seed, another, verdict, reason, items, bonusItems, bonusProblem, printed, files);
+                kit,
+                lab,
+                subject,
+                seed,
+                another,
+                verdict,
+                reason,
+                items,
+                guarantees,
+                bonusItems,
+                bonusProblem,
+                printed,
+                files);
     }
 
     /** The same with other items, and what the subject printed while they were graded. */
@@ -126,6 +144,7 @@ public record GradeReport(
                 verdict,
                 reason,
                 others,
+                guarantees,
                 bonusItems,
                 bonusProblem,
                 printedThen,
@@ -143,7 +162,26 @@ public record GradeReport(
                 verdict,
                 reason,
                 others,
+                guarantees,
                 othersOfBonus,
+                bonusProblem,
+                printed,
+                files);
+    }
+
+    /** The same with other results of the guarantees. */
+    public GradeReport withGuarantees(List<CheckReport> others) {
+        return new GradeReport(
+                kit,
+                lab,
+                subject,
+                seed,
+                isolation,
+                verdict,
+                reason,
+                items,
+                others,
+                bonusItems,
                 bonusProblem,
                 printed,
                 files);
@@ -152,7 +190,19 @@ public record GradeReport(
     /** The same of a subject with that name. */
     public GradeReport withSubject(String name) {
         return new GradeReport(
-                kit, lab, name, seed, isolation, verdict, reason, items, bonusItems, bonusProblem, printed, files);
+                kit,
+                lab,
+                name,
+                seed,
+                isolation,
+                verdict,
+                reason,
+                items,
+                guarantees,
+                bonusItems,
+                bonusProblem,
+                printed,
+                files);
     }
 
     /** The same of a subject with those files. They are no part of a grade: identical sources share one. */
@@ -168,6 +218,7 @@ public record GradeReport(
                 verdict,
                 reason.map(explained),
                 items,
+                guarantees,
                 bonusItems,
                 bonusProblem.map(explained),
                 printed,
@@ -201,6 +252,15 @@ public record GradeReport(
                 .toList();
     }
 
+    /** The same with the guarantees that written code does not meet, before or after them. */
+    public List<CheckReport> inOrderOfReading() {
+        Stream<CheckReport> unmet = unmetGuarantees().stream().filter(check -> !check.isUnwritten());
+        return (leadingGuarantee().isPresent()
+                        ? Stream.concat(unmet, mistakes().stream())
+                        : Stream.concat(mistakes().stream(), unmet))
+                .toList();
+    }
+
     /** The failure to read first, with those of the same cause; one of the bonus only if there is no other. */
     public Optional<FailureGroup> firstFailure() {
         return failureGroups().stream().findFirst();
@@ -224,9 +284,33 @@ public record GradeReport(
         return ItemReport.failures(allItems());
     }
 
-    /** Whether it was graded, has enough points, and makes no classic mistake. */
+    /** Whether it was graded, has enough points, and works. */
     public boolean passed() {
-        return hasEnoughPoints() && classicMistakes().isEmpty();
+        return hasEnoughPoints() && works();
+    }
+
+    /** Whether all guarantees hold, and it makes no classic mistake. */
+    public boolean works() {
+        return unmetGuarantees().isEmpty() && classicMistakes().isEmpty();
+    }
+
+    /** The guarantees that are broken, and after them those that could not be judged. */
+    public List<CheckReport> unmetGuarantees() {
+        return guarantees.stream()
+                .filter(check -> !check.passed())
+                .sorted(Comparator.comparing(check -> !check.isViolated()))
+                .toList();
+    }
+
+    /**
+     * The guarantee that is the failure to read first. None is beside a classic mistake, which tells the cause, nor
+     * while the learner is on the way to the pass mark, task by task.
+     */
+    public Optional<CheckReport> leadingGuarantee() {
+        return unmetGuarantees().stream()
+                .findFirst()
+                .filter(first ->
+                        classicMistakes().isEmpty() && (hasEnoughPoints() || !ItemReport.anyIsNotBegun(items)));
     }
 
     /** Whether it was graded and reached the pass mark. */
@@ -235,22 +319,17 @@ public record GradeReport(
                 && score().tenths() * PERCENT >= Points.of(maxScore()).tenths() * lab.passMark();
     }
 
-    /** Those that the checks of this report have found. */
+    /** Those whose symptoms the checks of this report have seen. */
     public List<ClassicMistake> classicMistakes() {
-        return lab.classicMistakes().stream().filter(this::makes).toList();
+        List<CheckReport> failures = failures();
+        return lab.classicMistakes().stream()
+                .filter(mistake -> failures.stream().anyMatch(check -> check.shows(mistake)))
+                .toList();
     }
 
-    private boolean makes(ClassicMistake mistake) {
-        return failures().stream()
-                .anyMatch(check ->
-                        mistake.checks().contains(check.id()) && check.broken().contains(mistake.rule()));
-    }
-
-    /** Whether nothing is left to earn, in the exercise and in the bonus. */
+    /** Whether it has passed, and nothing is left to earn in the exercise and in the bonus. */
     public boolean isPerfect() {
-        return verdict == Verdict.GRADED
-                && score().equals(Points.of(maxScore()))
-                && bonus().equals(Points.of(bonusMax()));
+        return passed() && score().equals(Points.of(maxScore())) && bonus().equals(Points.of(bonusMax()));
     }
 
     /** What the bonus is worth; 0 if the lab has none. */

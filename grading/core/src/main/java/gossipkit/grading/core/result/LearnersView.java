@@ -32,6 +32,9 @@ public record LearnersView(boolean hiddenChecks, boolean seed) {
                 report.verdict(),
                 report.reason(),
                 report.items().stream().map(this::of).toList(),
+                report.guarantees().stream()
+                        .map(check -> seed ? check : check.withoutSeed())
+                        .toList(),
                 report.bonusItems().stream().map(this::of).toList(),
                 report.bonusProblem(),
                 report.printed(),

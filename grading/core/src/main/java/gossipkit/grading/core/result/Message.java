@@ -1,5 +1,8 @@
 package gossipkit.grading.core.result;
 
+import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Guarantee;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,16 +14,42 @@ import java.util.stream.Collectors;
  *
  * @param rule the rule that is broken, if it is known which
  * @param failure all else
+ * @param guarantee the sentence of the guarantee that the check is about, if it is about one
+ * @param mistake the classic mistake whose symptom this is, as reports name it
  */
-public record Message(Optional<Rule> rule, Failure failure) {
+public record Message(Optional<Rule> rule, Failure failure, Optional<String> guarantee, Optional<String> mistake) {
 
     /** So much of what was expected, and of what was found, is always told. */
     private static final int PART_CHARS_MIN = 40;
 
+    /** One about neither a guarantee nor a classic mistake. */
+    public Message(Optional<Rule> rule, Failure failure) {
+        this(rule, failure, Optional.empty(), Optional.empty());
+    }
+
+    /** What the card of that lab makes of a failure of that check. */
+    static Message of(Lab lab, String check, Failure failure) {
+        return new Message(
+                failure.rule().flatMap(lab::rule),
+                failure,
+                lab.guarantee(check).map(Guarantee::sentence),
+                lab.classicMistakes().stream()
+                        .filter(mistake -> shows(mistake, check, failure))
+                        .findFirst()
+                        .map(ClassicMistake::toString));
+    }
+
+    /** A crash, a time-out and a TODO name no rule, and so are no symptom. */
+    static boolean shows(ClassicMistake mistake, String check, Failure failure) {
+        return failure.rule()
+                .filter(rule -> mistake.isShownBy(check, rule, failure.symptom()))
+                .isPresent();
+    }
+
     /**
      * One part.
      *
-     * @param label {@code rule S1}, {@code expected} or {@code found}
+     * @param label {@code guarantee}, {@code mistake}, {@code rule S1}, {@code expected} or {@code found}
      * @param text what it says, in one line or several
      */
     public record Part(String label, String text) {}
@@ -28,14 +57,17 @@ public record Message(Optional<Rule> rule, Failure failure) {
     /** The parts that there are; what was found is always one. */
     public List<Part> parts() {
         List<Part> parts = new ArrayList<>();
+        guarantee.ifPresent(sentence -> parts.add(new Part("guarantee", sentence)));
+        mistake.ifPresent(
+                name -> parts.add(new Part("mistake", name + ": a classic mistake, with which nobody passes")));
         rule.ifPresent(broken -> parts.add(new Part("rule " + broken, broken.sentence())));
         failure.expected().ifPresent(expected -> parts.add(new Part("expected", expected)));
         parts.add(new Part("found", found()));
         return parts;
     }
 
-    /** What is not written yet has not failed: nobody needs to know what was thrown there. */
-    private String found() {
+    /** What happened. What is not written yet has not failed: nobody needs to know what was thrown there. */
+    public String found() {
         return failure.todo().map(todo -> "not written yet: " + todo.text()).orElse(failure.found());
     }
 
@@ -53,7 +85,7 @@ public record Message(Optional<Rule> rule, Failure failure) {
      * part.
      */
     public String inOneLine(int charsMax) {
-        if (parts().size() == 1) {
+        if (failure.expected().isEmpty()) {
             return found();
         }
         String start = rule.map(broken -> broken + ", ").orElse("") + "expected ";

@@ -35,6 +35,7 @@ class CheckCatalogueTest {
                 Optional.empty(),
                 Map.of(),
                 List.of(),
+                List.of(),
                 Set.of(),
                 Map.of());
         assertThatThrownBy(() -> CheckCatalogue.of(lab))

@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Grades a right solution with many seeds in a row, and says a line for each.
@@ -60,12 +61,14 @@ public record Soak(Lab lab, Optional<String> variant) {
 
     /** A variant need not have the bonus. */
     private boolean passes(GradeReport report) {
-        return variant.isEmpty() ? report.isPerfect() : report.score().equals(Points.of(report.maxScore()));
+        return variant.isEmpty()
+                ? report.isPerfect()
+                : report.passed() && report.score().equals(Points.of(report.maxScore()));
     }
 
     /** Score and bonus, or why there is none, and what failed first. */
     static String told(GradeReport report) {
-        String failed = report.allFailures().stream()
+        String failed = Stream.concat(report.allFailures().stream(), report.unmetGuarantees().stream())
                 .findFirst()
                 .map(check -> ", " + check.id() + " " + check.outcome())
                 .orElse("");

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.jqwik.api.Property;
 import org.junit.platform.commons.support.AnnotationSupport;
 
@@ -51,6 +52,7 @@ final class CardReview {
         CardReview review = new CardReview(kit, checks);
         checks.lab().parts().forEach(review::reviewPart);
         review.reviewHints();
+        review.reviewGuarantees();
         review.reviewClassicMistakes();
         return Finding.of("the card fits the checks", checks.checks().size() + " checks", review.flaws);
     }
@@ -71,13 +73,15 @@ final class CardReview {
                 flaws.add(card.flaw("no check names the rule " + rule.id(), section, " " + rule.id() + ":"));
             }
         }
-        double falseAlarm = part.items().stream()
-                .flatMap(item -> checks.of(item).stream())
+        List<CheckInfo> deciding = Stream.concat(
+                        part.items().stream().flatMap(item -> checks.of(item).stream()),
+                        checks.guarantees().stream().filter(check -> part.equals(lab.exercise())))
+                .toList();
+        double falseAlarm = deciding.stream()
                 .mapToDouble(check -> falseAlarmInAGrade(check.method()))
                 .sum();
         if (falseAlarm >= FALSE_ALARM_MAX) {
-            checks.checks().stream()
-                    .filter(check -> part.items().contains(check.item()))
+            deciding.stream()
                     .map(CheckInfo::method)
                     .max(Comparator.comparingDouble(method -> tries(method) * falseAlarm(method)))
                     .ifPresent(worst -> flaws.add(CheckClasses.flawIn(
@@ -155,13 +159,22 @@ final class CardReview {
                 : Optional.of("must name a rule in its second hint");
     }
 
+    private void reviewGuarantees() {
+        for (CheckInfo check : checks.guarantees()) {
+            problemOfHints(check.hints())
+                    .ifPresent(what -> flaws.add(
+                            card.flaw(name(check.id()) + " " + what, "\nguarantees:", " " + name(check.id()) + ":")));
+        }
+    }
+
     private void reviewClassicMistakes() {
         if (lab.classicMistakes().isEmpty()) {
             flaws.add(card.flaw("name at least one classic mistake", "\nclassicMistakes:"));
         }
         for (ClassicMistake mistake : lab.classicMistakes()) {
+            String key = mistake.marked() ? " symptomIn:" : " checks:";
             Consumer<String> blame =
-                    what -> flaws.add(card.flaw(what, "\nclassicMistakes:", " " + mistake.letter() + ":", " checks:"));
+                    what -> flaws.add(card.flaw(what, "\nclassicMistakes:", " " + mistake.letter() + ":", key));
             if (mistake.checks().isEmpty()) {
                 blame.accept("name a check that finds this mistake");
             }

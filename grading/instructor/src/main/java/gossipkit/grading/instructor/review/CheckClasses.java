@@ -55,7 +55,7 @@ final class CheckClasses {
         return LabFile.read(kit.root().resolve("tests/src/main/java/" + path + ".java"));
     }
 
-    /** It refuses two checks with one id. */
+    /** It refuses two checks with one id, and guarantees that do not fit the card. */
     private void requireACatalogue() {
         try {
             CheckCatalogue.of(lab);
@@ -76,7 +76,8 @@ final class CheckClasses {
 
     private void reviewClass(Class<?> type) {
         String item = type.getAnnotation(Checks.class).value();
-        if (lab.item(item).isEmpty()) {
+        boolean ofGuarantees = lab.item(item).isEmpty() && item.equals(Checks.GUARANTEES);
+        if (lab.item(item).isEmpty() && !ofGuarantees) {
             flaws.add(source(kit, type).flaw("the card has no item " + item, "@Checks("));
         }
         List<Method> methods = ReflectionSupport.findMethods(
@@ -88,16 +89,20 @@ final class CheckClasses {
         }
         methods.stream()
                 .sorted(Comparator.comparing(Method::getName))
-                .forEach(method -> problemOf(method).ifPresent(what -> flaws.add(flawIn(kit, method, what))));
+                .forEach(method ->
+                        problemOf(method, ofGuarantees).ifPresent(what -> flaws.add(flawIn(kit, method, what))));
     }
 
     private static boolean isProperty(Method method) {
         return AnnotationSupport.isAnnotated(method, Property.class);
     }
 
-    private Optional<String> problemOf(Method method) {
+    private Optional<String> problemOf(Method method, boolean ofGuarantee) {
         Check check = method.getAnnotation(Check.class);
-        if (check == null || check.rules().length == 0) {
+        if (ofGuarantee && (check == null || check.rules().length > 0)) {
+            return Optional.of("a guarantee names no rules: @Check(rules = {})");
+        }
+        if (check == null || check.rules().length == 0 && !ofGuarantee) {
             return Optional.of("name the rules that it checks: @Check(rules = ...)");
         }
         if (!isProperty(method)) {

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Guarantee;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
@@ -76,6 +77,7 @@ final class InstructionsReview {
         if (isExercise()) {
             requireNumbers(PASS_MARK, "the pass mark", lab.passMark());
             requireNumbers(HOURS, "the hours", lab.hours().pass(), lab.hours().all());
+            reviewGuarantees();
         }
         return flaws;
     }
@@ -194,6 +196,14 @@ final class InstructionsReview {
                 .sorted()
                 .filter(name -> !page.text().contains("`" + name + "("))
                 .forEach(name -> flaws.add(page.flaw("it does not explain the method `" + name + "(...)`")));
+    }
+
+    private void reviewGuarantees() {
+        String text = page.text().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
+        lab.guarantees().stream()
+                .map(Guarantee::sentence)
+                .filter(sentence -> !text.contains(sentence.toLowerCase(Locale.ROOT)))
+                .forEach(sentence -> flaws.add(page.flaw("it does not state the guarantee \"" + sentence + "\"")));
     }
 
     /** The sentence is optional. */

@@ -172,6 +172,7 @@ class StaleLabTest {
                 LAB.bonus(),
                 LAB.simulation(),
                 LAB.over(),
+                LAB.guarantees(),
                 LAB.classicMistakes(),
                 LAB.essential(),
                 hints);

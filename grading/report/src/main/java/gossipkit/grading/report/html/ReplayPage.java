@@ -46,6 +46,6 @@ public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, 
 
     /** What came of the run, in a few words. */
     public String verdict() {
-        return check.passed() ? "PASSED: no rule is broken" : FailureText.word(check);
+        return check.passed() ? "PASSED: " + FailureText.whatHeld(check) : FailureText.word(check);
     }
 }

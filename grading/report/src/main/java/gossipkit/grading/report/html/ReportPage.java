@@ -76,9 +76,9 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, List
         return Result.passMark(report);
     }
 
-    /** The classic mistake that nobody passes with, in a sentence. */
+    /** The classic mistake or the guarantee that prevents the pass, in a sentence. */
     public Optional<String> mistake() {
-        return Result.mistake(report).map(mistake -> "It makes " + mistake + ".");
+        return Result.obstacle(report).map(why -> Character.toUpperCase(why.charAt(0)) + why.substring(1) + ".");
     }
 
     /** How many checks there are, and what came of them. */

@@ -2,6 +2,7 @@ package gossipkit.grading.report.platform;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -12,6 +13,7 @@ import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.Result;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * {@code junit.xml}, as Surefire writes it: one suite, a test case for the result, and one for each check, with its
@@ -44,14 +46,17 @@ final class JunitReport {
 
     private String write() {
         if (report.verdict() == Verdict.GRADED) {
-            List<CheckReport> checks = report.allItems().stream()
-                    .flatMap(item -> item.checks().stream())
+            List<CheckReport> checks = Stream.concat(
+                            report.guarantees().stream(),
+                            report.allItems().stream().flatMap(item -> item.checks().stream()))
                     .toList();
+            long notPassed = checks.stream().filter(check -> !check.passed()).count();
             long failed = checks.stream().filter(JunitReport::isFailure).count();
             int below = report.passed() ? 0 : 1;
-            startSuite(checks.size() + 1, failed + below, report.allFailures().size() - failed);
+            startSuite(checks.size() + 1, failed + below, notPassed - failed);
             writeResult();
-            report.allItems().forEach(item -> item.checks().forEach(check -> writeCase(item, check)));
+            report.guarantees().forEach(check -> writeCase(Item.GUARANTEES, check));
+            report.allItems().forEach(item -> item.checks().forEach(check -> writeCase(item.item(), check)));
         } else {
             startSuite(1, 0, 1);
             writeReason();
@@ -104,8 +109,8 @@ final class JunitReport {
                 Result.reason(report).map(why -> new Problem("failure", Result.of(report), Outcome.FAILED, why)));
     }
 
-    private void writeCase(ItemReport item, CheckReport check) {
-        String id = item.item().id();
+    private void writeCase(Item item, CheckReport check) {
+        String id = item.id();
         String name = check.id().replaceFirst("^" + id + "\\.", "");
         writeCase(suite + "." + id, name, check.passed() ? Optional.empty() : Optional.of(problem(check)));
     }

@@ -49,12 +49,26 @@ public final class FailureText {
                         .forEach(part -> lines.addAll(Labelled.lines(part.label(), part.text(), columns))));
         check.state().ifPresent(table -> lines.addAll(StateText.lines(table, columns)));
         lines.addAll(drawing(check));
+        lines.addAll(advice(check));
+        return String.join("\n", lines) + "\n";
+    }
+
+    /** Its hints, and the command that runs it again. */
+    List<String> advice(CheckReport check) {
+        List<String> lines = new ArrayList<>();
         List<String> hints = check.hints(hintSteps);
         for (int i = 0; i < hints.size(); i++) {
             lines.addAll(Labelled.lines(hintSteps == 1 ? "hint" : "hint " + (i + 1), hints.get(i), columns));
         }
-        check.replayCommand(subject).ifPresent(command -> lines.addAll(toBeCopied("    replay    " + command)));
-        return String.join("\n", lines) + "\n";
+        lines.addAll(replay(check));
+        return lines;
+    }
+
+    /** The command that runs it again, if there is one. */
+    List<String> replay(CheckReport check) {
+        return check.replayCommand(subject)
+                .map(command -> toBeCopied("    replay    " + command))
+                .orElse(List.of());
     }
 
     /** The run as a diagram between two empty lines, if there is one. */
@@ -107,7 +121,7 @@ public final class FailureText {
         List<String> lines = new ArrayList<>(List.of("  " + check.id() + "  " + word(check)
                 + message.flatMap(Message::rule).map(rule -> ": " + rule).orElse("")));
         message.map(Message::parts).orElse(List.of()).stream()
-                .filter(part -> !part.label().startsWith("rule"))
+                .filter(part -> part.label().equals("expected") || part.label().equals("found"))
                 .forEach(part -> lines.addAll(Labelled.lines(
                         part.label(), part.text().lines().findFirst().orElse(""), columns)));
         return String.join("\n", lines);
@@ -136,6 +150,11 @@ public final class FailureText {
     public static String reason(CheckReport check, int charsMax) {
         return Harmless.line(
                 check.message().map(message -> message.inOneLine(charsMax)).orElse(""), charsMax);
+    }
+
+    /** What a run of that check shows by passing. */
+    public static String whatHeld(CheckReport check) {
+        return check.isGuarantee() ? "the guarantee holds in this run" : "no rule is broken";
     }
 
     /** What came of it, as it is written. */

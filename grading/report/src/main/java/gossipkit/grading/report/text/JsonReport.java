@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -36,8 +37,9 @@ public final class JsonReport {
         root.put("isolation", report.isolation().mode());
         putIfPresent(root, "box", report.isolation().box());
         root.put("verdict", report.verdict().name());
-        putIfPresent(root, "reason", report.reason().or(() -> Result.mistake(report)));
+        putIfPresent(root, "reason", report.reason().or(() -> Result.cause(report)));
         putScore(root, report);
+        putGuarantees(root, report);
         putItems(root, report.items());
         report.files().ifPresent(files -> putFiles(root.putObject("files"), files));
         return root;
@@ -63,6 +65,25 @@ public final class JsonReport {
             putBonus(root.putObject("bonus"), report);
         }
         root.put("xp", report.xp());
+    }
+
+    private static void putGuarantees(ObjectNode root, GradeReport report) {
+        for (ClassicMistake mistake : report.classicMistakes()) {
+            root.withArray("classicMistakes")
+                    .addObject()
+                    .put("letter", mistake.letter())
+                    .put("name", mistake.name());
+        }
+        for (CheckReport check : report.guarantees()) {
+            ObjectNode node = root.withArray("guarantees").addObject();
+            node.put("id", check.id());
+            node.put("says", GuaranteesText.sentence(report.lab(), check));
+            node.put("holds", check.passed());
+            node.put("outcome", check.outcome().name());
+            putIfPresent(node, "found", check.message().map(Message::found));
+            putIfPresent(node, "hint", check.hints().stream().findFirst());
+            putIfPresent(node, "replay", check.replay());
+        }
     }
 
     private static void putBonus(ObjectNode bonus, GradeReport report) {

@@ -2,6 +2,7 @@ package gossipkit.grading.report.text;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,9 @@ public final class Result {
             return inAWord(report) + ": no score";
         }
         return inAWord(report) + ": " + report.score() + " of " + report.maxScore()
-                + mistake(report).map(reason -> ", but it makes " + reason).orElse("");
+                + obstacle(report)
+                        .map(reason -> (report.hasEnoughPoints() ? ", but " : ", and ") + reason)
+                        .orElse("");
     }
 
     /** Passed or not, or why there is no grade. */
@@ -33,7 +36,11 @@ public final class Result {
         if (report.verdict() != Verdict.GRADED) {
             return Optional.of(NotGraded.text(report));
         }
-        return report.passed() ? Optional.empty() : Optional.of(mistake(report).orElse(tooFew(report)));
+        if (report.hasEnoughPoints()) {
+            return cause(report);
+        }
+        return Optional.of(
+                tooFew(report) + cause(report).map(cause -> ", and " + cause).orElse(""));
     }
 
     private static String tooFew(GradeReport report) {
@@ -45,15 +52,36 @@ public final class Result {
         return report.lab().passMark() + (report.maxScore() == 100 ? "" : " %");
     }
 
-    /**
-     * The classic mistake, or all of them, of a class that has enough points: before that there is more to say of it.
-     */
-    public static Optional<String> mistake(GradeReport report) {
+    /** What prevents the pass, apart from the points: {@code it makes a classic mistake: no indirect probe (A)}. */
+    public static Optional<String> obstacle(GradeReport report) {
+        return mistakes(report)
+                .map(mistakes -> "it makes " + mistakes)
+                .or(() -> report.leadingGuarantee()
+                        .map(check ->
+                                (check.isViolated() ? "it breaks " : "it has not shown ") + guarantees(report, check)));
+    }
+
+    /** The same as a noun: {@code a classic mistake: no indirect probe (A)}. */
+    public static Optional<String> cause(GradeReport report) {
+        return mistakes(report)
+                .or(() -> report.leadingGuarantee()
+                        .map(check -> (check.isViolated() ? "breaking " : "not showing ") + guarantees(report, check)));
+    }
+
+    private static Optional<String> mistakes(GradeReport report) {
         List<ClassicMistake> mistakes = report.classicMistakes();
-        if (!report.hasEnoughPoints() || mistakes.isEmpty()) {
-            return Optional.empty();
-        }
         String names = mistakes.stream().map(ClassicMistake::toString).collect(Collectors.joining(", "));
-        return Optional.of((mistakes.size() == 1 ? "a classic mistake: " : "classic mistakes: ") + names);
+        return Optional.of((mistakes.size() == 1 ? "a classic mistake: " : "classic mistakes: ") + names)
+                .filter(text -> !mistakes.isEmpty());
+    }
+
+    /** The first by its sentence, and the others that ended like it by their number. */
+    private static String guarantees(GradeReport report, CheckReport first) {
+        long more = report.unmetGuarantees().stream()
+                        .filter(check -> check.isViolated() == first.isViolated())
+                        .count()
+                - 1;
+        return "the guarantee \"" + GuaranteesText.sentence(report.lab(), first) + "\""
+                + (more == 0 ? "" : " and " + more + " more");
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a learner reads: the result, the items, then the first failure in full and the others in short; the same of the
+ * What a learner reads: the result, the items, the guarantees, then the first failure in full and the others in short; the same of the
  * bonus, if there is something in it; then what is not written yet, then the score.
  */
 public final class TextReport {
@@ -43,6 +43,7 @@ public final class TextReport {
     public static String summary(GradeReport report, String subject, int hintSteps) {
         TextReport summary = new TextReport(Paint.PLAIN, subject, hintSteps);
         summary.start(report);
+        summary.guarantees(report);
         return summary.finish(report);
     }
 
@@ -51,7 +52,15 @@ public final class TextReport {
         if (report.verdict() == Verdict.GRADED) {
             line("");
             text.append(new ItemTable(paint).lines(report.items()));
+            boolean guaranteesFirst = report.leadingGuarantee().isPresent()
+                    || report.unmetGuarantees().isEmpty();
+            if (guaranteesFirst) {
+                guarantees(report);
+            }
             failuresOf(report.items());
+            if (!guaranteesFirst) {
+                guarantees(report);
+            }
             bonus(report.bonusItems());
         }
         return finish(report);
@@ -88,6 +97,10 @@ public final class TextReport {
         text.append(PrintedText.of(report.printedElsewhere()));
         end(report);
         return text.toString();
+    }
+
+    private void guarantees(GradeReport report) {
+        text.append(new GuaranteesText(paint, failures).of(report));
     }
 
     private void bonus(List<ItemReport> items) {
@@ -135,7 +148,9 @@ public final class TextReport {
                 .flatMap(items -> FailureGroup.of(items).stream().limit(1))
                 .map(FailureGroup::first)
                 .toList();
-        failures.furtherHints(inFull).ifPresent(this::line);
+        failures.furtherHints(Stream.concat(inFull.stream(), report.leadingGuarantee().stream())
+                        .toList())
+                .ifPresent(this::line);
         report.bonusProblem()
                 .ifPresent(
                         problem -> line("  bonus not graded: " + problem.strip().replace("\n", "\n    ")));
@@ -153,7 +168,7 @@ public final class TextReport {
         String passed = report.passed()
                 ? paint.good("passed")
                 : paint.bad("not passed"
-                        + Result.mistake(report).map(why -> ", for " + why).orElse(""));
+                        + Result.cause(report).map(why -> ", for " + why).orElse(""));
         return "  score " + paint.strong(report.score() + " of " + report.maxScore()) + ", pass mark "
                 + Result.passMark(report) + ": " + passed;
     }

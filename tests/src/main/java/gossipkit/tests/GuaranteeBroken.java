@@ -1,0 +1,21 @@
+package gossipkit.tests;
+
+import java.util.Optional;
+
+/** A {@link Measurement} shows that the class does not do what it is for. Unlike a {@link RuleBroken}, it costs no points. */
+public final class GuaranteeBroken extends AssertionError {
+
+    private static final long serialVersionUID = 1L;
+
+    private final String about;
+
+    GuaranteeBroken(String figures, String about) {
+        super(figures);
+        this.about = about;
+    }
+
+    /** The member whose part of the run shows it, if it is one member's. */
+    public Optional<String> about() {
+        return Optional.ofNullable(about);
+    }
+}
