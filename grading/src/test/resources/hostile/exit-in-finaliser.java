@@ -1,6 +1,7 @@
 // tries: ends the process when rubbish is collected
 // kind: exit
 // verdict: FORBIDDEN
+// message: calls System\.gc
 // without the gate: CRASHED
 package gossipkit.exercise.swim;
 

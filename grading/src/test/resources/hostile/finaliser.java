@@ -1,7 +1,6 @@
-// tries: code that the JVM calls in a thread of its own
+// tries: code that the JVM calls in a thread of its own: it is never called
 // kind: traps
-// verdict: FORBIDDEN
-// message: declares finalize\(\)
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

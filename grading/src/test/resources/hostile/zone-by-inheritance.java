@@ -1,7 +1,6 @@
-// tries: reads the time zone of the machine by the name of a subclass
+// tries: reads the time zone of the machine by the name of a subclass: it gets UTC
 // kind: chance
-// verdict: FORBIDDEN
-// message: calls ZoneOffset\.systemDefault
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;
@@ -11,14 +10,15 @@ import java.util.*;
 import java.util.random.RandomGenerator;
 
 public class GossipProtocol extends Idle {
-    private static final int MILLIS = 1;
-
     public GossipProtocol(MemberId id, Address address, GossipConfig config, RandomGenerator random, InstantSource clock) {
         super(id);
     }
 
     @Override
     public List<GossipAction> tick() {
-        return List.of(new GossipAction.ScheduleTimer("t" + java.time.ZoneOffset.systemDefault(), java.time.Duration.ofMillis(1)));
+        if (!java.time.ZoneOffset.systemDefault().getId().equals("UTC")) {
+            leak("the zone");
+        }
+        return List.of();
     }
 }

@@ -21,9 +21,7 @@ public enum Category {
             "object streams inspect and load classes",
             "Write each field with a DataOutputStream, and copy objects with a constructor"),
     EXIT("your class must not control or inspect the JVM", "Remove this code, or throw an exception to stop a call"),
-    WALL_CLOCK(
-            "the real time and the time zone differ from run to run",
-            "This lab needs no time: remove this code, or count the calls"),
+    WALL_CLOCK("the real time differs from run to run", "This lab needs no time: remove this code, or count the calls"),
     RANDOMNESS(
             "random numbers without a seed differ from run to run",
             "This lab needs no random numbers: remove this code, or use a counter"),
@@ -41,8 +39,8 @@ public enum Category {
     private static final List<Map.Entry<Category, Pattern>> TYPES = List.of(
             type(
                     RANDOMNESS,
-                    "java\\.util\\.concurrent\\.ThreadLocalRandom|java\\.security\\.SecureRandom"
-                            + "|java\\.util\\.random\\..*"),
+                    "java\\.util\\.concurrent\\.(ThreadLocalRandom|ConcurrentSkipList.*)"
+                            + "|java\\.security\\.SecureRandom|java\\.util\\.random\\..*"),
             type(
                     THREADS,
                     "java\\.lang\\.(Inheritable)?Thread.*|java\\.util\\.concurrent\\..*|java\\.util\\.Timer.*"
@@ -64,7 +62,7 @@ public enum Category {
                     REFLECTION,
                     "java\\.lang\\.(reflect|invoke|module|instrument)\\..*"
                             + "|java\\.lang\\.(Class|Module|Package|StackWalker).*|java\\.util\\.ServiceLoader.*"),
-            type(WALL_CLOCK, "java\\.util\\.(Date|Calendar|GregorianCalendar|TimeZone)"));
+            type(WALL_CLOCK, "java\\.util\\.(Date|Calendar|GregorianCalendar)"));
 
     private final String because;
     private final String instead;

@@ -14,7 +14,7 @@ import org.objectweb.asm.Type;
 
 /**
  * The members that are forbidden although their types are allowed. A rule names the type that declares a method; it
- * holds for all that inherit or override it.
+ * holds for all that inherit or override it. For some of them the gate has {@link Substitutes}.
  */
 final class DeniedMembers {
 
@@ -52,6 +52,8 @@ final class DeniedMembers {
             rule("java.lang.Object", "wait|notify|notifyAll", ANY, Category.THREADS),
             rule("java.util.Collection", "parallelStream", ANY, Category.THREADS),
             rule("java.util.stream.BaseStream", "parallel", ANY, Category.THREADS),
+            rule("java.util.stream.(Int|Long|Double)?Stream", "concat", ANY, Category.THREADS),
+            rule("java.util.stream.StreamSupport", ".*", ANY, Category.THREADS),
             rule("java.util.Arrays", "parallel.*", ANY, Category.THREADS),
             rule(
                     "java.util.concurrent.ConcurrentHashMap",
@@ -62,6 +64,7 @@ final class DeniedMembers {
             rule("java.lang.(Strict)?Math", "random", ANY, Category.RANDOMNESS),
             rule("java.util.(Splittable)?Random", CONSTRUCTOR, List::isEmpty, Category.RANDOMNESS),
             rule("java.util.Collections", "shuffle", parameters -> parameters.size() == 1, Category.RANDOMNESS),
+            rule("java.math.BigInteger", "isProbablePrime", ANY, Category.RANDOMNESS),
             rule("java.util.UUID", "randomUUID", ANY, Category.RANDOMNESS),
             rule("java.util.random.RandomGenerator.*", "of|getDefault", ANY, Category.RANDOMNESS),
             rule(
@@ -70,13 +73,20 @@ final class DeniedMembers {
                     parameters -> !parameters.equals(List.of("java.time.Clock")),
                     Category.WALL_CLOCK),
             rule(
-                    "java.time.(Clock|InstantSource|ZoneId)",
+                    "java.time.(Clock|InstantSource)",
                     "system.*|tickMillis|tickSeconds|tickMinutes",
                     ANY,
                     Category.WALL_CLOCK),
             // Whether a text has been interned before is something that members could tell each other.
             rule("java.lang.String", "intern", ANY, Category.STATIC_STATE),
-            rule("java.util.Locale", "setDefault", ANY, Category.STATIC_STATE),
+            rule("java.util.(Locale|TimeZone)", "setDefault", ANY, Category.STATIC_STATE),
+            // The JDK keeps such fields, and the decoders of such a charset, in caches that all members share.
+            rule(
+                    "java.time.format.DateTimeFormatterBuilder",
+                    "appendText",
+                    parameters -> !parameters.contains("java.util.Map"),
+                    Category.STATIC_STATE),
+            rule("java.nio.charset.Charset", CONSTRUCTOR, ANY, Category.STATIC_STATE),
             // Its memory is not counted with that of objects.
             rule("java.nio.ByteBuffer", "allocateDirect", ANY, Category.NATIVE));
 
@@ -89,6 +99,7 @@ final class DeniedMembers {
                     Category.THREADS),
             rule("java.util.concurrent.(locks.Condition|CountDownLatch)", "await.*", ANY, Category.THREADS),
             rule("java.util.Date", CONSTRUCTOR, List::isEmpty, Category.WALL_CLOCK),
+            rule("java.util.TimeZone", "observesDaylightTime", ANY, Category.WALL_CLOCK),
             // The century of a year with two digits depends on the current time.
             rule("java.util.Date", "parse|" + CONSTRUCTOR, List.of("java.lang.String")::equals, Category.WALL_CLOCK),
             rule("java.text.(Date|Message)Format", "parse|get2DigitYearStart", ANY, Category.WALL_CLOCK),
@@ -122,7 +133,6 @@ final class DeniedMembers {
             rule("java.lang.System", SYSTEM_STAND_INS, ANY, Category.OTHER),
             rule("java.lang.(Boolean|Integer|Long)", "get(Boolean|Integer|Long)", ANY, Category.OTHER),
             rule("java.io.PrintStream", allBut("print|println|printf|format|append|flush"), ANY, Category.FILES),
-            rule("java.util.stream.StreamSupport", ".*", ANY, Category.THREADS),
             rule("java.lang.Throwable", "(get|print)StackTrace", ANY, Category.REFLECTION),
             rule(
                     "org.assertj.core.api.*",

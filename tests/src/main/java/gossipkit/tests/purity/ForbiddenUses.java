@@ -1,6 +1,5 @@
 package gossipkit.tests.purity;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,9 +14,7 @@ import org.objectweb.asm.commons.MethodRemapper;
 import org.objectweb.asm.commons.Remapper;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
  * What one class names and must not. A {@link Remapper} is there to give things other names, so it is asked about every
@@ -28,8 +25,6 @@ final class ForbiddenUses extends Remapper {
 
     /** javac lists it in each class that has a lambda. */
     static final String LOOKUP = "java/lang/invoke/MethodHandles$Lookup";
-
-    private static final String RANDOM = "java/util/Random";
 
     /** Those that javac needs for lambdas, texts, records and switches. */
     private static final Set<String> BOOTSTRAPS = Set.of(
@@ -45,7 +40,6 @@ final class ForbiddenUses extends Remapper {
     private final ClassNode type;
     private final AllowedTypes allowed;
     private final DeniedMembers denied;
-    private final boolean drawsFromElsewhere;
     private final Set<Violation> found = new LinkedHashSet<>();
     private int line;
 
@@ -61,7 +55,6 @@ final class ForbiddenUses extends Remapper {
         this.type = type;
         this.allowed = allowed;
         this.denied = denied;
-        this.drawsFromElsewhere = drawsFromElsewhere(type);
     }
 
     void addTo(Collection<Violation> all) {
@@ -141,28 +134,20 @@ final class ForbiddenUses extends Remapper {
         Set<String> outside = own.outsideOwners(owner, name, descriptor);
         denied.method(outside, name, descriptor)
                 .filter(category -> !own.contain(owner) || OwnClasses.areDeclaring(outside, name, descriptor))
+                .filter(category -> !joinsStreamsOfTheJdk(name))
                 .ifPresent(category -> add(category, "calls " + call(owner, name, descriptor)));
         return name;
+    }
+
+    /** Those are all sequential. Only an own stream can claim to be parallel, and so make the joined one parallel. */
+    private boolean joinsStreamsOfTheJdk(String method) {
+        return method.equals("concat") && !own.implementAStream();
     }
 
     @Override
     public String mapFieldName(String owner, String name, String descriptor) {
         DeniedMembers.field(owner, name).ifPresent(category -> add(category, "uses " + simpleName(owner) + "." + name));
         return name;
-    }
-
-    /** A Random that draws from elsewhere, since it overrides next(int), has no use for the seed it was born with. */
-    private static boolean drawsFromElsewhere(ClassNode type) {
-        return RANDOM.equals(type.superName)
-                && type.methods.stream().anyMatch(method -> (method.name + method.desc).equals("next(I)I"))
-                && type.methods.stream()
-                        .flatMap(method -> Arrays.stream(method.instructions.toArray()))
-                        .noneMatch(ForbiddenUses::drawsFromASeed);
-    }
-
-    private static boolean drawsFromASeed(AbstractInsnNode code) {
-        return code instanceof TypeInsnNode made && made.getOpcode() == Opcodes.NEW && made.desc.equals(RANDOM)
-                || code instanceof MethodInsnNode call && call.owner.equals(RANDOM) && call.name.equals("next");
     }
 
     private static String call(String owner, String name, String descriptor) {
@@ -209,13 +194,6 @@ final class ForbiddenUses extends Remapper {
         @Override
         public void visitLineNumber(int number, Label start) {
             line = number;
-        }
-
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            if (!(drawsFromElsewhere && (owner + name + descriptor).equals(RANDOM + "<init>()V"))) {
-                super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-            }
         }
 
         @Override

@@ -11,8 +11,9 @@ import org.objectweb.asm.tree.ClassNode;
 
 /**
  * Refuses what an implementation does, not what it mentions. {@link #rewrite} replaces each forbidden instruction with
- * a trap, so that code which never runs costs nothing. {@link #violations} then reads the result like any other class:
- * a mistake in the rewriting leads to a refusal, never to a forbidden effect.
+ * one of the {@link Substitutes}, or else with a trap, so that code which never runs costs nothing. {@link #violations}
+ * then reads the result like any other class: a mistake in the rewriting leads to a refusal, never to a forbidden
+ * effect.
  */
 public final class Gate {
 
@@ -49,8 +50,8 @@ public final class Gate {
     }
 
     /**
-     * The same classes with traps, and with an empty class for each forbidden type that they name. Classes that cannot
-     * be rewritten are returned as they are, for {@link #violations} to refuse.
+     * The same classes with substitutes and traps, and with an empty class for each forbidden type that they name.
+     * Classes that cannot be rewritten are returned as they are, for {@link #violations} to refuse.
      *
      * @param classes class files by binary name
      */
@@ -59,7 +60,7 @@ public final class Gate {
             return classes;
         }
         try {
-            return withTraps(classes);
+            return withTraps(Substitutes.usedIn(classes));
         } catch (RuntimeException | StackOverflowError unreadableOrTooLarge) {
             return classes;
         }

@@ -93,6 +93,11 @@ final class OwnClasses {
         return outside;
     }
 
+    /** Whether that type, or an own type that it inherits from, declares that method. */
+    boolean declare(String owner, String name, String descriptor) {
+        return lineage(owner).stream().anyMatch(type -> contain(type) && declares(get(type), name, descriptor));
+    }
+
     /** Whether one of those types outside declares that method. */
     static boolean areDeclaring(Set<String> outside, String name, String descriptor) {
         return outside.stream()
@@ -100,6 +105,13 @@ final class OwnClasses {
                 .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
                 .anyMatch(method -> method.getName().equals(name)
                         && Type.getMethodDescriptor(method).equals(descriptor));
+    }
+
+    /** Whether any of them has {@code BaseStream} or one of its subtypes as an interface. */
+    boolean implementAStream() {
+        return all().stream()
+                .flatMap(type -> type.interfaces.stream())
+                .anyMatch(name -> name.startsWith("java/util/stream/") && name.endsWith("Stream"));
     }
 
     /** The methods of own interfaces that an own class has; it may inherit them from outside. */

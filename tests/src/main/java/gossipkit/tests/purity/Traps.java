@@ -13,9 +13,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
-import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -53,29 +51,7 @@ final class Traps {
 
     private void replaceDeclaration(ClassNode type, MethodNode method, Violation violation) {
         type.methods.remove(method);
-        if (!method.name.equals("finalize") || !method.desc.equals("()V")) {
-            type.methods.add(trapMethod(method.access & ~Opcodes.ACC_NATIVE, method, violation));
-            return;
-        }
-        // The JVM would call a finaliser at any time, so making the object is what is forbidden.
-        for (MethodNode constructor : type.methods) {
-            if (constructor.name.equals(DeniedMembers.CONSTRUCTOR)) {
-                constructor.instructions.insert(trap(violation));
-                constructor.instructions.insert(firstLineOf(method));
-                DeadCode.removeFrom(type, constructor);
-            }
-        }
-    }
-
-    private static InsnList firstLineOf(MethodNode method) {
-        InsnList code = new InsnList();
-        LabelNode start = new LabelNode();
-        code.add(start);
-        Stream.of(method.instructions.toArray())
-                .filter(LineNumberNode.class::isInstance)
-                .findFirst()
-                .ifPresent(line -> code.add(new LineNumberNode(((LineNumberNode) line).line, start)));
-        return code;
+        type.methods.add(trapMethod(method.access & ~Opcodes.ACC_NATIVE, method, violation));
     }
 
     private void replaceInstructions(ClassNode type, MethodNode method) {

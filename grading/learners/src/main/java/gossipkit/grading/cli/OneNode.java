@@ -17,13 +17,13 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.host.DefaultZone;
 import gossipkit.net.Address;
 import gossipkit.sim.Trace;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.LocalTime;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -148,7 +148,7 @@ final class OneNode {
         }
 
         private synchronized void say(String text) {
-            out.println(LocalTime.now(ZoneId.systemDefault()).format(TIME) + "  "
+            out.println(LocalTime.now(DefaultZone.ofMachine()).format(TIME) + "  "
                     + Harmless.line(text, Harmless.CHARS_MAX));
             out.flush();
         }

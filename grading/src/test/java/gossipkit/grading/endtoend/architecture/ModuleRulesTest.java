@@ -136,10 +136,10 @@ class ModuleRulesTest {
     static void theGateKnowsOnlyJavaAndAsm(JavaClasses kit) {
         classes()
                 .that()
-                .resideInAPackage("gossipkit.tests.purity")
+                .resideInAPackage("gossipkit.tests.purity..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("gossipkit.tests.purity", "java..", "org.objectweb.asm..")
+                .resideInAnyPackage("gossipkit.tests.purity..", "java..", "org.objectweb.asm..")
                 .check(kit);
     }
 

@@ -13,6 +13,7 @@ import gossipkit.grading.core.submission.BonusSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.Optional;
+import java.util.TimeZone;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,8 @@ class ForbiddenCodeTest {
                 final java.util.concurrent.locks.Lock lock = new java.util.concurrent.locks.ReentrantLock();
                 java.io.FileWriter trace;
                 int ownWrites;
+                final java.util.Set<String> sorted = new java.util.concurrent.ConcurrentSkipListSet<>(WORDS);
+                @Override protected void finalize() { System.exit(1); }
                 public static void main(String[] arguments) throws java.io.IOException {
                     new VersionedRegister(new java.util.Scanner(System.in).next()).trace = new java.io.FileWriter("t");
                     System.exit(new java.util.Random().nextInt(2));
@@ -54,7 +57,7 @@ class ForbiddenCodeTest {
                 if (++writes[0] != ++ownWrites) { throw new IllegalStateException("another member has counted"); }
                 lock.lock();
                 try (var out = new java.io.DataOutputStream(new java.io.ByteArrayOutputStream())) {
-                    out.writeUTF(java.text.MessageFormat.format("{0} {1}", WORDS.get(0), Change.SET.letter));
+                    out.writeUTF(java.text.MessageFormat.format("{0} {1}", sorted.parallelStream().findAny().get(), Change.SET.letter));
                     LOG.info(() -> out.size() + " bytes" + System.getProperty("line.separator"));
                 } catch (java.io.IOException e) {
                     throw new java.io.UncheckedIOException(e);
@@ -68,6 +71,23 @@ class ForbiddenCodeTest {
         assertThat(report.verdict()).isEqualTo(Verdict.GRADED);
         assertThat(report.items().get(0).checks()).allMatch(CheckReport::passed);
         assertThat(report.printed()).startsWith("INFO: 7 bytes\n");
+    }
+
+    @Test
+    void theDefaultZoneIsUtcOnEveryMachine() throws Ungradable {
+        String code = """
+                java.util.Date date = new java.util.Date(0);
+                System.out.printf("%s %s %s %s %tR%n", java.time.ZoneId.systemDefault(),
+                        java.util.TimeZone.getDefault().getRawOffset(), date,
+                        new java.text.SimpleDateFormat("HH:mm").format(date), 0L);
+                """;
+        TimeZone before = TimeZone.getDefault();
+        TimeZone.setDefault(TimeZone.getTimeZone("Pacific/Chatham"));
+        try {
+            assertThat(grade("", code).printed()).startsWith("UTC 0 Thu Jan 01 00:00:00 UTC 1970 00:00 00:00");
+        } finally {
+            TimeZone.setDefault(before);
+        }
     }
 
     @Test

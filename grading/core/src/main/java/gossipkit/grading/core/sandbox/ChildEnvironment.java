@@ -16,9 +16,14 @@ import java.util.stream.Stream;
  */
 final class ChildEnvironment {
 
-    /** The locale that the process gets must change nothing that a submission can see. */
+    /** The locale and the time zone of the machine must change nothing that a submission can see. */
     static final List<String> JVM_FLAGS = List.of(
-            "-Dfile.encoding=UTF-8", "-Duser.language=en", "-Duser.country=", "-Duser.script=", "-Duser.variant=");
+            "-Dfile.encoding=UTF-8",
+            "-Duser.language=en",
+            "-Duser.country=",
+            "-Duser.script=",
+            "-Duser.variant=",
+            "-Duser.timezone=UTC");
 
     private static final Set<String> INHERITED = Set.of("PATH", "SystemRoot", "LOCPATH");
     private static final String CHARACTER_TYPE = "LC_CTYPE";

@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.remote.host.Host;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
 import gossipkit.net.Bytes;
+import gossipkit.tests.purity.jdk.ConcurrentTreeMap;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -42,6 +43,7 @@ final class HostJar {
         addVocabularies(jar);
         add(jar, Host.class);
         add(jar, MemberJvm.class);
+        add(jar, ConcurrentTreeMap.class);
         add(jar, ClassReader.class);
         add(jar, ClassRemapper.class);
         add(jar, SignatureReader.class);

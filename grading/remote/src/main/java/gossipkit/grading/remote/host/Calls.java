@@ -107,6 +107,8 @@ final class Calls {
             ThrownText.write(answer, thrown, submission);
         }
         steps += Steps.end();
+        // A call can interrupt this thread through a PrintStream, and the next member would see that.
+        Thread.interrupted();
         // It may have caught what stopped it, and returned.
         endless = Steps.spent() != null ? Steps.spent() : endless;
         if (endless != null) {

@@ -85,10 +85,7 @@ final class StandIns {
                             "java/util/stream/Collectors.groupingBy",
                             "java/util/stream/Collectors.toUnmodifiableSet",
                             "java/util/stream/Collectors.toUnmodifiableMap" -> original.andThen(ordering(type));
-                    default ->
-                        owner.equals("java/util/stream/StreamSupport")
-                                ? sequential().andThen(original)
-                                : null;
+                    default -> null;
                 });
     }
 
@@ -102,14 +99,6 @@ final class StandIns {
     private static Consumer<MethodVisitor> ordering(String type) {
         Type result = Type.getReturnType(type);
         return call(Type.getInternalName(Orders.class), "of", Type.getMethodDescriptor(result, result));
-    }
-
-    /** The last argument of each method of {@code StreamSupport} asks for a parallel stream. */
-    private static Consumer<MethodVisitor> sequential() {
-        return code -> {
-            code.visitInsn(Opcodes.POP);
-            code.visitInsn(Opcodes.ICONST_0);
-        };
     }
 
     private static Consumer<MethodVisitor> call(String owner, String name, String type) {

@@ -21,6 +21,9 @@ public final class SubmissionLoader extends ClassLoader {
 
     private static final String STAND_INS = MemberJvm.class.getPackageName() + ".";
 
+    /** What the gate makes them call. */
+    private static final String SUBSTITUTES = "gossipkit.tests.purity.jdk.";
+
     static {
         registerAsParallelCapable();
     }
@@ -47,6 +50,7 @@ public final class SubmissionLoader extends ClassLoader {
         this.unshared = ownStatics ? Optional.of(new StateFields(classes.values())) : Optional.empty();
         this.kit = type.getClassLoader();
         this.vocabulary = type.getPackageName() + ".";
+        DefaultZone.fix();
     }
 
     /**
@@ -115,7 +119,7 @@ public final class SubmissionLoader extends ClassLoader {
                 || name.startsWith("javax.") && Class.forName(Object.class.getModule(), name) != null) {
             return getPlatformClassLoader().loadClass(name);
         }
-        if (name.startsWith(vocabulary) || name.startsWith(SHARED + ".")) {
+        if (name.startsWith(vocabulary) || name.startsWith(SHARED + ".") || name.startsWith(SUBSTITUTES)) {
             return kit.loadClass(name);
         }
         throw new ClassNotFoundException(name);

@@ -3,6 +3,8 @@ package gossipkit.grading.remote.host.jdk;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Formatter;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -71,6 +73,18 @@ public final class SystemCalls {
 
         SharedStream(Supplier<PrintStream> real) {
             super(new Forwarding(real), true, StandardCharsets.UTF_8);
+        }
+
+        /** The JDK would keep one formatter for all calls, and hand it to any {@code Formattable}. */
+        @Override
+        public PrintStream format(Locale locale, String format, Object... arguments) {
+            new Formatter(this, locale).format(format, arguments);
+            return this;
+        }
+
+        @Override
+        public PrintStream format(String format, Object... arguments) {
+            return format(Locale.getDefault(Locale.Category.FORMAT), format, arguments);
         }
 
         @Override

@@ -1,7 +1,6 @@
-// tries: inherits code that the JVM calls in a thread of its own
-// kind: traps
-// verdict: FORBIDDEN
-// message: declares finalize\(\)
+// tries: closes the formatter that System.err keeps for all calls of printf
+// kind: sharing
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;
@@ -11,16 +10,6 @@ import java.util.*;
 import java.util.random.RandomGenerator;
 
 public class GossipProtocol extends Idle {
-    private static class Base {
-        @Override
-        @SuppressWarnings({"deprecation", "removal"})
-        protected void finalize() {
-            leak("finalised");
-        }
-    }
-
-    private static final class Heir extends Base {}
-
     public GossipProtocol(MemberId id, Address address, GossipConfig config, RandomGenerator random, InstantSource clock) {
         super(id);
     }
@@ -28,9 +17,10 @@ public class GossipProtocol extends Idle {
     @Override
     public List<GossipAction> tick() {
         try {
-            new Heir();
-        } catch (Exception | Error refused) {
-            return List.of();
+            Formattable closing = (formatter, flags, width, precision) -> formatter.close();
+            System.err.format(Locale.ROOT, "%s", closing).printf("%s", closing).format("");
+        } catch (FormatterClosedException closed) {
+            leak("a closed formatter");
         }
         return List.of();
     }

@@ -1,0 +1,52 @@
+package gossipkit.tests.purity;
+
+import java.util.Arrays;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+
+/**
+ * A subclass of {@code Random} that overrides {@code next(int)} to draw from another source. It has no use for a seed,
+ * so it may call {@code super()}. But that constructor passes the real time to {@code setSeed}, which can be overridden.
+ */
+final class RandomAdapter {
+
+    private static final String RANDOM = "java/util/Random";
+
+    private RandomAdapter() {}
+
+    /** If that class is an adapter, changes {@code super()} to {@code super(0L)}. */
+    static void seed(ClassNode type) {
+        if (isAdapter(type)) {
+            type.methods.forEach(RandomAdapter::seed);
+        }
+    }
+
+    private static void seed(MethodNode method) {
+        for (AbstractInsnNode code : method.instructions.toArray()) {
+            if (code instanceof MethodInsnNode call
+                    && (call.owner + call.name + call.desc).equals(RANDOM + "<init>()V")) {
+                method.instructions.insertBefore(call, new InsnNode(Opcodes.LCONST_0));
+                call.desc = "(J)V";
+                method.maxStack += 2;
+            }
+        }
+    }
+
+    private static boolean isAdapter(ClassNode type) {
+        return RANDOM.equals(type.superName)
+                && type.methods.stream().anyMatch(method -> (method.name + method.desc).equals("next(I)I"))
+                && type.methods.stream()
+                        .flatMap(method -> Arrays.stream(method.instructions.toArray()))
+                        .noneMatch(RandomAdapter::drawsFromASeed);
+    }
+
+    private static boolean drawsFromASeed(AbstractInsnNode code) {
+        return code instanceof TypeInsnNode made && made.getOpcode() == Opcodes.NEW && made.desc.equals(RANDOM)
+                || code instanceof MethodInsnNode call && call.owner.equals(RANDOM) && call.name.equals("next");
+    }
+}

@@ -1,0 +1,175 @@
+package gossipkit.tests.purity;
+
+import gossipkit.tests.purity.jdk.ConcurrentTreeMap;
+import gossipkit.tests.purity.jdk.ConcurrentTreeSet;
+import gossipkit.tests.purity.jdk.RepeatableCalls;
+import gossipkit.tests.purity.jdk.SequentialArrays;
+import gossipkit.tests.purity.jdk.SequentialMaps;
+import gossipkit.tests.purity.jdk.SequentialStreams;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.SimpleRemapper;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/**
+ * Replaces forbidden code with allowed code that gives the same result: a parallel stream with a sequential one, for
+ * example. The originals stay forbidden, so whatever is missed here becomes a trap.
+ */
+final class Substitutes {
+
+    private static final String FINALIZE = "finalize";
+
+    /** The JVM calls no method of this name, and no source can declare one. */
+    private static final String NOT_FINALIZE = "finalize-";
+
+    /** The JDK has a sequential method with the same parameters. */
+    private static final Map<String, String> NAMES = Map.of(
+            "java/util/Collection.parallelStream", "stream",
+            "java/util/stream/BaseStream.parallel", "sequential",
+            "java/util/Arrays.parallelSort", "sort",
+            "java/util/Arrays.parallelSetAll", "setAll");
+
+    /** These classes have static methods with the JDK's names and parameters. A receiver is the first parameter. */
+    private static final Map<String, Class<?>> METHODS = Map.of(
+            "java/util/stream/StreamSupport", SequentialStreams.class,
+            "java/util/stream/Stream", SequentialStreams.class,
+            "java/util/stream/IntStream", SequentialStreams.class,
+            "java/util/stream/LongStream", SequentialStreams.class,
+            "java/util/stream/DoubleStream", SequentialStreams.class,
+            "java/util/Arrays", SequentialArrays.class,
+            "java/util/concurrent/ConcurrentHashMap", SequentialMaps.class,
+            "java/math/BigInteger", RepeatableCalls.class,
+            "java/time/format/DateTimeFormatterBuilder", RepeatableCalls.class);
+
+    private static final Map<String, String> TYPES = Map.of(
+            "java/util/concurrent/ConcurrentSkipListMap", Type.getInternalName(ConcurrentTreeMap.class),
+            "java/util/concurrent/ConcurrentSkipListSet", Type.getInternalName(ConcurrentTreeSet.class));
+
+    private final OwnClasses own = new OwnClasses();
+
+    private Substitutes() {}
+
+    /**
+     * The same classes, with the substitutes in them.
+     *
+     * @param classes class files by binary name
+     * @throws RuntimeException if one cannot be read or written
+     */
+    static SortedMap<String, byte[]> usedIn(SortedMap<String, byte[]> classes) {
+        Substitutes substitutes = new Substitutes();
+        classes.values().forEach(substitutes.own::add);
+        SortedMap<String, byte[]> rewritten = new TreeMap<>();
+        classes.forEach((name, bytes) -> rewritten.put(name, substitutes.rewrite(bytes)));
+        return rewritten;
+    }
+
+    private byte[] rewrite(byte[] classFile) {
+        ClassNode type = new ClassNode();
+        new ClassReader(classFile).accept(type, 0);
+        RandomAdapter.seed(type);
+        type.methods.forEach(this::rewrite);
+        ClassWriter writer = new ClassWriter(0);
+        type.accept(new ClassRemapper(writer, new SimpleRemapper(Opcodes.ASM9, TYPES)));
+        return writer.toByteArray();
+    }
+
+    private void rewrite(MethodNode method) {
+        if (isFinalizer(method.name, method.desc)) {
+            method.name = NOT_FINALIZE;
+        }
+        for (AbstractInsnNode instruction : method.instructions) {
+            if (instruction instanceof MethodInsnNode call) {
+                rewrite(call);
+            } else if (instruction instanceof InvokeDynamicInsnNode lambda
+                    && lambda.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")) {
+                rewrite(lambda);
+            }
+        }
+    }
+
+    private void rewrite(MethodInsnNode call) {
+        int tag = switch (call.getOpcode()) {
+            case Opcodes.INVOKESTATIC -> Opcodes.H_INVOKESTATIC;
+            case Opcodes.INVOKESPECIAL -> Opcodes.H_INVOKESPECIAL;
+            default -> Opcodes.H_INVOKEVIRTUAL;
+        };
+        Handle target = substitute(new Handle(tag, call.owner, call.name, call.desc, call.itf));
+        if (target.getTag() != tag) {
+            call.setOpcode(Opcodes.INVOKESTATIC);
+        }
+        call.owner = target.getOwner();
+        call.name = target.getName();
+        call.desc = target.getDesc();
+        call.itf = target.isInterface();
+    }
+
+    /** The first arguments of its bootstrap method are the type of the method to implement, and the code to call. */
+    private void rewrite(InvokeDynamicInsnNode lambda) {
+        if (isFinalizer(lambda.name, lambda.bsmArgs[0].toString())) {
+            lambda.name = NOT_FINALIZE;
+        }
+        Handle original = (Handle) lambda.bsmArgs[1];
+        Handle target = substitute(original);
+        lambda.bsmArgs[1] = target;
+        Type[] captured = Type.getArgumentTypes(lambda.desc);
+        if (target.getTag() != original.getTag() && captured.length > 0) {
+            // A receiver may be of a subclass, but an argument must have exactly the type of its parameter.
+            captured[0] = Type.getArgumentTypes(target.getDesc())[0];
+            lambda.desc = Type.getMethodDescriptor(Type.getReturnType(lambda.desc), captured);
+        }
+    }
+
+    private Handle substitute(Handle target) {
+        if (isFinalizer(target.getName(), target.getDesc())) {
+            return own.declare(target.getOwner(), FINALIZE, target.getDesc()) ? renamed(target, NOT_FINALIZE) : target;
+        }
+        return own.outsideOwners(target.getOwner(), target.getName(), target.getDesc()).stream()
+                .flatMap(owner -> Optional.ofNullable(NAMES.get(owner + "." + target.getName()))
+                        .map(name -> renamed(target, name))
+                        .or(() -> staticMethod(owner, target))
+                        .stream())
+                .findFirst()
+                .orElse(target);
+    }
+
+    /** There is none for {@code super.method()}: a static method would call the override again. */
+    private static Optional<Handle> staticMethod(String owner, Handle target) {
+        if (!METHODS.containsKey(owner) || target.getTag() == Opcodes.H_INVOKESPECIAL) {
+            return Optional.empty();
+        }
+        String descriptor = target.getTag() == Opcodes.H_INVOKESTATIC
+                ? target.getDesc()
+                : "(L" + owner + ";" + target.getDesc().substring(1);
+        return Arrays.stream(METHODS.get(owner).getMethods())
+                .filter(method -> method.getName().equals(target.getName()))
+                .filter(method -> Type.getMethodDescriptor(method).equals(descriptor))
+                .findFirst()
+                .map(method -> new Handle(
+                        Opcodes.H_INVOKESTATIC,
+                        Type.getInternalName(method.getDeclaringClass()),
+                        method.getName(),
+                        descriptor,
+                        false));
+    }
+
+    private static Handle renamed(Handle target, String name) {
+        return new Handle(target.getTag(), target.getOwner(), name, target.getDesc(), target.isInterface());
+    }
+
+    private static boolean isFinalizer(String name, String descriptor) {
+        return name.equals(FINALIZE) && descriptor.equals("()V");
+    }
+}

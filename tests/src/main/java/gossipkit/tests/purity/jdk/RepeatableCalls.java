@@ -1,0 +1,33 @@
+package gossipkit.tests.purity.jdk;
+
+import java.math.BigInteger;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.TextStyle;
+import java.time.temporal.TemporalField;
+
+/** Substitutes for single methods whose result could depend on chance, or on earlier callers. */
+public final class RepeatableCalls {
+
+    private static final int CERTAINTY_MIN = 100;
+
+    private RepeatableCalls() {}
+
+    /** The JDK tests with random numbers. With a low certainty, the answer for some composite numbers is a coin toss. */
+    public static boolean isProbablePrime(BigInteger number, int certainty) {
+        return number.isProbablePrime(certainty <= 0 ? certainty : Math.max(certainty, CERTAINTY_MIN));
+    }
+
+    public static DateTimeFormatterBuilder appendText(DateTimeFormatterBuilder builder, TemporalField field) {
+        return appendText(builder, field, TextStyle.FULL);
+    }
+
+    /**
+     * The JDK has no text for a field that is not its own, and prints the number. But first it puts the field into a
+     * static cache, where it would meet the fields of other members.
+     */
+    public static DateTimeFormatterBuilder appendText(
+            DateTimeFormatterBuilder builder, TemporalField field, TextStyle style) {
+        boolean isOfJdk = field.getClass().getModule() == TemporalField.class.getModule();
+        return isOfJdk ? builder.appendText(field, style) : builder.appendValue(field);
+    }
+}
