@@ -22,6 +22,9 @@
 @endif
 <div class="answer">
 @template.report.score(page = page)
+@if(page.report().leadingGuarantee().isPresent())
+@template.report.guarantees(page = page)
+@endif
 @if(page.report().firstFailure().isPresent())
 @template.report.first(group = page.report().firstFailure().get())
 @endif
@@ -30,6 +33,9 @@
 @endif
 </div>
 @if(page.isGraded())
+@if(!page.report().guarantees().isEmpty() && page.report().leadingGuarantee().isEmpty())
+@template.report.guarantees(page = page)
+@endif
 <section class="card" aria-labelledby="items">
 <h2 id="items">Items</h2>
 <ol class="items">

@@ -120,7 +120,7 @@ record LastGrades(Path file) {
                 Stream.concat(report.allItems().stream().map(ItemReport::item), ofGuarantees)
                         .map(Item::id)
                         .toList(),
-                tokensOf(Stream.concat(report.inOrderOfReading().stream(), ofBonus)),
+                tokensOf(Stream.concat(report.withUnmetGuarantees(report.mistakes()).stream(), ofBonus)),
                 tokensOf(report.allFailures().stream().filter(CheckReport::isUnwritten)));
     }
 

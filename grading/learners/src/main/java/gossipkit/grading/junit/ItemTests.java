@@ -61,14 +61,22 @@ public final class ItemTests {
      */
     public static Stream<DynamicTest> of(String labId, String item) {
         Lab lab = Labs.of(labId);
+        return of(lab, lab.item(item).orElseThrow());
+    }
+
+    /** As {@link #of(String, String)}, with a test for each guarantee of the lab. */
+    public static Stream<DynamicTest> ofGuarantees(String labId) {
+        return of(Labs.of(labId), Item.GUARANTEES);
+    }
+
+    private static Stream<DynamicTest> of(Lab lab, Item item) {
         Subjects subjects = new Subjects();
         Starters starters = new Starters(subjects.kit());
         if (System.getProperty(CHOSEN_TESTS) == null && !starters.isBegun(lab)) {
             boolean noneIsBegun = Labs.all().stream().noneMatch(starters::isBegun);
             return Stream.of(notBegun(lab, noneIsBegun && !HAS_FAILED.getAndSet(true)));
         }
-        return new ItemTests(subjects.starter(lab), subjects, CheckCatalogue.of(lab))
-                .tests(lab.item(item).orElseThrow());
+        return new ItemTests(subjects.starter(lab), subjects, CheckCatalogue.of(lab)).tests(item);
     }
 
     static DynamicTest notBegun(Lab lab, boolean fails) {
@@ -85,8 +93,8 @@ public final class ItemTests {
         if (report.verdict() != Verdict.GRADED) {
             throw failure(NotGraded.text(report));
         }
-        return report.items().stream()
-                .flatMap(one -> one.checks().stream())
+        return Stream.concat(
+                        report.items().stream().flatMap(one -> one.checks().stream()), report.guarantees().stream())
                 .map(check -> DynamicTest.dynamicTest(check.id(), () -> require(check)));
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * What the grades so far have shown.
  *
  * @param newest the newest report of each item that was ever graded, in the rubric's order
- * @param fresh the items graded since the last save
+ * @param fresh the items graded since the last save, with {@link Item#GUARANTEES} once these are judged
  * @param refusal why the last save has no grade, if it has none
  */
 record Grades(Optional<GradeReport> newest, Set<Item> fresh, Optional<GradeReport> refusal) {
@@ -31,19 +31,21 @@ record Grades(Optional<GradeReport> newest, Set<Item> fresh, Optional<GradeRepor
         return new Grades(newest, Set.of(), Optional.empty());
     }
 
-    /** One item more is graded, or none can be. */
+    /** One item more is graded, or the guarantees are, or nothing can be. */
     Grades with(GradeReport report) {
         if (report.verdict() != Verdict.GRADED) {
             return new Grades(newest, fresh, Optional.of(report));
         }
-        ItemReport graded = report.items().get(0);
-        Stream<ItemReport> others = items().stream().filter(old -> !old.item().equals(graded.item()));
-        List<ItemReport> all = Stream.concat(Stream.of(graded), others)
+        Item graded = report.items().isEmpty()
+                ? Item.GUARANTEES
+                : report.items().get(0).item();
+        Stream<ItemReport> others = items().stream().filter(old -> !old.item().equals(graded));
+        List<ItemReport> all = Stream.concat(report.items().stream(), others)
                 .sorted(Comparator.comparing(ItemReport::item))
                 .toList();
         String printed = fresh.isEmpty() ? "" : newest.map(GradeReport::printed).orElse("");
         Set<Item> known = new TreeSet<>(fresh);
-        known.add(graded.item());
+        known.add(graded);
         return new Grades(Optional.of(report.with(all, printed + report.printed())), known, Optional.empty());
     }
 
@@ -56,10 +58,11 @@ record Grades(Optional<GradeReport> newest, Set<Item> fresh, Optional<GradeRepor
     List<CheckReport> failures() {
         Map<Boolean, List<ItemReport>> byAge =
                 items().stream().collect(Collectors.partitioningBy(item -> fresh.contains(item.item())));
-        return Stream.of(byAge.get(true), byAge.get(false))
+        List<CheckReport> ofItems = Stream.of(byAge.get(true), byAge.get(false))
                 .flatMap(items -> FailureGroup.of(items).stream())
                 .map(FailureGroup::first)
                 .toList();
+        return newest.map(report -> report.withUnmetGuarantees(ofItems)).orElse(ofItems);
     }
 
     /** The item that a check belongs to. */
@@ -67,7 +70,7 @@ record Grades(Optional<GradeReport> newest, Set<Item> fresh, Optional<GradeRepor
         return items().stream()
                 .filter(item -> item.checks().contains(check))
                 .findFirst()
-                .orElseThrow()
-                .item();
+                .map(ItemReport::item)
+                .orElse(Item.GUARANTEES);
     }
 }

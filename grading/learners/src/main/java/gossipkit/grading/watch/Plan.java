@@ -32,13 +32,20 @@ record Plan(List<Item> items, boolean untilFailure) {
             return all(lab);
         }
         List<Item> items = new ArrayList<>(lab.exercise().items());
-        Collections.rotate(items, -first(standing).map(items::indexOf).orElse(0));
+        Collections.rotate(
+                items,
+                -first(standing).filter(items::contains).map(items::indexOf).orElse(0));
         List<Item> waiting = grades.items().stream()
                 .filter(item -> !item.failures().isEmpty() && !item.hasOwnFailure())
                 .map(ItemReport::item)
                 .toList();
         items.sort(Comparator.comparing(waiting::contains));
         return new Plan(List.copyOf(items), true);
+    }
+
+    /** Whether to stop at what came of an item. After the last there is a score, and its verdict needs the guarantees. */
+    boolean endsAt(ItemReport graded) {
+        return untilFailure && graded.hasOwnFailure() && !graded.item().equals(items.get(items.size() - 1));
     }
 
     private static Optional<Item> first(Standing standing) {

@@ -1,5 +1,6 @@
 package gossipkit.grading.watch;
 
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -13,6 +14,7 @@ import gossipkit.grading.report.text.TextReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jline.terminal.Size;
 
@@ -125,13 +127,18 @@ record Screen(String subject, Paint paint) {
         return grades.newest()
                 .filter(report ->
                         report.items().size() == report.lab().exercise().items().size())
-                .map(report -> List.of(score(report, grades.fresh().size())))
+                .map(report -> List.of(score(report, grades.fresh())))
                 .orElse(List.of());
     }
 
     /** A sum with old parts is no score, and neither passes nor fails. */
-    private String score(GradeReport report, int freshItems) {
-        int old = report.items().size() - freshItems;
+    private String score(GradeReport report, Set<Item> fresh) {
+        long old = report.items().stream()
+                .filter(item -> !fresh.contains(item.item()))
+                .count();
+        if (old == 0 && report.guarantees().size() < report.lab().guarantees().size()) {
+            return "  score " + report.score() + " of " + report.maxScore() + ": the guarantees are not judged yet";
+        }
         return old == 0
                 ? TextReport.score(report, paint)
                 : "  score " + paint.bad("out of date") + " (" + report.score() + "): " + old + " of "

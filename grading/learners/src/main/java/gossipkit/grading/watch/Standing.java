@@ -1,5 +1,6 @@
 package gossipkit.grading.watch;
 
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import java.time.Duration;
@@ -28,7 +29,10 @@ public record Standing(Grades grades, String chosen, int hints, String activity,
             return new Standing(grades.saved(), chosen, hints, "compiling", stuck);
         }
         if (event instanceof Event.Began began) {
-            return doing("grading " + began.item().id());
+            return doing(
+                    began.item().equals(Item.GUARANTEES)
+                            ? "judging the guarantees"
+                            : "grading " + began.item().id());
         }
         if (event instanceof Event.Graded graded) {
             return graded(graded.report());

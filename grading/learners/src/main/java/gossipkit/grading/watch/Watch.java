@@ -167,18 +167,25 @@ public final class Watch {
         private void grade(LoadedSubject subject) {
             grader.begin();
             for (Item item : plan.items()) {
-                tell(new Event.Began(item));
-                Optional<GradeReport> report = grader.gradeNext(subject, seed, item, () -> abandoned);
-                report.ifPresent(this::graded);
-                if (report.isEmpty() || isTheEnd(report.get())) {
+                if (grade(subject, item).filter(report -> !isTheEnd(report)).isEmpty()) {
                     return;
                 }
             }
+            if (!grader.lab().guarantees().isEmpty()) {
+                grade(subject, Item.GUARANTEES);
+            }
+        }
+
+        private Optional<GradeReport> grade(LoadedSubject subject, Item item) {
+            tell(new Event.Began(item));
+            Optional<GradeReport> report = grader.gradeNext(subject, seed, item, () -> abandoned);
+            report.ifPresent(this::graded);
+            return report;
         }
 
         private boolean isTheEnd(GradeReport report) {
             return report.verdict() != Verdict.GRADED
-                    || plan.untilFailure() && report.items().get(0).hasOwnFailure();
+                    || plan.endsAt(report.items().get(0));
         }
 
         private void graded(GradeReport report) {

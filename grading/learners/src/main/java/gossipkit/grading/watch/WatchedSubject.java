@@ -82,7 +82,8 @@ public final class WatchedSubject implements AutoCloseable {
     /** Whether something hung, and goes on in this process. */
     static boolean leavesThreads(GradeReport report) {
         return report.isolation().equals(Isolation.NONE)
-                && report.failures().stream().anyMatch(check -> check.outcome() == Outcome.TIMED_OUT);
+                && report.withUnmetGuarantees(report.failures()).stream()
+                        .anyMatch(check -> check.outcome() == Outcome.TIMED_OUT);
     }
 
     @Override

@@ -53,7 +53,6 @@ public final class CheckCatalogue {
         guarantees = inOrderOfCard(all.stream().filter(CheckInfo::isGuarantee).toList());
     }
 
-    /** Each guarantee needs its check: one that is not looked at would let every class pass. */
     private List<CheckInfo> inOrderOfCard(List<CheckInfo> found) {
         for (CheckInfo check : found) {
             if (check.hidden()) {
@@ -64,22 +63,25 @@ public final class CheckCatalogue {
             }
         }
         return lab.guarantees().stream()
-                .map(guarantee -> find(found, guarantee.check())
-                        .orElseThrow(() -> new GraderFault(
-                                "the card of " + lab + " has a guarantee without a check: " + guarantee.check())))
+                .flatMap(guarantee -> find(found, guarantee.check()).stream())
                 .toList();
     }
 
     /**
      * The checks of that lab which come with the kit, and the instructor's hidden ones.
      *
-     * @throws GraderFault if there is an item without checks: nobody is to lose its points by that
+     * @throws GraderFault if there is an item or a guarantee without checks: nobody is to lose points or to pass by that
      */
     public static CheckCatalogue of(Lab lab) {
         CheckCatalogue catalogue = new CheckCatalogue(lab, shownClasses(lab), hiddenClasses(lab));
         for (Item item : lab.items()) {
             if (catalogue.of(item).isEmpty()) {
                 throw new GraderFault("the kit is damaged: no check for item " + item.id() + " of the lab " + lab);
+            }
+        }
+        for (Guarantee guarantee : lab.guarantees()) {
+            if (catalogue.check(guarantee.check()).isEmpty()) {
+                throw new GraderFault("the card of " + lab + " has a guarantee without a check: " + guarantee.check());
             }
         }
         return catalogue;

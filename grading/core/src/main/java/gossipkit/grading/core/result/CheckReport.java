@@ -115,9 +115,14 @@ public record CheckReport(
         return rules.isEmpty() && id.startsWith(Item.GUARANTEES.id() + ".");
     }
 
-    /** Whether it failed with the symptom of a classic mistake. */
+    /** The classic mistake whose symptom it has seen, as reports name it. */
+    public Optional<String> classicMistake() {
+        return message.flatMap(Message::mistake);
+    }
+
+    /** Whether it has seen one. */
     public boolean showsClassicMistake() {
-        return message.flatMap(Message::mistake).isPresent();
+        return classicMistake().isPresent();
     }
 
     /** Whether it failed with the symptom of that mistake. */

@@ -252,12 +252,12 @@ public record GradeReport(
                 .toList();
     }
 
-    /** The same with the guarantees that written code does not meet, before or after them. */
-    public List<CheckReport> inOrderOfReading() {
+    /** Those failures, and the guarantees that written code does not meet, in the order in which to read them. */
+    public List<CheckReport> withUnmetGuarantees(List<CheckReport> failures) {
         Stream<CheckReport> unmet = unmetGuarantees().stream().filter(check -> !check.isUnwritten());
         return (leadingGuarantee().isPresent()
-                        ? Stream.concat(unmet, mistakes().stream())
-                        : Stream.concat(mistakes().stream(), unmet))
+                        ? Stream.concat(unmet, failures.stream())
+                        : Stream.concat(failures.stream(), unmet))
                 .toList();
     }
 

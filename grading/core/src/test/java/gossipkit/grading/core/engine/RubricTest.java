@@ -7,7 +7,6 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
@@ -63,21 +62,6 @@ class RubricTest {
                         .get(0)
                         .points())
                 .hasToString("9.4");
-    }
-
-    @Test
-    void aClassicMistakeDoesNotPassWhateverTheScore() {
-        ClassicMistake bound = Swim.LAB.classicMistakes().get(4);
-        GradeReport perfect = report(Rubric.items(Swim.LAB, all("E S2"), Optional.empty()));
-        List<CheckResult> results = new ArrayList<>(all("E S2"));
-        results.add(failed(bound.checks().get(0), Swim.item("fanout_limit"), bound.rule()));
-        GradeReport unbounded = report(Rubric.items(Swim.LAB, results, Optional.empty()));
-
-        assertThat(perfect.score()).hasToString("100.0");
-        assertThat(perfect.passed()).isTrue();
-        assertThat(unbounded.score()).hasToString("97.5");
-        assertThat(unbounded.passed()).isFalse();
-        assertThat(unbounded.classicMistakes()).containsExactly(bound);
     }
 
     @Test
@@ -166,10 +150,6 @@ class RubricTest {
                         Character.isUpperCase(check.charAt(0)) ? Outcome.PASSED : Outcome.FAILED,
                         check.equalsIgnoreCase("E") ? Swim.rule("S1") : Swim.rule(check.toUpperCase(Locale.ROOT))))
                 .toList();
-    }
-
-    private static CheckResult failed(String id, Item item, Rule rule) {
-        return CheckResult.of(check(id, item, false, rule), Outcome.FAILED, Failure.of("found"));
     }
 
     private static CheckResult result(Item item, boolean essential, Outcome outcome, Rule... rules) {

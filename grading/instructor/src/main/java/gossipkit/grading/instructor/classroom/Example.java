@@ -27,9 +27,13 @@ public record Example(String check, String message, Optional<Diagram> run, boole
             .thenComparing(Example::message)
             .thenComparing(example -> example.run.map(Diagram::toString).orElse(""));
 
-    /** Of whatever rule. */
+    /** Of whatever rule. It names no classic mistake, which others who fail the same check need not make. */
     static Example of(CheckReport failure) {
         return new Example(failure.id(), message(failure), run(failure), failure.outcome() == Outcome.FAILED);
+    }
+
+    static Example ofClassicMistake(CheckReport failure) {
+        return new Example(failure.id(), failure.message().orElseThrow().text(), run(failure), true);
     }
 
     static Example of(CheckReport failure, Rule rule) {
@@ -51,7 +55,10 @@ public record Example(String check, String message, Optional<Diagram> run, boole
     /** What was thrown are the author's own words, and may tell who that is. */
     private static String message(CheckReport failure) {
         return switch (failure.outcome()) {
-            case FAILED -> failure.message().map(Message::text).orElse("");
+            case FAILED ->
+                failure.message()
+                        .map(told -> new Message(told.rule(), told.failure()).text())
+                        .orElse("");
             case CRASHED -> "the submission threw an exception";
             case TIMED_OUT -> "the submission did not return in time";
             default -> "the check did not run to its end";

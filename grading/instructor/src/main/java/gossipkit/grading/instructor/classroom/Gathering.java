@@ -54,7 +54,11 @@ public final class Gathering {
     /** Adds a submission with the report that its entry was made of. */
     public synchronized void add(Entry entry, GradeReport report) {
         entries.add(entry);
-        report.mistakes().forEach(failure -> mistakes.merge(failure.id(), Example.of(failure), SMALLER));
+        for (CheckReport failure : report.mistakes()) {
+            mistakes.merge(failure.id(), Example.of(failure), SMALLER);
+            failure.classicMistake()
+                    .ifPresent(name -> mistakes.merge(name, Example.ofClassicMistake(failure), SMALLER));
+        }
         for (CheckReport failure : Entry.failures(report)) {
             failure.rules().forEach(rule -> examples.merge(rule, Example.of(failure, rule), SMALLER));
         }
@@ -80,7 +84,7 @@ public final class Gathering {
         return Collections.unmodifiableMap(new TreeMap<>(examples));
     }
 
-    /** The smallest failure of each check, by its id. */
+    /** The smallest failure of each check by its id, and of each classic mistake by its name. */
     synchronized Map<String, Example> mistakes() {
         return new TreeMap<>(mistakes);
     }

@@ -7,9 +7,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A test class for each task of a lab, so that Maven and editors can run its checks. */
+/** A test class for each task of a lab, and one for its guarantees, so that Maven and editors can run its checks. */
 final class TaskTests {
 
+    private static final String GUARANTEES = "GuaranteesTest";
     private static final String CLASS = """
             package gossipkit.exercise.%1$s;
 
@@ -19,12 +20,12 @@ final class TaskTests {
             import org.junit.jupiter.api.DynamicTest;
             import org.junit.jupiter.api.TestFactory;
 
-            @DisplayName("Task %2$d: %3$s")
-            class %4$s {
+            @DisplayName("%2$s")
+            class %3$s {
 
                 @TestFactory
                 Stream<DynamicTest> checks() {
-                    return ItemTests.of("%1$s", "%5$s");
+                    return ItemTests.%4$s;
                 }
             }
             """;
@@ -35,12 +36,19 @@ final class TaskTests {
     static SortedMap<String, String> of(Lab lab) {
         SortedMap<String, String> tests = new TreeMap<>();
         for (Item item : lab.exercise().items()) {
-            String name = nameOf(item);
-            tests.put(
-                    "grading/src/test/java/gossipkit/exercise/" + lab + "/" + name + ".java",
-                    CLASS.formatted(lab, item.number(), item.id().replace('_', ' '), name, item.id()));
+            String title = "Task " + item.number() + ": " + item.id().replace('_', ' ');
+            String call = "of(\"" + lab + "\", \"" + item.id() + "\")";
+            tests.put(path(lab, nameOf(item)), CLASS.formatted(lab, title, nameOf(item), call));
+        }
+        if (!lab.guarantees().isEmpty()) {
+            String call = "ofGuarantees(\"" + lab + "\")";
+            tests.put(path(lab, GUARANTEES), CLASS.formatted(lab, "Guarantees", GUARANTEES, call));
         }
         return tests;
+    }
+
+    private static String path(Lab lab, String className) {
+        return "grading/src/test/java/gossipkit/exercise/" + lab + "/" + className + ".java";
     }
 
     /** {@code ProbeCycleTest} for {@code probe_cycle}. */

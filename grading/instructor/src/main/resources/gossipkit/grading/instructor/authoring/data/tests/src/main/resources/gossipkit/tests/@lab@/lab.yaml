@@ -5,7 +5,7 @@ id: @lab@
 title: How high was the water?
 hours: {pass: 1, all: 1}
 
-# In percent of the points. Nobody passes with one of the classic mistakes.
+# In percent of the points. A pass also needs all guarantees, and none of the classic mistakes.
 passMark: 70
 
 # 100 points. Each check has three hints, from a question to nearly the answer.
@@ -48,6 +48,15 @@ exercise:
           - Which of the levels in this run was higher than all before it?
           - N1 holds for every level, also for one that is only 1 cm higher.
           - Compare long values, and use > and not >=. A double or an int loses digits.
+
+# What the class is for. Each has a check of that name in Guarantees.java.
+guarantees:
+  all-members-learn-the-highest-level:
+    says: all members learn the highest level
+    hints:
+      - Which level does each member hold at the end, and which levels has it heard of?
+      - Read H1 again. Levels come in any order, and the highest need not be the last.
+      - Keep the highest level so far, and replace it only by a higher one.
 
 # Any one of them means "not passed".
 classicMistakes:
