@@ -1,6 +1,7 @@
 package gossipkit.tests.versions;
 
 import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.versions.harness.Demands.demandValue;
 import static gossipkit.tests.versions.harness.Demands.demandValues;
 import static gossipkit.tests.versions.harness.Values.NOTHING;
@@ -49,8 +50,20 @@ public class AnswerChecks {
         a.write(NOTHING, ONE);
         b.merge(a.state());
         Context ann = b.write(NOTHING, TWO);
+        demandNoEventOf("a", ann);
         b.write(ann, THREE);
         demandValue("A1", b, ONE);
+        // This write leaves a gap, for which a class may have other code.
+        demandNoEventOf("a", b.write(NOTHING, TWO));
+    }
+
+    /** The client has seen nothing, so only the register can have put an event of another replica into its answer. */
+    private static void demandNoEventOf(String replica, Context answer) {
+        demandNoSymptom(
+                "A1",
+                answer != null && answer.upTo(replica) > 0,
+                "an answer without " + replica + ":1, which this client was never shown",
+                answer);
     }
 
     @Example

@@ -22,6 +22,7 @@ import gossipkit.versions.Context;
 import gossipkit.versions.Read;
 import gossipkit.versions.Register;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -43,7 +44,7 @@ public class ConflictChecks {
         register.write(NOTHING, ONE);
         Context seen = register.read().context();
         register.write(NOTHING, TWO);
-        demandValues("V1", register, ONE, TWO);
+        demandValues("V1", register, lastWins(ONE, TWO), ONE, TWO);
         register.write(seen, THREE);
         demandValues("V1", register, TWO, THREE);
     }
@@ -56,24 +57,38 @@ public class ConflictChecks {
         Context seen = register.read().context();
         register.write(seen, TWO);
         register.write(seen, THREE);
-        demandValues("V1", register, TWO, THREE);
+        demandValues("V1", register, lastWins(TWO, THREE), TWO, THREE);
     }
 
+    /** Of two writes that have not seen each other, only the later one is left. */
+    private static Predicate<List<Bytes>> lastWins(Bytes earlier, Bytes later) {
+        return found -> found.contains(later) && !found.contains(earlier);
+    }
+
+    /**
+     * The first turn has seen all that is there, and no later one has. One clock for all values therefore replaces the
+     * first value and no other. That tells it from a class that never replaces anything.
+     */
     @Property(tries = 10)
     @Check(rules = "V1")
     void clientsInTurnsLeaveTwoValuesAtMost(@ForAll @IntRange(min = 3, max = 20) int turns) {
         Register register = Subject.make(Register.class, "a");
-        Context[] seen = {NOTHING, NOTHING};
+        register.write(NOTHING, value(0));
+        Context[] seen = {NOTHING, register.read().context()};
         for (int turn = 1; turn <= turns; turn++) {
             int client = turn % 2;
             register.write(seen[client], value(turn));
             demandValue("V1", register, value(turn));
             Read read = register.read();
             if (read.values().size() > 2) {
-                throw new RuleBroken(
+                RuleBroken broken = new RuleBroken(
                         "V1",
                         "at most 2 values after turn " + turn,
                         read.values().toString());
+                List<Bytes> ofAllTurns = IntStream.rangeClosed(1, turn)
+                        .mapToObj(ConflictChecks::value)
+                        .toList();
+                throw read.values().equals(ofAllTurns) ? broken.asSymptom() : broken;
             }
             seen[client] = read.context();
         }

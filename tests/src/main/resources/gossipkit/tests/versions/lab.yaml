@@ -6,7 +6,7 @@ place: 4
 title: A register that many clients write, with dotted version vectors
 hours: {pass: 3, all: 5}
 
-# In percent of the points. Nobody passes with one of the classic mistakes.
+# In percent of the points. Nobody passes with a broken guarantee or a classic mistake.
 passMark: 70
 
 # 100 points. Each check has three hints, from a question to nearly the answer.
@@ -244,21 +244,46 @@ exercise:
           - Follow the context through the restart. M1 says what the new process knows, and E1 which number is next.
           - A new process knows what it merges, its own old events included. The next number is one above the greatest.
 
+# All must hold for a pass.
+guarantees:
+  no-write-is-lost:
+    says: no write is lost
+    hints:
+      - Follow the missing value through the run. After which call is it gone, or where does it not arrive?
+      - Only an event that has seen a write may remove its value (V1). Look at write and merge, at the numbers of your
+        events (E1), and at your answers (A1).
+      - Give each write a new number. Remove a value only if seen covers it, or if another replica knows its write and
+        does not hold it. Answer with nothing that the client was not shown.
+  replaced-values-stay-gone:
+    says: a value that was replaced stays gone
+    hints:
+      - A client read this value and then wrote. Was the value never removed, or did it come back?
+      - Look at what write removes (V1) and learns (E2), at what state() tells (V2), and at both sides of a merge.
+      - A write removes all that seen covers, and the register learns seen. In a merge, a value is dead if either side
+        knows its write and does not hold it.
+  replicas-agree:
+    says: replicas that have exchanged their states hold the same values
+    hints:
+      - Each replica has heard of every write. Which value does one of them hold, and another not?
+      - By V1 and M1, the order and the age of states do not matter. Does your merge treat both sides alike?
+      - A value lives after a merge if both held it, or if one held it and the other did not know its write. Decide that
+        before you unite the contexts.
+
 # Any one of them means "not passed".
 classicMistakes:
   A:
     name: the last writer wins
     rule: V1
-    checks: [conflict.two-who-have-read-the-same-both-write]
+    symptomIn: [conflict.a-write-replaces-only-what-it-has-seen, conflict.two-who-have-read-the-same-both-write]
   B:
     name: one clock for all values
     rule: V1
-    checks: [conflict.clients-in-turns-leave-two-values-at-most]
+    symptomIn: [conflict.clients-in-turns-leave-two-values-at-most]
   C:
     name: a merge keeps everything
     rule: V1
-    checks: [merge.what-another-replica-has-replaced-is-removed]
+    symptomIn: [merge.what-another-replica-has-replaced-is-removed]
   D:
     name: an answer with all that the register knows
     rule: A1
-    checks: [answer.an-answer-claims-nothing-that-was-not-shown]
+    symptomIn: [answer.an-answer-claims-nothing-that-was-not-shown]

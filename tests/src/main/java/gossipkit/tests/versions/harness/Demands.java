@@ -1,7 +1,5 @@
 package gossipkit.tests.versions.harness;
 
-import static gossipkit.tests.Demands.demandEqual;
-
 import gossipkit.net.Bytes;
 import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
@@ -11,6 +9,7 @@ import gossipkit.versions.Register;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** What a check insists on. */
 public final class Demands {
@@ -24,14 +23,26 @@ public final class Demands {
      * @param values in any order
      */
     public static void demandValues(String rule, Register register, Bytes... values) {
+        demandValues(rule, register, found -> false, values);
+    }
+
+    /**
+     * The same, in a check that looks for a classic mistake.
+     *
+     * @param symptom whether wrong values show that mistake
+     */
+    public static void demandValues(String rule, Register register, Predicate<List<Bytes>> symptom, Bytes... values) {
         List<Bytes> expected = Arrays.stream(values).sorted().toList();
         Holdings.offer(() -> {
             Read read = register.read();
             return Holdings.of(register.toString(), texts(read.values()), texts(expected))
                     .withNotes(Map.of("values", "events that it knows: " + read.context()));
         });
-        demandEqual(
-                rule, "values that read() returns", expected, register.read().values());
+        List<Bytes> found = register.read().values();
+        if (!expected.equals(found)) {
+            RuleBroken broken = Contrast.broken(rule, "values that read() returns", expected, found);
+            throw symptom.test(found) ? broken.asSymptom() : broken;
+        }
     }
 
     /**
