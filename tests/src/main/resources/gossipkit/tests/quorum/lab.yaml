@@ -350,6 +350,40 @@ exercise:
           - G1 to G4 need no code of their own. They follow if each member keeps the other rules.
           - Fix the failures of the earlier tasks first. Their runs are shorter, and name the rule.
 
+# Whole runs judge them. Nobody passes who breaks one.
+guarantees:
+  honest-broadcasts-are-delivered:
+    says: what an honest member broadcasts, all honest members deliver
+    hints:
+      - Follow the broadcast in the replay. At which step do the honest members stop, and which vote is missing there?
+      - The faulty members need not help, so each honest vote counts. Look at S1, E1 and V2, and at the thresholds of
+        Q1 and D1.
+      - Send to all, yourself included. Echo only the origin, also after your Ready. Count the votes of each Slot, with
+        or without a Propose. Among four, three votes are enough.
+  honest-members-agree:
+    says: honest members never deliver different payloads in a slot
+    hints:
+      - Two payloads were delivered. How many different members had echoed each of them?
+      - Q1 lets only one payload win, if each honest member echoes once (E2), and each member has one vote (V1, V2).
+      - Get ready only when count > (n + f) / 2 for one payload, and not with >=. Join at f + 1 Readies, and deliver
+        at 2f + 1.
+  all-deliver-or-none:
+    says: if one honest member delivers, all honest members do
+    hints:
+      - One member has delivered. Which Readies did it have, and which of them have reached the others?
+      - Of the 2f + 1 Readies of D1, only f + 1 are sure to reach everybody. Q2 does the rest, if Q1 has let only one
+        payload win.
+      - Deliver at 2f + 1 Readies for one payload, and no sooner. Send your own Ready to all at f + 1 Readies, or when
+        the Echoes are more than (n + f) / 2.
+  nothing-is-invented-or-repeated:
+    says: nothing is delivered twice, or in the name of an honest member that did not broadcast it
+    hints:
+      - Find the delivery that is too many. Which messages led to it, and who sent them?
+      - Only the origin proposes (E2). Only members vote (A1), once each (V1). f Readies may all be lies (Q2). A slot is
+        delivered once (D2).
+      - Keep the voters' addresses in a set, and ignore strangers. Join at f + 1 Readies for one payload. Remember for
+        ever that a slot is delivered.
+
 # Any one of them means "not passed".
 classicMistakes:
   A:

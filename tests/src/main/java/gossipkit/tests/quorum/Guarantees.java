@@ -1,0 +1,70 @@
+package gossipkit.tests.quorum;
+
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import gossipkit.tests.Measurement;
+import gossipkit.tests.SharedRuns;
+import gossipkit.tests.quorum.attack.Attack;
+import gossipkit.tests.quorum.attack.Attacks;
+import gossipkit.tests.quorum.attack.Outcome;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.jqwik.api.Example;
+
+/** What a reliable broadcast is for. Each guarantee is judged in all {@link Attacks}, and none depends on luck. */
+@Checks(Checks.GUARANTEES)
+public class Guarantees {
+
+    private enum Harm {
+        MISSING("missing deliveries of what honest members broadcast", Outcome::missing),
+        SPLIT("slots in which honest members deliver different payloads", Outcome::splitSlots),
+        LEFT_BEHIND("honest members that never deliver a slot which another one delivers", Outcome::leftBehind),
+        UNFOUNDED("deliveries that are repeated or were never broadcast", Outcome::unfounded);
+
+        private final String text;
+        private final ToLongFunction<Outcome> count;
+
+        Harm(String text, ToLongFunction<Outcome> count) {
+            this.text = text;
+            this.count = count;
+        }
+    }
+
+    @Example
+    @Check(rules = {})
+    void honestBroadcastsAreDelivered() {
+        demandNo(Harm.MISSING);
+    }
+
+    @Example
+    @Check(rules = {})
+    void honestMembersAgree() {
+        demandNo(Harm.SPLIT);
+    }
+
+    @Example
+    @Check(rules = {})
+    void allDeliverOrNone() {
+        demandNo(Harm.LEFT_BEHIND);
+    }
+
+    @Example
+    @Check(rules = {})
+    void nothingIsInventedOrRepeated() {
+        demandNo(Harm.UNFOUNDED);
+    }
+
+    private static void demandNo(Harm harm) {
+        for (Attack attack : Attacks.ALL) {
+            SharedRuns.judge(harm, attack, () -> {
+                Outcome outcome = attack.play();
+                Measurement.of(harm.text + ", " + attack.text(), harm.count.applyAsLong(outcome))
+                        .demandNone();
+                return Stream.of(Harm.values())
+                        .filter(other -> other.count.applyAsLong(outcome) > 0)
+                        .collect(Collectors.toSet());
+            });
+        }
+    }
+}

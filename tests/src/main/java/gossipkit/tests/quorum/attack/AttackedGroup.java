@@ -1,0 +1,150 @@
+package gossipkit.tests.quorum.attack;
+
+import gossipkit.net.Address;
+import gossipkit.net.Bytes;
+import gossipkit.quorum.Certificate;
+import gossipkit.quorum.Group;
+import gossipkit.quorum.Kind;
+import gossipkit.quorum.Quorum;
+import gossipkit.quorum.QuorumAction.Deliver;
+import gossipkit.quorum.QuorumMessage;
+import gossipkit.quorum.Slot;
+import gossipkit.tests.Subject;
+import gossipkit.tests.protocol.ManualGroup;
+import gossipkit.tests.protocol.ManualGroup.Envelope;
+import gossipkit.tests.protocol.Nodes;
+import gossipkit.tests.protocol.Protocol;
+import gossipkit.tests.protocol.Roles;
+import gossipkit.tests.quorum.attack.Outcome.Broadcast;
+import gossipkit.tests.quorum.model.Certificates;
+import gossipkit.tests.quorum.model.History;
+import gossipkit.tests.quorum.model.QuorumProtocol;
+import gossipkit.tests.quorum.model.QuorumWords;
+import gossipkit.tests.story.Names;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.ToLongBiFunction;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A group whose first members run the class under test. An attack speaks for the others, and orders the messages. */
+final class AttackedGroup {
+
+    private static final String NAME = "bank";
+
+    /** A right group sends fewer than 3n² messages in a slot. One that never comes to rest is stopped at 30n². */
+    private static final int MESSAGES_PER_PAIR_MAX = 30;
+
+    private final Attack attack;
+    private final ManualGroup<Quorum> members;
+    private final RandomGenerator random;
+    private final List<Broadcast> broadcasts = new ArrayList<>();
+    private final List<Envelope> arrived = new ArrayList<>();
+
+    AttackedGroup(Attack attack) {
+        this.attack = attack;
+        this.random = new SplittableRandom(Subject.seedFor("attack " + attack.text()));
+        List<Address> addresses =
+                IntStream.rangeClosed(1, attack.size()).mapToObj(Nodes::address).toList();
+        Group group =
+                new Group(NAME, addresses, attack.faults(), History.USUAL_MAX_BROADCASTS, History.USUAL_MAX_PAYLOAD);
+        Protocol<Quorum> protocol =
+                QuorumProtocol.of(group, self -> certificate(addresses.indexOf(self) + 1, 0), Subject::make);
+        members = new ManualGroup<>(
+                protocol.withSettings(protocol.settings() + role("faulty", liars()) + role("strangers", strangers())),
+                attack.size() + attack.strangers(),
+                Roles.honest().played(IntStream.concat(liars(), strangers()).toArray()));
+    }
+
+    private static String role(String title, IntStream nodes) {
+        List<String> names = nodes.mapToObj(Nodes::name).toList();
+        return names.isEmpty() ? "" : "; " + title + ": " + Names.of(names);
+    }
+
+    /** A good certificate of that member or stranger. Edition 0 is its usual one. */
+    private static Certificate certificate(int node, int edition) {
+        return Certificates.issue(NAME, Nodes.address(node), 1_000L * edition + node, Certificates.USUAL_EXPIRY);
+    }
+
+    int size() {
+        return attack.size();
+    }
+
+    int faults() {
+        return attack.faults();
+    }
+
+    IntStream honest() {
+        return IntStream.rangeClosed(1, size() - attack.liars());
+    }
+
+    IntStream liars() {
+        return IntStream.rangeClosed(size() - attack.liars() + 1, size());
+    }
+
+    IntStream strangers() {
+        return IntStream.rangeClosed(size() + 1, size() + attack.strangers());
+    }
+
+    void broadcast(int node, Bytes payload) {
+        broadcasts.add(new Broadcast(Nodes.address(node), payload));
+        members.call(node, "broadcast(" + QuorumWords.text(payload) + ")", member -> member.broadcast(payload));
+    }
+
+    /** A message about the first slot of that origin, which arrives at once. */
+    void lie(int from, int to, Kind kind, int origin, Bytes payload) {
+        lie(from, to, kind, origin, payload, 0);
+    }
+
+    /** The same, with that edition of the sender's certificate. */
+    void lie(int from, int to, Kind kind, int origin, Bytes payload, int edition) {
+        members.tell(from, to, message(kind, origin, payload, certificate(from, edition)));
+    }
+
+    /** A lie that travels like the messages of honest members. */
+    void lieLater(int from, int to, Kind kind, int origin, Bytes payload) {
+        members.send(from, to, message(kind, origin, payload, certificate(from, 0)));
+    }
+
+    private static QuorumMessage message(Kind kind, int origin, Bytes payload, Certificate certificate) {
+        return new QuorumMessage(kind, new Slot(Nodes.address(origin), 0), payload, certificate);
+    }
+
+    /** Lets all messages arrive, in random order. */
+    void settle() {
+        settle((to, message) -> 0);
+    }
+
+    /** The same, but of those on their way, one with the lowest delay to its receiver arrives next. */
+    void settle(ToLongBiFunction<Integer, QuorumMessage> delay) {
+        while (!members.waiting().isEmpty() && arrived.size() < MESSAGES_PER_PAIR_MAX * size() * size()) {
+            List<Envelope> candidates = members.waiting().stream()
+                    .collect(Collectors.groupingBy(
+                            envelope -> delay.applyAsLong(envelope.to(), (QuorumMessage) envelope.message()),
+                            TreeMap::new,
+                            Collectors.toList()))
+                    .firstEntry()
+                    .getValue();
+            Envelope next = candidates.get(random.nextInt(candidates.size()));
+            arrived.add(next);
+            members.deliver(next);
+        }
+    }
+
+    /** Each message that has arrived so far arrives once more. */
+    void repeatAll() {
+        arrived.forEach(members::deliverCopy);
+    }
+
+    Outcome outcome() {
+        Map<Address, List<Deliver>> deliveries = new LinkedHashMap<>();
+        honest().forEach(node ->
+                deliveries.put(Nodes.address(node), members.told(node).ofType(Deliver.class)));
+        return new Outcome(broadcasts, deliveries);
+    }
+}

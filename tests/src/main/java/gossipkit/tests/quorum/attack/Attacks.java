@@ -1,0 +1,152 @@
+package gossipkit.tests.quorum.attack;
+
+import static gossipkit.quorum.Kind.ECHO;
+import static gossipkit.quorum.Kind.PROPOSE;
+import static gossipkit.quorum.Kind.READY;
+
+import gossipkit.net.Bytes;
+import gossipkit.quorum.Kind;
+import gossipkit.quorum.QuorumMessage;
+import gossipkit.tests.protocol.Nodes;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/**
+ * The runs that the guarantees are judged by. Each threshold is needed exactly in one of them, with f = 1 and with f =
+ * 2: if n is 3f + 1, the honest members have no vote to spare, and if n is 3f + 2, one Echo fewer fits into both halves.
+ */
+public final class Attacks {
+
+    private static final Bytes X = Bytes.utf8("x");
+    private static final Bytes Y = Bytes.utf8("y");
+
+    /** The small ones come first, because a report draws the first that fails. */
+    public static final List<Attack> ALL = List.of(
+            Attack.of(4, 1, "one member is silent", Attacks::silence),
+            Attack.of(5, 1, "a liar tells two stories", Attacks::twoStories),
+            Attack.of(4, 1, "a liar tells two stories", Attacks::twoStories),
+            Attack.of(4, 1, "a liar votes for one member only", group -> favour(group, 1)),
+            Attack.of(4, 1, "a liar votes for two members only", group -> favour(group, 2)),
+            Attack.of(4, 1, "a liar speaks in the slot of node1", Attacks::impersonate),
+            Attack.of(4, 1, "a liar votes for y while node1 broadcasts x", Attacks::voteInBetween),
+            Attack.of(4, 1, "a liar repeats its votes", group -> repeatVotes(group, 0, 0, 0)),
+            Attack.of(4, 1, "a liar votes with three certificates", group -> repeatVotes(group, 0, 1, 2)),
+            new Attack(4, 1, 1, 2, "a liar brings two strangers", Attacks::bringStrangers),
+            Attack.of(4, 1, "the Proposes are slow, and a liar echoes to node3 only", Attacks::slowProposes),
+            new Attack(4, 1, 0, 0, "nobody lies, and each message arrives twice", Attacks::duplicates),
+            Attack.of(4, 1, "one member is silent, and four broadcasts overlap", Attacks::overlap),
+            Attack.of(7, 2, "two members are silent", Attacks::silence),
+            Attack.of(8, 2, "two liars tell two stories", Attacks::twoStories),
+            Attack.of(7, 2, "two liars vote for two members only", group -> favour(group, 2)),
+            Attack.of(7, 2, "two liars vote for three members only", group -> favour(group, 3)),
+            Attack.of(7, 2, "two liars speak in the slot of node1", Attacks::impersonate));
+
+    private Attacks() {}
+
+    private static void silence(AttackedGroup group) {
+        group.broadcast(1, X);
+        group.settle();
+    }
+
+    /** The broadcasts take each step together, and later slots take it first. */
+    private static void overlap(AttackedGroup group) {
+        group.broadcast(1, X);
+        group.broadcast(1, Y);
+        group.broadcast(1, X);
+        group.broadcast(2, X);
+        group.settle((to, message) -> step(message) - message.slot().number());
+    }
+
+    /** In each step, the vote of the liar is the third to arrive. */
+    private static void voteInBetween(AttackedGroup group) {
+        group.broadcast(1, X);
+        group.honest().forEach(to -> {
+            group.lieLater(group.size(), to, ECHO, 1, Y);
+            group.lieLater(group.size(), to, READY, 1, Y);
+        });
+        group.settle((to, message) -> step(message)
+                + (message.certificate().holder().equals(Nodes.address(3))
+                        ? 2
+                        : message.payload().equals(Y) ? 1 : 0));
+    }
+
+    /** A delay that lets all Proposes arrive before the Echoes, and those before the Readies. */
+    private static long step(QuorumMessage message) {
+        return 10L * message.kind().ordinal();
+    }
+
+    private static void duplicates(AttackedGroup group) {
+        silence(group);
+        group.repeatAll();
+        group.settle();
+    }
+
+    /** The Propose to node3 comes last. By then, node3 has three Echoes, and the others still need its own. */
+    private static void slowProposes(AttackedGroup group) {
+        group.broadcast(1, X);
+        group.lie(group.size(), 3, ECHO, 1, X);
+        group.settle((to, message) -> message.kind() == PROPOSE ? to : 0);
+    }
+
+    /** Each half hears its own story first, from the liars and from all others. */
+    private static void twoStories(AttackedGroup group) {
+        int origin = group.size();
+        long half = group.honest().count() / 2;
+        IntFunction<Bytes> story = node -> node <= half ? X : Y;
+        group.honest().forEach(to -> {
+            group.lie(origin, to, PROPOSE, origin, story.apply(to));
+            group.lie(origin, to, PROPOSE, origin, story.apply(to).equals(X) ? Y : X);
+            group.liars().forEach(liar -> vote(group, liar, to, origin, story.apply(to)));
+        });
+        group.settle((to, message) -> message.payload().equals(story.apply(to)) ? 0 : 1);
+    }
+
+    /**
+     * The liars let so many members get ready, and send their Readies to node1 alone. With f such members nobody may
+     * deliver. With f + 1, node1 delivers, and the others have to follow.
+     */
+    private static void favour(AttackedGroup group, int favoured) {
+        int origin = group.size();
+        IntStream.rangeClosed(1, group.faults() + 1).forEach(to -> group.lie(origin, to, PROPOSE, origin, X));
+        group.liars().forEach(liar -> {
+            IntStream.rangeClosed(1, favoured).forEach(to -> group.lie(liar, to, ECHO, origin, X));
+            group.lie(liar, 1, READY, origin, X);
+        });
+        group.settle();
+    }
+
+    private static void impersonate(AttackedGroup group) {
+        group.honest().forEach(to -> {
+            group.lie(group.size(), to, PROPOSE, 1, Y);
+            group.liars().forEach(liar -> vote(group, liar, to, 1, Y));
+        });
+        broadcastAfterLies(group);
+    }
+
+    private static void repeatVotes(AttackedGroup group, int... editions) {
+        for (Kind kind : List.of(ECHO, READY)) {
+            for (int edition : editions) {
+                group.honest().forEach(to -> group.lie(group.size(), to, kind, 1, Y, edition));
+            }
+        }
+        broadcastAfterLies(group);
+    }
+
+    private static void bringStrangers(AttackedGroup group) {
+        IntStream.concat(group.liars(), group.strangers())
+                .forEach(from -> group.honest().forEach(to -> vote(group, from, to, 1, Y)));
+        broadcastAfterLies(group);
+    }
+
+    private static void broadcastAfterLies(AttackedGroup group) {
+        group.settle();
+        group.broadcast(1, X);
+        group.settle();
+    }
+
+    private static void vote(AttackedGroup group, int from, int to, int origin, Bytes payload) {
+        group.lie(from, to, ECHO, origin, payload);
+        group.lie(from, to, READY, origin, payload);
+    }
+}
