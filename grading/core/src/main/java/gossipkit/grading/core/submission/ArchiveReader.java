@@ -31,7 +31,7 @@ import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.tukaani.xz.ArrayCache;
 import org.tukaani.xz.BasicArrayCache;
 
-/** Unpacks one zip, jar, 7z or tar into memory. */
+/** Unpacks one zip, jar, 7z or tar into memory. Only an {@link UnpackHost} may do so. */
 final class ArchiveReader {
 
     /** With those that cannot be opened: their authors are told so. */
@@ -93,6 +93,9 @@ final class ArchiveReader {
         } catch (MemoryLimitException | org.tukaani.xz.MemoryLimitException e) {
             throw unreadable(
                     "needs more than " + UnpackLimit.BYTES_MAX / 1_000_000 + " MB of memory to unpack: hand in a zip");
+        } catch (BoundedTar.HeaderTooLarge e) {
+            throw unreadable(
+                    "has a header of more than " + BoundedTar.HEADER_BYTES_MAX / 1_000_000 + " MB: hand in a zip");
         } catch (IOException | RuntimeException | StackOverflowError damaged) {
             // All of it is in memory: this is no fault of a disk.
             boolean isUnusual = String.valueOf(damaged.getMessage()).startsWith("Unsupported compression method");
@@ -198,7 +201,7 @@ final class ArchiveReader {
     }
 
     private void untar(byte[] archive) throws IOException, Ungradable {
-        try (TarArchiveInputStream tar = new TarArchiveInputStream(new ByteArrayInputStream(archive))) {
+        try (TarArchiveInputStream tar = new BoundedTar(archive)) {
             for (ArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (register(entry)) {
                     add(entry, tar);
@@ -210,7 +213,7 @@ final class ArchiveReader {
     /** Counts and lists the entry, and says whether its content is wanted. */
     private boolean register(ArchiveEntry entry) throws Ungradable {
         limit.countFile();
-        if (entry.isDirectory() || entry.getName().length() > PATH_CHARS_MAX) {
+        if (entry.isDirectory() || path.length() + entry.getName().length() > PATH_CHARS_MAX) {
             return false;
         }
         String file = pathOf(entry);
@@ -218,6 +221,7 @@ final class ArchiveReader {
         if (isLibrary || climbsOut(file) || !SourceTree.isAuthored(file)) {
             return false;
         }
+        limit.countName(inSubject(file));
         files.put(inSubject(file), NOT_READ);
         return SourceTree.mayBeSource(file) || isArchive(file);
     }

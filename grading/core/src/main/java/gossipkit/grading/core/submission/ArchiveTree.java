@@ -1,8 +1,6 @@
 package gossipkit.grading.core.submission;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -25,9 +23,10 @@ final class ArchiveTree implements SourceTree {
      * @throws IOException if the file cannot be read
      */
     static ArchiveTree of(String name, Path file, UnpackLimit limit) throws IOException, Ungradable {
-        try (InputStream in = Files.newInputStream(file)) {
-            return new ArchiveTree(new ArchiveReader(name, "", limit).read(limit.readAll(in)));
-        }
+        byte[] archive = SourceTree.firstBytes(file, limit.bytesLeft() + 1);
+        limit.countBytes(archive.length);
+        limit.allowTimeFor(archive.length);
+        return new ArchiveTree(UnpackProcess.unpack(name, "", archive, limit));
     }
 
     /**
@@ -40,7 +39,10 @@ final class ArchiveTree implements SourceTree {
             throws IOException, Ungradable {
         byte[] archive = outer.read(path, limit.bytesLeft() + 1);
         limit.countBytes(archive.length);
-        return new ArchiveTree(new ArchiveReader(name, path, limit).read(archive));
+        if (!(outer instanceof ArchiveTree)) {
+            limit.allowTimeFor(archive.length);
+        }
+        return new ArchiveTree(UnpackProcess.unpack(name, path, archive, limit));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package gossipkit.grading.core.submission;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,9 +54,7 @@ final class FileTree implements SourceTree {
         if (slash >= 0) {
             return folders.get(path.substring(0, slash)).read(path.substring(slash + 1), bytesMax);
         }
-        try (InputStream in = Files.newInputStream(places.get(path))) {
-            return in.readNBytes(bytesMax);
-        }
+        return SourceTree.firstBytes(places.get(path), bytesMax);
     }
 
     @Override

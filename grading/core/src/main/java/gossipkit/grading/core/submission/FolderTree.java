@@ -2,7 +2,6 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.Verdict;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -56,9 +55,7 @@ final class FolderTree implements SourceTree {
                     name,
                     path + " in " + name + " is a link or a pipe: replace it with the real file");
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            return in.readNBytes(bytesMax);
-        }
+        return SourceTree.firstBytes(file, bytesMax);
     }
 
     @Override

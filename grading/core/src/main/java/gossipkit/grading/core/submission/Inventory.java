@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +24,12 @@ final class Inventory {
 
     private static final int TYPES_MAX = 100_000;
 
+    /** Outlining so much takes a few seconds. The whole kit has less than a third of it. */
+    private static final int JAVA_BYTES_MAX = 25_000_000;
+
+    /** So much of a file with another ending shows whether it is Java. */
+    private static final int BEGINNING_BYTES = 8_192;
+
     /** Whoever hands in the whole kit has it in these folders, and the kit's own files in those beside it. */
     private static final String KIT_SOURCES = "exercise/src/main/java/gossipkit/";
 
@@ -37,6 +44,7 @@ final class Inventory {
     private final SortedMap<String, SourceTree> closed = new TreeMap<>();
     private final SortedMap<String, Ungradable> problems = new TreeMap<>();
     private int types;
+    private int outlinedBytes;
 
     /**
      * Lists what lies outside of archives.
@@ -136,16 +144,25 @@ final class Inventory {
             return;
         }
         scanned.countBytes(bytes.length);
-        Outline outline = Outline.of(TextFile.decode(bytes));
-        if (!SourceTree.isJava(path) && !outline.beginsLikeJava()) {
+        byte[] beginning = Arrays.copyOf(bytes, Math.min(bytes.length, BEGINNING_BYTES));
+        if (!SourceTree.isJava(path) && !outline(beginning).beginsLikeJava()) {
             others.add(path);
             return;
         }
+        Outline outline = outline(bytes);
         types += outline.types().size();
         if (types > TYPES_MAX) {
             throw scanned.tooMuch("more than " + TYPES_MAX + " classes");
         }
         sources.add(new SourceFile(path, tree, depth, outline));
+    }
+
+    private Outline outline(byte[] bytes) throws Ungradable {
+        outlinedBytes += bytes.length;
+        if (outlinedBytes > JAVA_BYTES_MAX) {
+            throw scanned.tooMuch("more than " + JAVA_BYTES_MAX / 1_000_000 + " MB of sources");
+        }
+        return Outline.of(TextFile.decode(bytes));
     }
 
     private static List<String> withoutTheKitsOwn(List<String> paths) {

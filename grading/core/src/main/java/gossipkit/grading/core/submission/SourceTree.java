@@ -1,6 +1,9 @@
 package gossipkit.grading.core.submission;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +42,15 @@ interface SourceTree {
     /** The number that the platform gave a file at its top. Later uploads have higher ones. */
     default OptionalLong uploadId(String file) {
         return OptionalLong.empty();
+    }
+
+    /** At most so many bytes of an ordinary file. They are read in place: an archive may fill half of the heap. */
+    static byte[] firstBytes(Path file, int bytesMax) throws IOException {
+        byte[] bytes = new byte[(int) Math.min(Files.size(file), bytesMax)];
+        try (InputStream in = Files.newInputStream(file)) {
+            int read = in.readNBytes(bytes, 0, bytes.length);
+            return read == bytes.length ? bytes : Arrays.copyOf(bytes, read);
+        }
     }
 
     /** Whether that folder holds nothing that its author wrote. */

@@ -1,8 +1,11 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.Verdict;
+import java.io.DataInput;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 
 /** How much is unpacked of one submission, archives in archives included: a small file can hold very much. */
 final class UnpackLimit {
@@ -12,9 +15,20 @@ final class UnpackLimit {
     /** What a decoder may allocate. It is enough for the highest level of xz, whose dictionary has 64 MiB. */
     static final int MEMORY_KIB_MAX = BYTES_MAX / 1024;
 
+    /** Real paths have less than half of this on average. */
+    private static final int NAME_CHARS_MAX = 200 * SourceTree.FILES_MAX;
+
+    /** Processor time for unpacking. An ordinary submission needs less than a tenth of it. */
+    private static final Duration TIME_MIN = Duration.ofSeconds(4);
+
+    /** A large upload gets more time: the slowest decoder, that of bzip2, needs about this much. */
+    private static final Duration TIME_PER_UPLOADED_BYTE = Duration.ofNanos(500);
+
     private final String name;
     private int files = SourceTree.FILES_MAX;
     private long bytes = BYTES_MAX;
+    private int nameChars = NAME_CHARS_MAX;
+    private Duration time = TIME_MIN;
 
     /** @param name the subject's name */
     UnpackLimit(String name) {
@@ -34,6 +48,47 @@ final class UnpackLimit {
         if (bytes < 0) {
             throw tooMuch("more than " + BYTES_MAX / 1_000_000 + " MB");
         }
+    }
+
+    /** @throws Ungradable if the paths that are kept are too long in all */
+    void countName(String path) throws Ungradable {
+        nameChars = Math.max(-1, nameChars - path.length());
+        if (nameChars < 0) {
+            throw tooMuch("too many long file names");
+        }
+    }
+
+    /** Adds the time for an archive of that size, which does not lie in another one. */
+    void allowTimeFor(int uploadedBytes) {
+        time = time.isNegative() ? time : time.plus(TIME_PER_UPLOADED_BYTE.multipliedBy(uploadedBytes));
+    }
+
+    /** Negative if it is used up. */
+    Duration timeLeft() {
+        return time;
+    }
+
+    void spendTime(Duration spent) {
+        time = time.minus(spent);
+    }
+
+    /** After one archive has ended a process, the others of this submission must not end more. */
+    void spendAllTime() {
+        time = Duration.ofNanos(-1);
+    }
+
+    /** Writes how many files, bytes and characters are left, for another process. */
+    void writeTo(DataOutput out) throws IOException {
+        out.writeInt(files);
+        out.writeLong(bytes);
+        out.writeInt(nameChars);
+    }
+
+    /** Takes over what {@link #writeTo} has written. */
+    void readFrom(DataInput in) throws IOException {
+        files = in.readInt();
+        bytes = in.readLong();
+        nameChars = in.readInt();
     }
 
     int bytesLeft() {
@@ -58,6 +113,18 @@ final class UnpackLimit {
 
     Ungradable tooManyFiles() {
         return tooMuch("more than " + SourceTree.FILES_MAX + " files");
+    }
+
+    Ungradable tooSlow() {
+        return new Ungradable(
+                Verdict.UNREADABLE, name, name + " takes too long to unpack: hand in a zip with only your sources");
+    }
+
+    Ungradable tooMuchMemory() {
+        return new Ungradable(
+                Verdict.UNREADABLE,
+                name,
+                name + " needs too much memory to unpack: hand in a zip with only your sources");
     }
 
     Ungradable tooMuch(String what) {

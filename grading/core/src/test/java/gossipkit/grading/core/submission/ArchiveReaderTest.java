@@ -2,6 +2,7 @@ package gossipkit.grading.core.submission;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import gossipkit.grading.core.base.Verdict;
@@ -12,6 +13,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -170,6 +172,36 @@ class ArchiveReaderTest {
         xz.putInt(20, (int) checksum.getValue());
 
         assertThat(reason("a.tar.xz", xz.array())).contains("needs more than 100 MB of memory");
+    }
+
+    @Test
+    void aTarWithAHugeHeaderIsRefusedAlsoInsideAZip() throws Exception {
+        byte[] zip = Archives.zip(Map.of("b.tar", Archives.tarWithGlobalFields(100_000, 1)));
+
+        assertThat(reason("a.zip", zip)).startsWith("a.zip/b.tar in kim has a header of more than 1 MB");
+    }
+
+    @Test
+    void thousandsOfVeryLongNamesAreRefused() throws Exception {
+        Map<String, byte[]> files = new TreeMap<>();
+        IntStream.range(0, 4_500).forEach(number -> files.put(number + "n".repeat(900) + ".pdf", new byte[0]));
+
+        assertThat(reason("a.zip", Archives.zip(files))).contains("too many long file names");
+    }
+
+    @Test
+    void anArchiveThatUsesUpItsTimeEndsOnlyItsOwnSubmission() throws Exception {
+        UnpackLimit limit = new UnpackLimit("kim");
+        limit.spendTime(limit.timeLeft());
+        byte[] slow = Archives.tarWithGlobalFields(60_000, 10_000);
+
+        for (byte[] archive : List.of(slow, packed("a.tar"))) {
+            assertThatThrownBy(() -> UnpackProcess.unpack("kim", "a.tar", archive, limit))
+                    .isInstanceOf(Ungradable.class)
+                    .hasMessageStartingWith("kim takes too long to unpack");
+        }
+        assertThat(new HandIn(folder).with("a.tar", packed("a.tar")).read().files())
+                .containsValue(GATE);
     }
 
     @Test
