@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,6 +99,22 @@ class Classroom50Test {
 
         assertThat(run(Map.of("JAVA_TOOL_OPTIONS", "-XX:+NoSuchFlag")).status()).isNotZero();
         assertThat(checkout.resolve("result.json")).doesNotExist();
+    }
+
+    @Test
+    void onTheRunnerAFaultOfTheGraderIsAnErrorWithAnApology(@TempDir Path runner) throws Exception {
+        Map<String, String> environment = new HashMap<>(RUNNER);
+        environment.put("JAVA_TOOL_OPTIONS", "-XX:+NoSuchFlag");
+        environment.put("GITHUB_OUTPUT", runner.resolve("outputs").toString());
+
+        assertThat(run(environment).status())
+                .as("with any other, the runner shows 0/0")
+                .isZero();
+        assertThat(runner.resolve("outputs")).content().startsWith("status=error\nsummary=The grader itself failed");
+        assertThat(checkout.resolve("release-body.md")).content().contains("not your grade");
+        assertThat(checkout.resolve("result.json"))
+                .as("the runner insists on one")
+                .exists();
     }
 
     @Test

@@ -20,6 +20,7 @@ STATUSES_WITH_REPORT = (0, 1, 3)
 VERDICTS_WITH_SCORE = ("GRADED", "NOT_COMPILED", "NOT_FOUND", "FORBIDDEN")
 NOT_GRADABLE = 3
 FAULT = 4
+APOLOGY = "The grader itself failed. This is not your fault, and it is not your grade. Please tell your instructor."
 # GitHub refuses a release with more than 125,000 characters.
 BODY_CHARS_MAX = 120_000
 FROM_RUNNER = {
@@ -56,14 +57,19 @@ def result(report):
         for item in report["items"]
     ]
     rows.append(row("lab passed: enough points, and no classic mistake", report["passed"], 0, 0))
-    return {
+    return result_file(round(10 * report["score"]), 10 * report["maxScore"], rows)
+
+
+def result_file(score, score_max, rows):
+    content = {
         "schema": "classroom50/result/v1",
         **{key: os.environ[variable] for key, variable in FROM_RUNNER.items()},
         "datetime": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()),
-        "score": round(10 * report["score"]),
-        "max-score": 10 * report["maxScore"],
+        "score": score,
+        "max-score": score_max,
         "tests": rows,
     }
+    return json.dumps(content, indent=2) + "\n"
 
 
 def shortened(markdown):
@@ -73,14 +79,27 @@ def shortened(markdown):
     return markdown[:last_failure] + "There are more failures: `grading/kit grade @subject@` shows all.\n"
 
 
-def set_commit_status(report):
+def set_commit_status(status, summary):
     """Without these lines, Classroom 50 shows red for any task that lacks a point, also in a lab that is passed."""
     outputs = os.environ.get("GITHUB_OUTPUT")
-    if not outputs:
-        return
-    status, words = ("success", "passed") if report["passed"] else ("failure", "not passed")
-    with open(outputs, "a", encoding="utf-8") as file:
-        file.write(f"status={status}\nsummary={words}: {report['score']:.1f} of {report['maxScore']}\n")
+    if outputs:
+        with open(outputs, "a", encoding="utf-8") as file:
+            file.write(f"status={status}\nsummary={summary}\n")
+
+
+def end_without_score(summary, markdown, exit_status):
+    """Returns the exit status.
+
+    Classroom 50 shows the learner 0/0 if the autograder fails or leaves no result.json. With the status "error", it
+    shows this text instead, and neither publishes the result nor collects it.
+    """
+    print(summary, file=sys.stderr)
+    if not all(os.environ.get(variable) for variable in ("GITHUB_OUTPUT", *FROM_RUNNER.values())):
+        return exit_status
+    set_commit_status("error", summary)
+    RELEASE_BODY.write_text(markdown, "utf-8")
+    RESULT.write_text(result_file(0, 0, []), "utf-8")
+    return 0
 
 
 def main():
@@ -91,12 +110,13 @@ def main():
     with tempfile.TemporaryDirectory() as scratch:
         reports = grade(Path(scratch))
         report = json.loads((reports / "report.json").read_text("utf-8"))
-        if report["verdict"] not in VERDICTS_WITH_SCORE:
-            print("There is no score for this submission: see above.", file=sys.stderr)
-            return NOT_GRADABLE
-        RELEASE_BODY.write_text(shortened((reports / "report.md").read_text("utf-8")), "utf-8")
-        RESULT.write_text(json.dumps(result(report), indent=2) + "\n", "utf-8")
-    set_commit_status(report)
+        markdown = shortened((reports / "report.md").read_text("utf-8"))
+    if report["verdict"] not in VERDICTS_WITH_SCORE:
+        return end_without_score("no score: the summary of this run says why", markdown, NOT_GRADABLE)
+    RELEASE_BODY.write_text(markdown, "utf-8")
+    RESULT.write_text(result(report), "utf-8")
+    status, words = ("success", "passed") if report["passed"] else ("failure", "not passed")
+    set_commit_status(status, f"{words}: {report['score']:.1f} of {report['maxScore']}")
     return 0
 
 
@@ -104,6 +124,5 @@ try:
     sys.exit(main())
 except Exception as fault:
     # Python would end with status 1, which means "not passed".
-    print(f"The grader itself failed: {fault!r}", file=sys.stderr)
-    print("This is not your fault: please tell your instructor.", file=sys.stderr)
-    sys.exit(FAULT)
+    print(repr(fault), file=sys.stderr)
+    sys.exit(end_without_score(APOLOGY, f"# No score\n\n{APOLOGY}\n", FAULT))
