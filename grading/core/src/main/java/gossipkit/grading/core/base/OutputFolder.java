@@ -31,6 +31,11 @@ public final class OutputFolder {
         }
     }
 
+    /** Where it is. */
+    public Path path() {
+        return folder;
+    }
+
     /**
      * Makes a folder that only this user can open, where the system knows users, or closes the one that is there.
      *

@@ -72,6 +72,7 @@ public final class Adjustments {
 
     private final Function<Table, NamedRows> names;
     private final Map<Learner, List<Adjustment>> byLearner = new HashMap<>();
+    private final Set<Learner> withLateDays = new HashSet<>();
     private final Set<Learner> givenPoints = new HashSet<>();
 
     Adjustments(Function<Table, NamedRows> names) {
@@ -96,11 +97,23 @@ public final class Adjustments {
                 if (!seen.add(learner)) {
                     throw named.wrong(row, "has late days in an earlier line too: keep one of them");
                 }
-                if (days.signum() > 0) {
-                    add(learner, days.multiply(pointsPerDay).negate(), lateness(days));
+                if (!row.cell(column).isEmpty()) {
+                    addLateDays(learner, days, pointsPerDay);
                 }
             }
         }
+    }
+
+    void addLateDays(Learner learner, BigDecimal days, BigDecimal pointsPerDay) {
+        withLateDays.add(learner);
+        if (days.signum() > 0) {
+            add(learner, days.multiply(pointsPerDay).negate(), lateness(days));
+        }
+    }
+
+    /** Whether the instructor has said how many days count for the learner, even if these are 0. */
+    boolean hasLateDays(Learner learner) {
+        return withLateDays.contains(learner);
     }
 
     private static String lateness(BigDecimal days) {

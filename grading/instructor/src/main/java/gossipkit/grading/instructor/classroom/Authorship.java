@@ -68,7 +68,8 @@ final class Authorship {
                 .orElseGet(() -> advised(new TypedNames(roster).find(name), renaming()));
     }
 
-    private Match ofDownload(String name, String id) {
+    /** Whom a platform means by that name and number. */
+    Match ofDownload(String name, String id) {
         Match person = ofPerson(name, id);
         List<Team> teams = roster.teams().named(name);
         if (teams.isEmpty()) {

@@ -53,6 +53,9 @@ public record DownloadName(
     private static final Pattern ONLINE_TEXT =
             Pattern.compile(".*" + MOODLE_MARK + "onlinetext.*|(.*_\\d+|(LATE_)?" + ANONYMOUS + ")_(text|link)\\.html");
 
+    private static final Pattern AUTHOR_OF_TEXT =
+            Pattern.compile("(?<name>.+?)" + ID + "(" + MOODLE_MARK + "onlinetext.*|_(text|link)\\.html)");
+
     /** Empty unless Moodle has written the name. The end of Canvas's names is the learner's choice, and may look so. */
     static Optional<DownloadName> ofMoodle(String entry) {
         Matcher name = MOODLE.matcher(entry);
@@ -89,6 +92,17 @@ public record DownloadName(
     /** Whether that entry of a download holds text or a link, and no upload. */
     public static boolean isOnlineText(String entry) {
         return ONLINE_TEXT.matcher(entry).matches();
+    }
+
+    /** Whose online text that is; empty if it is none, or has no number. */
+    static Optional<DownloadName> ofOnlineText(String entry) {
+        Matcher name = AUTHOR_OF_TEXT.matcher(entry);
+        if (!name.matches()) {
+            return Optional.empty();
+        }
+        Platform platform = entry.contains(MOODLE_MARK) ? Platform.MOODLE : Platform.CANVAS;
+        return Optional.of(
+                new DownloadName(platform, name.group("name"), Optional.of(name.group("id")), "", Optional.empty()));
     }
 
     /** Whether Canvas hides whose that submission is. */

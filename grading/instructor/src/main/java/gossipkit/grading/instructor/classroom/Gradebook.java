@@ -3,19 +3,19 @@ package gossipkit.grading.instructor.classroom;
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.result.Feedback;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.Submission;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The marks of a class. It never guesses whose a submission is: what is unclear gets no mark, and is listed. */
@@ -28,19 +28,14 @@ public final class Gradebook {
     public static final String IMPORT = "gradebook.csv";
 
     static final String NOTHING = "handed in nothing";
-
-    private static final int NAMES_MAX = 5;
-
-    /** A larger group hardly hands in one solution. */
-    private static final int TEAM_SIZE_MAX = 8;
+    static final String NO_FILE = "no file to grade";
 
     private final Roster roster;
     private final Optional<ImportFile> importFile;
+    private final Optional<Worksheet> worksheet;
     private final int passMark;
     private final Adjustments adjustments;
-    private final Map<String, Match> matches = new LinkedHashMap<>();
-    private final Map<Learner, List<String>> handedIn = new HashMap<>();
-    private final Map<Learner, List<String>> perhapsHandedIn = new HashMap<>();
+    private final Attribution attribution;
     private final Map<Learner, Mark> marks = new ConcurrentHashMap<>();
     private final Map<String, String> withheld = new ConcurrentHashMap<>();
 
@@ -68,16 +63,30 @@ public final class Gradebook {
         this.roster = roster;
         this.importFile = importFile;
         this.passMark = passMark;
-        this.adjustments =
-                new Adjustments(table -> new NamedRows(roster, table, name -> Optional.ofNullable(matches.get(name))));
-        Authorship authorship = new Authorship(roster, submissions);
-        for (Submission submission : submissions) {
-            Match match = authorship.of(submission);
-            matches.put(submission.name(), match);
-            for (Learner learner : match.learners()) {
-                (match.isSure() ? handedIn : perhapsHandedIn)
-                        .computeIfAbsent(learner, first -> new ArrayList<>())
-                        .add(submission.name());
+        this.worksheet = importFile.flatMap(ImportFile::worksheet);
+        this.attribution = new Attribution(roster, submissions);
+        this.adjustments = new Adjustments(table -> new NamedRows(roster, table, attribution::matchOf));
+    }
+
+    /** Notes who has handed in online text, among the entries of a download that are no submissions. */
+    public void addOnlineTexts(List<String> entries) {
+        entries.forEach(attribution::addOnlineText);
+    }
+
+    /**
+     * Takes points off for the late days in Moodle's worksheet. Late days that were added before count instead.
+     *
+     * @throws UsageError if the roster does not tell them
+     */
+    public void addLateDaysOfRoster(BigDecimal pointsPerDay) {
+        if (worksheet.filter(Worksheet::hasStatus).isEmpty()) {
+            throw new UsageError("--late-from-roster needs Moodle's grading worksheet, with its column Status, as"
+                    + " --roster. With another roster, use --late");
+        }
+        for (Learner learner : roster.learners()) {
+            if (!attribution.submissionsOf(learner).isEmpty() && !adjustments.hasLateDays(learner)) {
+                adjustments.addLateDays(
+                        learner, BigDecimal.valueOf(statusOf(learner).daysLate()), pointsPerDay);
             }
         }
     }
@@ -89,7 +98,8 @@ public final class Gradebook {
 
     /** Whose submission that is: one learner's or a team's. Empty if that is not clear. */
     public List<Learner> authorsOf(String submission) {
-        return Optional.ofNullable(matches.get(submission))
+        return attribution
+                .matchOf(submission)
                 .filter(Match::isSure)
                 .map(Match::learners)
                 .orElse(List.of());
@@ -129,27 +139,13 @@ public final class Gradebook {
 
     /** What the class report shows of the marks. */
     public MarkSheet sheet() {
-        List<Problem> zeros = new ArrayList<>();
-        Map<String, List<MarkSheet.Author>> authors = new HashMap<>();
-        for (LearnerResult result : results()) {
-            String name = Harmless.line(roster.labelOf(result.learner()), Harmless.CHARS_MAX);
-            Optional<Points> points = result.writtenMark().map(Mark::points);
-            if (points.equals(Optional.of(Points.ZERO))) {
-                zeros.add(new Problem(name, result.remark()));
-            }
-            for (String submission : result.submissions()) {
-                authors.computeIfAbsent(Entry.printable(submission), first -> new ArrayList<>())
-                        .add(new MarkSheet.Author(name, points));
-            }
-        }
-        return new MarkSheet(problems(), zeros, roster.format().isPresent() ? authors : Map.of());
+        return MarkSheet.of(roster, results(), problems());
     }
 
     private List<Problem> strangers() {
         List<Problem> strangers = new ArrayList<>();
-        matches.forEach((name, match) -> match.doubt()
-                .map(doubt -> withheld.containsKey(name) ? doubt + "; also " + withheld.get(name) : doubt)
-                .ifPresent(reason -> strangers.add(new Problem(name, reason))));
+        attribution.forEachDoubt((name, doubt) -> strangers.add(
+                new Problem(name, withheld.containsKey(name) ? doubt + "; also " + withheld.get(name) : doubt)));
         return strangers;
     }
 
@@ -161,69 +157,70 @@ public final class Gradebook {
         Optional<Mark> mark = markOf(learner);
         Optional<String> problem = mark.isEmpty()
                 ? Optional.of(whyNoMark(learner))
-                : importFile.flatMap(file -> file.conflict(learner, mark.get()));
-        return new LearnerResult(learner, submissionsOf(learner), mark, problem);
+                : importFile.flatMap(file -> file.conflict(learner, mark.get(), passMark));
+        boolean changesRow = problem.isEmpty()
+                && importFile
+                        .filter(file -> file.changes(learner, mark.orElseThrow()))
+                        .isPresent();
+        List<String> own = attribution.submissionsOf(learner).stream()
+                .map(Submission::name)
+                .toList();
+        List<Caution> cautions = new ArrayList<>();
+        if (!own.isEmpty()) {
+            cautions.addAll(Caution.of(statusOf(learner), adjustments.hasLateDays(learner)));
+        }
+        if (changesRow && worksheet.isPresent() && importFile.orElseThrow().hasInstructorsText(learner)) {
+            cautions.add(Caution.FLATTENED_COMMENT);
+        }
+        return new LearnerResult(learner, own, mark, problem, changesRow, cautions);
     }
 
-    private List<String> submissionsOf(Learner learner) {
-        return handedIn.getOrDefault(learner, List.of());
+    private SubmissionStatus statusOf(Learner learner) {
+        return worksheet.map(sheet -> sheet.statusOf(learner)).orElse(SubmissionStatus.UNKNOWN);
     }
 
     private Optional<Mark> markOf(Learner learner) {
-        List<String> own = submissionsOf(learner);
-        if (own.isEmpty() && adjustments.givesPointsTo(learner) && !perhapsHandedIn.containsKey(learner)) {
-            return Optional.of(Mark.of(Points.ZERO, NOTHING, feedbackFor(learner), passMark));
+        if (attribution.hasNoFile(learner) && adjustments.givesPointsTo(learner)) {
+            String reason = attribution.whyNone(learner, statusOf(learner)).isPresent() ? NO_FILE : NOTHING;
+            return Optional.of(Mark.of(Points.ZERO, reason, feedbackFor(learner), passMark));
         }
-        return own.size() == 1 ? Optional.ofNullable(marks.get(learner)) : Optional.empty();
+        return attribution.onlySubmissionOf(learner).map(only -> marks.get(learner));
     }
 
     private String whyNoMark(Learner learner) {
-        List<String> own = submissionsOf(learner);
-        if (own.size() > 1) {
-            return "has several submissions, keep one: " + some(own);
+        Optional<Submission> only = attribution.onlySubmissionOf(learner);
+        if (only.isPresent()) {
+            return withheld.getOrDefault(only.get().name(), "the submission could not be marked");
         }
-        if (own.size() == 1) {
-            return withheld.getOrDefault(own.get(0), "the submission could not be marked");
-        }
-        if (perhapsHandedIn.containsKey(learner)) {
-            return "no submission is clearly theirs: see " + some(perhapsHandedIn.get(learner));
-        }
-        return NOTHING + (adjustments.of(learner).isEmpty() ? "" : ", but has late days") + teamHint(learner);
+        String nothing = NOTHING + (adjustments.of(learner).isEmpty() ? "" : ", but has late days");
+        return attribution.whyNone(learner, statusOf(learner)).orElse(nothing)
+                + (attribution.hasNoFile(learner) ? attribution.teamHint(learner) : "");
     }
 
-    /** A group may be a tutorial, so a file with one member's name is never the others' too. */
-    private String teamHint(Learner learner) {
-        Optional<Teams.Team> team = roster.teams().of(learner).filter(found -> found.size() <= TEAM_SIZE_MAX);
-        List<String> ofMembers = team.stream()
-                .flatMap(found -> found.members().stream())
-                .flatMap(member -> submissionsOf(member).stream())
-                .toList();
-        return ofMembers.size() == 1
-                ? "; if " + ofMembers.get(0) + " is the work of the whole team, rename it to "
-                        + team.orElseThrow().name()
-                : "";
-    }
-
-    private static String some(List<String> names) {
-        return names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
-                + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "");
-    }
-
-    /** Writes {@link #MARKS}, and with a roster {@link #IMPORT}; one of an earlier run would have outdated marks. */
+    /**
+     * Writes {@link #MARKS}, with a roster {@link #IMPORT}, and with Moodle's worksheet the files to upload there. It
+     * deletes those of an earlier run, which would have outdated marks.
+     *
+     * @param out has the learners' reports already, if there are any
+     */
     public void write(OutputFolder out) {
         StringBuilder table =
                 new StringBuilder(CsvLine.of("learner", "submission", "score", "final", "passed", "remark"));
         Map<Learner, Mark> written = new HashMap<>();
-        for (LearnerResult result : results()) {
-            if (result.isWritten()) {
-                written.put(result.learner(), result.mark().orElseThrow());
-            }
+        List<LearnerResult> results = results();
+        for (LearnerResult result : results) {
+            result.writtenMark().ifPresent(mark -> written.put(result.learner(), mark));
             table.append(line(
                     result.learner().name(), String.join("; ", result.submissions()), result.mark(), result.remark()));
         }
         strangers().forEach(one -> table.append(line("", one.name(), Optional.empty(), one.reason())));
         out.write(MARKS, table.toString());
         importFile.ifPresentOrElse(file -> out.write(IMPORT, file.text(written)), () -> out.delete(IMPORT));
+        upload(results).ifPresentOrElse(upload -> upload.write(out.path()), () -> MoodleUpload.delete(out.path()));
+    }
+
+    private Optional<MoodleUpload> upload(List<LearnerResult> results) {
+        return worksheet.map(sheet -> MoodleUpload.of(sheet, importFile.orElseThrow(), results, attribution));
     }
 
     private static String line(String learner, String submission, Optional<Mark> mark, String remark) {
@@ -238,6 +235,8 @@ public final class Gradebook {
 
     /** Where the files in that folder are, what is left to do, and the totals, in lines for the screen. */
     public String summary(Path out) {
-        return new MarksSummary(roster, importFile.map(ImportFile::column), results(), strangers()).text(out);
+        List<LearnerResult> results = results();
+        return new MarksSummary(roster, importFile.map(ImportFile::column), results, strangers()).text(out)
+                + upload(results).map(upload -> upload.steps(out)).orElse("");
     }
 }

@@ -24,6 +24,9 @@ public record Learner(String name, boolean named, String id, List<String> ids, i
     private static final int NAME_PARTS_MAX = 12;
     private static final int ASCII_LETTERS_MIN = 4;
 
+    /** What Java reads where unzip has written a name in another encoding. */
+    private static final String UNDECODED = "\ufffd";
+
     /** The name, beginning with each of its parts: nobody can tell where the family name begins. */
     List<String> nameOrders() {
         List<String> parts = new ArrayList<>(List.of(BETWEEN_NAMES.split(name, NAME_PARTS_MAX)));
@@ -59,7 +62,7 @@ public record Learner(String name, boolean named, String id, List<String> ids, i
         String ascii = asciiKey(written);
         return nameOrders().stream()
                         .anyMatch(order -> Words.key(order).equals(key)
-                                || ascii.length() >= ASCII_LETTERS_MIN
+                                || (ascii.length() >= ASCII_LETTERS_MIN || written.contains(UNDECODED))
                                         && asciiKey(order).equals(ascii))
                 || isPartOf(nameWords(), Words.of(written))
                 || isPartOf(Words.of(written), nameWords())
@@ -71,7 +74,8 @@ public record Learner(String name, boolean named, String id, List<String> ids, i
         return some.size() > 1 && all.containsAll(some);
     }
 
-    private static String asciiKey(String text) {
+    /** The key of what is left of a name if all letters beyond ASCII are lost. */
+    static String asciiKey(String text) {
         return Words.key(NOT_ASCII
                 .matcher(Normalizer.normalize(text, Normalizer.Form.NFC))
                 .replaceAll(""));

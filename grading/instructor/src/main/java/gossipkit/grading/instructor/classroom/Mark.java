@@ -26,7 +26,7 @@ public record Mark(Points score, Points points, boolean passed, String remark) {
         return new Mark(
                 report.score(),
                 feedback.points(report.score()),
-                feedback.passes(report),
+                feedback.adjustments().isEmpty() ? report.passed() : feedback.passes(report),
                 remark.replaceAll("\\s+", " "));
     }
 
@@ -39,6 +39,9 @@ public record Mark(Points score, Points points, boolean passed, String remark) {
         Points points = feedback.points(score);
         String adjusted = feedback.adjustments().stream().map(one -> "; " + one).collect(Collectors.joining());
         return new Mark(
-                score, points, points.value() >= passMark, Harmless.line(reason + adjusted, Harmless.CHARS_MAX));
+                score,
+                points,
+                points.value() >= passMark,
+                Harmless.line((reason + adjusted).replaceAll("\\s+", " "), Harmless.CHARS_MAX));
     }
 }

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.instructor.classroom.table.Column;
+import gossipkit.grading.instructor.classroom.table.Numbers;
 import gossipkit.grading.instructor.classroom.table.Row;
 import gossipkit.grading.instructor.classroom.table.Table;
 import gossipkit.grading.instructor.classroom.table.Words;
@@ -21,13 +22,19 @@ import java.util.stream.IntStream;
  *
  * @param index counted from 0; behind the last one if the column is new
  * @param maximum what the assignment is worth, if the roster says so
+ * @param scale what the column takes in place of points
  */
-record MarkColumn(int index, String name, Optional<BigDecimal> maximum) {
+record MarkColumn(int index, String name, Optional<BigDecimal> maximum, Optional<PassScale> scale) {
 
     private static final Column MAXIMUM =
             Column.text("Maximum grade", "Bestwertung", "Maximale Bewertung", "Note maximale", "Calificación máxima");
+    private static final Column SCALE = Column.text("Scale", "Skala", "Bewertungsskala", "Barème", "Escala");
     private static final int DECIMALS_MIN = 2;
     private static final int LIST_CHARS_MAX = 1_000;
+
+    private MarkColumn(int index, String name, Optional<BigDecimal> maximum) {
+        this(index, name, maximum, Optional.empty());
+    }
 
     /**
      * @param assignment the name of the column; for Canvas, some whole words of it will do
@@ -42,9 +49,15 @@ record MarkColumn(int index, String name, Optional<BigDecimal> maximum) {
     }
 
     private static MarkColumn ofMoodle(Table roster) {
+        int grade = roster.indexOf(RosterFormat.GRADE);
         int column = roster.indexOf(MAXIMUM);
+        if (column < 0 && roster.indexOf(SCALE) >= 0) {
+            PassScale scale = PassScale.of(roster.rows().get(0), roster.indexOf(SCALE));
+            return new MarkColumn(grade, roster.header().get(grade), Optional.empty(), Optional.of(scale));
+        }
         if (column < 0) {
-            throw new UsageError(roster.source() + " has no column Maximum grade: grade this assignment in points");
+            throw new UsageError(roster.source() + " has no column Maximum grade or Scale: grade this assignment in"
+                    + " points, or with a scale of two items");
         }
         List<Row> rows = roster.rows().stream()
                 .filter(row -> !row.cell(column).isEmpty())
@@ -56,7 +69,6 @@ record MarkColumn(int index, String name, Optional<BigDecimal> maximum) {
                 throw row.wrong(column, "differs from " + first.cell(column) + " above: download the worksheet again");
             }
         }
-        int grade = roster.indexOf(RosterFormat.GRADE);
         return new MarkColumn(grade, roster.header().get(grade), Optional.of(maximum));
     }
 
@@ -118,8 +130,33 @@ record MarkColumn(int index, String name, Optional<BigDecimal> maximum) {
         return row.number(column).stripTrailingZeros();
     }
 
-    /** Points of 100, on the scale of this column. */
-    BigDecimal scaled(Points points) {
+    /** What the cell says for that mark. */
+    String cell(Mark mark) {
+        return scale.map(items -> items.item(mark.passed()))
+                .orElseGet(() -> scaled(mark.points()).toPlainString());
+    }
+
+    /** Whether the cell has exactly that mark. */
+    boolean has(String cell, Mark mark) {
+        return scale.isPresent()
+                ? cell.equals(cell(mark))
+                : Numbers.parse(cell)
+                        .filter(present -> present.compareTo(scaled(mark.points())) == 0)
+                        .isPresent();
+    }
+
+    /** Whether the cell has that mark, which Moodle may have rounded to the decimals of its assignment. */
+    boolean hasRounded(String cell, Mark mark) {
+        return scale.isPresent()
+                ? has(cell, mark)
+                : Numbers.parse(cell)
+                        .filter(present ->
+                                present.equals(scaled(mark.points()).setScale(present.scale(), RoundingMode.HALF_UP)))
+                        .isPresent();
+    }
+
+    /** Points of 100, out of the maximum of this column. */
+    private BigDecimal scaled(Points points) {
         BigDecimal percent = BigDecimal.valueOf(points.tenths(), 1);
         return maximum.map(all -> all.multiply(percent)
                         .movePointLeft(2)
@@ -129,7 +166,9 @@ record MarkColumn(int index, String name, Optional<BigDecimal> maximum) {
 
     @Override
     public String toString() {
-        return "column \"" + name + "\", out of "
-                + maximum.map(BigDecimal::toPlainString).orElse("100");
+        return "column \"" + name + "\", "
+                + scale.map(items -> "as " + items)
+                        .orElse("out of "
+                                + maximum.map(BigDecimal::toPlainString).orElse("100"));
     }
 }

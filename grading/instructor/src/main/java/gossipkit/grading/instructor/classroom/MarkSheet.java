@@ -2,6 +2,8 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.instructor.classroom.Gradebook.Problem;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,23 @@ public record MarkSheet(List<Problem> problems, List<Problem> zeros, Map<String,
      * @param mark of 100, after all adjustments; empty if none is written
      */
     public record Author(String name, Optional<Points> mark) {}
+
+    static MarkSheet of(Roster roster, List<LearnerResult> results, List<Problem> problems) {
+        List<Problem> zeros = new ArrayList<>();
+        Map<String, List<Author>> authors = new HashMap<>();
+        for (LearnerResult result : results) {
+            String name = Entry.printable(roster.labelOf(result.learner()));
+            Optional<Points> points = result.writtenMark().map(Mark::points);
+            if (points.equals(Optional.of(Points.ZERO))) {
+                zeros.add(new Problem(name, result.remark()));
+            }
+            for (String submission : result.submissions()) {
+                authors.computeIfAbsent(Entry.printable(submission), first -> new ArrayList<>())
+                        .add(new Author(name, points));
+            }
+        }
+        return new MarkSheet(problems, zeros, roster.format().isPresent() ? authors : Map.of());
+    }
 
     /** The sheet that follows from the grades alone, for a report that must not name learners. */
     static MarkSheet of(List<Entry> entries) {

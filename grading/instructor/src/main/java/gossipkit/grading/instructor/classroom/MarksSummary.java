@@ -25,12 +25,17 @@ record MarksSummary(Roster roster, Optional<MarkColumn> column, List<LearnerResu
     String text(Path out) {
         List<String> lines = new ArrayList<>();
         lines.add("marks: " + out.resolve(Gradebook.MARKS));
-        column.ifPresent(present -> lines.add("to import into the platform: " + out.resolve(Gradebook.IMPORT)));
+        if (column.isPresent() && !roster.is(RosterFormat.MOODLE)) {
+            lines.add("to import into the platform: " + out.resolve(Gradebook.IMPORT));
+        }
         List<Problem> unmarked = problems(result -> result.mark().isEmpty());
         List<Problem> kept = problems(result -> result.mark().isPresent());
         list("no mark for ", strangers, lines);
         list("no mark for ", unmarked, lines);
         list("not written for ", kept, lines);
+        for (Caution.Kind kind : Caution.Kind.values()) {
+            list("check ", cautions(kind), lines);
+        }
         if (!strangers.isEmpty()
                 && roster.is(RosterFormat.PLAIN)
                 && results.stream().allMatch(result -> result.submissions().isEmpty())) {
@@ -38,8 +43,14 @@ record MarksSummary(Roster roster, Optional<MarkColumn> column, List<LearnerResu
         }
         lines.add("");
         lines.add(written());
-        if (!kept.isEmpty()) {
-            lines.add(counted(kept.size(), "mark is", "marks are")
+        long locked = kept.stream()
+                .filter(problem -> problem.reason().startsWith(ImportFile.LOCKED))
+                .count();
+        if (locked > 0) {
+            lines.add(counted(locked, "mark is", "marks are") + " not written, because Moodle allows no change");
+        }
+        if (kept.size() > locked) {
+            lines.add(counted(kept.size() - locked, "mark is", "marks are")
                     + " not written, because the column has other marks: check that it is the right one, then add"
                     + " --overwrite");
         }
@@ -59,6 +70,14 @@ record MarksSummary(Roster roster, Optional<MarkColumn> column, List<LearnerResu
                 .toList();
     }
 
+    private List<Problem> cautions(Caution.Kind kind) {
+        return results.stream()
+                .flatMap(result -> result.cautions().stream()
+                        .filter(caution -> caution.kind() == kind)
+                        .map(caution -> new Problem(roster.labelOf(result.learner()), caution.text())))
+                .toList();
+    }
+
     private static void list(String prefix, List<Problem> problems, List<String> lines) {
         problems.stream()
                 .limit(LIST_LINES_MAX)
@@ -72,20 +91,25 @@ record MarksSummary(Roster roster, Optional<MarkColumn> column, List<LearnerResu
         List<LearnerResult> written =
                 results.stream().filter(LearnerResult::isWritten).toList();
         long zeros = written.stream()
+                .filter(result -> column.flatMap(MarkColumn::scale).isEmpty())
                 .filter(result -> result.mark().orElseThrow().points().equals(Points.ZERO))
                 .count();
         long withoutSubmission = written.stream()
                 .filter(result -> result.submissions().isEmpty())
                 .count();
+        long unchanged = roster.is(RosterFormat.MOODLE)
+                ? written.stream().filter(result -> !result.changesRow()).count()
+                : 0;
         String place = column.map(MarkColumn::toString).orElse(Gradebook.MARKS + ", out of 100");
         return counted(written.size(), "mark", "marks") + " written to " + Harmless.part(place, LINE_CHARS_MAX)
                 + (zeros == 0 ? "" : "; " + counted(zeros, "is", "are") + " 0")
+                + (unchanged == 0 ? "" : "; " + counted(unchanged, "is", "are") + " in Moodle already")
                 + (withoutSubmission == 0
                         ? ""
                         : "; " + counted(withoutSubmission, "is", "are") + " from --adjust, without a submission");
     }
 
-    private static String counted(long count, String one, String several) {
+    static String counted(long count, String one, String several) {
         return count + " " + (count == 1 ? one : several);
     }
 }

@@ -118,6 +118,25 @@ public final class Roster {
         teams.add(learner, PersonColumns.id(row, groupColumn), row.header().get(groupColumn));
     }
 
+    /**
+     * Moodle gives the participants of each assignment other numbers.
+     *
+     * @param file where this roster comes from
+     * @throws UsageError if this is a worksheet, and none of the downloaded submissions fits it
+     */
+    public void requireSameAssignment(String file, List<Submission> submissions) {
+        Authorship authorship = new Authorship(this, submissions);
+        List<Submission> downloads =
+                submissions.stream().filter(one -> one.learnerId().isPresent()).toList();
+        if (is(RosterFormat.MOODLE)
+                && !downloads.isEmpty()
+                && downloads.stream().map(authorship::of).noneMatch(Match::isSure)) {
+            throw new UsageError(file + " seems to be the worksheet of another assignment: no submission of the"
+                    + " download, such as " + Entry.printable(downloads.get(0).name()) + ", fits a row of it."
+                    + " Download the worksheet and the submissions from the same assignment");
+        }
+    }
+
     /** In the order of the file. */
     public List<Learner> learners() {
         return learners;

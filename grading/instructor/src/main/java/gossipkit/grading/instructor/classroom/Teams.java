@@ -2,12 +2,14 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.instructor.classroom.table.Words;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,7 +25,9 @@ final class Teams {
                     "no team",
                     "Default group",
                     "Not a member of any group",
+                    "Not a member of any group, so unable to make submissions.",
                     "Member of more than one group",
+                    "Member of more than one group, so unable to make submissions.",
                     "Standard-Gruppe",
                     "Mitglied in mehr als einer Gruppe",
                     "Groupe par défaut",
@@ -34,7 +38,10 @@ final class Teams {
             .map(Words::key)
             .collect(Collectors.toUnmodifiableSet());
 
-    private final Map<String, Team> byName = new HashMap<>();
+    /** What Debian's unzip makes of a letter beyond ASCII in Moodle's download. */
+    private static final Pattern GARBLED = Pattern.compile("\ufffd|\\+[-+]");
+
+    private final Map<String, Team> byName = new LinkedHashMap<>();
     private final Map<Learner, Team> byMember = new HashMap<>();
     private final NameIndex<Team> index = NameIndex.forTeams();
 
@@ -71,11 +78,26 @@ final class Teams {
         byMember.put(member, team);
         index.add(name, team);
         index.add(header + " " + name, team);
+        index.add(inMoodlesDownload(name), team);
+    }
+
+    /** Moodle escapes the name for HTML, and then drops what a file name cannot have: "R&D" becomes "Ramp;D". */
+    private static String inMoodlesDownload(String name) {
+        return name.replace("&", "amp;").replace("<", "lt;").replace(">", "gt;").replaceAll("[\"'`|:/\\\\]", "");
     }
 
     /** All that the name may mean. */
     List<Team> named(String name) {
-        return index.find(name);
+        List<Team> found = index.find(name);
+        return found.isEmpty() && GARBLED.matcher(name).find() ? withLostLetters(name) : found;
+    }
+
+    private List<Team> withLostLetters(String name) {
+        return byName.values().stream()
+                .filter(team -> !team.name.matches("\\p{ASCII}*"))
+                .filter(team -> Learner.asciiKey(inMoodlesDownload(team.name)).equals(Learner.asciiKey(name)))
+                .filter(team -> Learner.asciiKey(name).chars().anyMatch(Character::isLetter))
+                .toList();
     }
 
     /** The team of that learner, if there is one. */

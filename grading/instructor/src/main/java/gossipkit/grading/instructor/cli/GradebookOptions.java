@@ -22,7 +22,8 @@ final class GradebookOptions {
             paramLabel = "FILE",
             description =
                     "The class, as CSV or .xlsx: Moodle's grading worksheet, Canvas's gradebook export, or a table"
-                            + " with Name, ID or Email. Writes " + Gradebook.IMPORT + ", to be imported there.")
+                            + " with Name, ID or Email. Writes " + Gradebook.IMPORT
+                            + ", and for Moodle the two files in moodle/ to upload there.")
     private Path roster;
 
     @Option(
@@ -42,6 +43,12 @@ final class GradebookOptions {
 
     @Option(names = "--late", paramLabel = "FILE", description = "Late submissions: a table with name, days.")
     private Path late;
+
+    @Option(
+            names = "--late-from-roster",
+            description = "Take the late days from Moodle's worksheet. A day that has begun counts as a whole one."
+                    + " A line of --late counts instead.")
+    private boolean lateFromRoster;
 
     @Option(
             names = "--late-cost",
@@ -86,10 +93,15 @@ final class GradebookOptions {
         Submissions submissions = Submissions.in(folder, out, learners);
         Gradebook gradebook = new Gradebook(
                 learners.orElseGet(() -> Roster.of(submissions.all())), importFile, submissions.all(), lab.passMark());
+        learners.ifPresent(known -> known.requireSameAssignment(roster.toString(), submissions.all()));
+        gradebook.addOnlineTexts(submissions.leftOut());
         if (late != null) {
             gradebook
                     .adjustments()
                     .addLateDays(Table.read(late, Adjustments.LATE, warnings), BigDecimal.valueOf(lateCost));
+        }
+        if (lateFromRoster) {
+            gradebook.addLateDaysOfRoster(BigDecimal.valueOf(lateCost));
         }
         if (adjust != null) {
             gradebook.adjustments().addPoints(Table.read(adjust, Adjustments.CHANGES, warnings));

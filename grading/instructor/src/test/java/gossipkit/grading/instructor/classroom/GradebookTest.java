@@ -36,7 +36,7 @@ class GradebookTest {
                         "Nobody_99: fits nobody",
                         "has several submissions, keep one: 11.java, zoe.zip",
                         "Wei Li (13): no submission is clearly theirs: see wei li.zip")
-                .endsWith("""
+                .contains("""
                 0 marks written to column "Grade", out of 20
                 3 learners have no mark
                 2 submissions fit nobody

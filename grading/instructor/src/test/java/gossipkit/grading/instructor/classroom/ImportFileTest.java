@@ -166,7 +166,8 @@ class ImportFileTest {
     void eachReasonForAZeroIsKnownAsTheKitsComment() {
         assertThat(Stream.of(Verdict.values()).filter(verdict -> verdict.hasScore() && verdict != Verdict.GRADED))
                 .isNotEmpty()
-                .allSatisfy(verdict -> assertThat(KitComment.markIn(NotGraded.title(verdict) + ": why"))
+                .allSatisfy(verdict -> assertThat(KitComment.markIn(NotGraded.title(verdict) + ": why", 70))
+                        .map(Mark::points)
                         .contains(Points.ZERO));
     }
 

@@ -14,11 +14,17 @@ import gossipkit.grading.instructor.classroom.table.Layout;
 import gossipkit.grading.instructor.classroom.table.Table;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -32,6 +38,10 @@ import org.apache.commons.csv.CSVRecord;
 
 /** From a folder and tables to {@code gradebook.csv}. Nothing is graded: each work has a score that gives it away. */
 class RandomClassesTest {
+
+    /** A compiler quotes the submission, so anything may be in a remark. */
+    private static final List<String> SOURCE_PARTS =
+            List.of("\\\"", "\"", "\\", ",", ";", "<T>", "</p>", "a<b", "&&", "&lt;", "'", "x", ". ", "é", " ^");
 
     @Provide
     Arbitrary<Long> seeds() {
@@ -70,10 +80,103 @@ class RandomClassesTest {
         Statistics.label("in a team").coverage(marked -> marked.check(true).percentage(share -> share > 40));
     }
 
-    private static void check(RandomClass course, Person person, String mark) {
-        Optional<Work> own = course.works().stream()
+    @Property(tries = 60, seed = "51")
+    @StatisticsReport(onFailureOnly = true)
+    void afterTwoRegradesMoodleShowsTheLastMarksAndAllThatTheInstructorWrote(@ForAll("seeds") long seed)
+            throws IOException {
+        Random random = new Random(seed);
+        RandomClass course = Stream.generate(() -> new RandomClass(random))
+                .filter(one -> one.format() == RosterFormat.MOODLE)
+                .findFirst()
+                .orElseThrow();
+        FakeMoodle moodle = new FakeMoodle(course.people());
+        Map<Person, List<String>> written = new HashMap<>();
+        Map<Integer, Mark> marks = new HashMap<>();
+        try (TemporaryFolder temporary = TemporaryFolder.create("class")) {
+            handIn(course, temporary.path());
+            for (int round = 0; round < 3; round++) {
+                course.works()
+                        .forEach(work -> marks.compute(
+                                work.score(), (key, old) -> old == null || random.nextBoolean() ? mark(random) : old));
+                Map<Person, String> before =
+                        course.people().stream().collect(Collectors.toMap(one -> one, moodle::comment));
+                Map<Person, List<String>> read =
+                        course.people().stream().collect(Collectors.toMap(one -> one, moodle::paragraphs));
+                gradeAndUpload(moodle, marks, temporary.path());
+                for (Person person : course.people()) {
+                    List<String> own = written.computeIfAbsent(person, first -> new ArrayList<>());
+                    checkInMoodle(course, person, moodle, marks, own);
+                    if (moodle.paragraphs(person).equals(read.get(person))) {
+                        assertThat(moodle.comment(person)).as("with its links").isEqualTo(before.get(person));
+                    }
+                    if (!moodle.grade(person).isEmpty() && random.nextBoolean()) {
+                        moodle.addParagraph(person, "See <a href=\"x\">note " + round + "</a> on Set&lt;Dot> \\\"");
+                        own.add("See note " + round + " on Set<Dot> \\\"");
+                    }
+                }
+            }
+        }
+        Statistics.label("in Moodle").coverage(marked -> marked.check(true).percentage(share -> share > 50));
+    }
+
+    private static Mark mark(Random random) {
+        if (random.nextBoolean()) {
+            Points score = new Points(700 + random.nextInt(301));
+            return new Mark(score, score, true, "passed: " + score + " of 100");
+        }
+        String source = random.ints(6, 0, SOURCE_PARTS.size())
+                .mapToObj(SOURCE_PARTS::get)
+                .collect(Collectors.joining());
+        return new Mark(Points.ZERO, Points.ZERO, false, "not graded: it does not compile: " + source + "^");
+    }
+
+    /** @param marks by the number in the files of a work, which is also the text of its report */
+    private static void gradeAndUpload(FakeMoodle moodle, Map<Integer, Mark> marks, Path folder) throws IOException {
+        Path out = folder.resolve("out");
+        Table table = table(folder, moodle.worksheet().getBytes(StandardCharsets.UTF_8), Roster.LAYOUT);
+        Roster roster = Roster.of(table);
+        List<Submission> all =
+                Submissions.in(folder.resolve("in"), out, Optional.of(roster)).all();
+        Gradebook book = new Gradebook(roster, Optional.of(new ImportFile(table, "swim", false)), all, 70);
+        for (Submission submission : all) {
+            String work = Files.readString(submission.path());
+            book.enter(submission.name(), feedback -> marks.get(Integer.valueOf(work)));
+            OutputFolder.writeFile(out.resolve("reports/" + submission.folder() + "/report.html"), work);
+        }
+        book.write(new OutputFolder(out));
+        String steps = book.summary(out);
+        moodle.uploadWorksheet(out.resolve("moodle/marks.csv"), steps.contains("modified more recently"));
+        if (steps.contains("feedback.zip")) {
+            moodle.uploadFeedback(out.resolve("moodle/feedback.zip"));
+        }
+        assertThat(Files.readString(out.resolve(Gradebook.IMPORT))).doesNotContain("\\\"");
+    }
+
+    private static void checkInMoodle(
+            RandomClass course, Person person, FakeMoodle moodle, Map<Integer, Mark> marks, List<String> paragraphs) {
+        Statistics.label("in Moodle").collect(!moodle.grade(person).isEmpty());
+        if (moodle.grade(person).isEmpty()) {
+            assertThat(moodle.comment(person) + moodle.report(person)).isEmpty();
+            return;
+        }
+        int work = workOf(course, person).orElseThrow().score();
+        assertThat(moodle.report(person)).isEqualTo("" + work);
+        assertThat(new BigDecimal(moodle.grade(person)))
+                .isEqualByComparingTo(marks.get(work).points().toString());
+        assertThat(moodle.paragraphs(person))
+                .containsExactlyElementsOf(
+                        Stream.concat(Stream.of(marks.get(work).remark()), paragraphs.stream())
+                                .toList());
+    }
+
+    private static Optional<Work> workOf(RandomClass course, Person person) {
+        return course.works().stream()
                 .filter(work -> work.authors().contains(person))
                 .findFirst();
+    }
+
+    private static void check(RandomClass course, Person person, String mark) {
+        Optional<Work> own = workOf(course, person);
         if (!mark.isEmpty()) {
             assertThat(own).as("the work of %s in %s", person, course).isPresent();
             assertThat(new BigDecimal(mark))
@@ -87,13 +190,18 @@ class RandomClassesTest {
         }
     }
 
-    private static Gradebook marked(RandomClass course, Random random, Path folder) throws IOException {
+    private static Path handIn(RandomClass course, Path folder) throws IOException {
         Path handedIn = Files.createDirectory(folder.resolve("in"));
         for (Work work : course.works()) {
             for (String file : work.files()) {
                 Files.writeString(handedIn.resolve(file), "" + work.score());
             }
         }
+        return handedIn;
+    }
+
+    private static Gradebook marked(RandomClass course, Random random, Path folder) throws IOException {
+        Path handedIn = handIn(course, folder);
         RandomTables tables = new RandomTables(course, random);
         // The teams are in the roster, in a table of their own, or forgotten.
         int teams = random.nextInt(5);

@@ -40,6 +40,7 @@ final class TestCourse {
     private final Table table;
     private final Roster roster;
     private String column = "swim";
+    private String remark = "a <remark>";
     private boolean overwrite;
     private Submissions submissions;
     private Gradebook book;
@@ -52,6 +53,11 @@ final class TestCourse {
 
     TestCourse column(String name) {
         column = name;
+        return this;
+    }
+
+    TestCourse remark(String text) {
+        remark = text;
         return this;
     }
 
@@ -72,7 +78,17 @@ final class TestCourse {
         }
         submissions = Submissions.in(handedIn, folder.resolve("out"), Optional.of(roster));
         book = new Gradebook(roster, Optional.of(new ImportFile(table, column, overwrite)), submissions.all(), 70);
+        book.addOnlineTexts(submissions.leftOut());
         return this;
+    }
+
+    void requireSameAssignment() {
+        roster.requireSameAssignment("sheet.csv", submissions.all());
+    }
+
+    /** Where the reports of the first submission belong. */
+    String folder() {
+        return submissions.all().get(0).folder();
     }
 
     TestCourse late(String text) {
@@ -108,8 +124,7 @@ final class TestCourse {
     Path graded() {
         submissions
                 .all()
-                .forEach(one ->
-                        book.enter(one.name(), feedback -> Mark.of(new Points(875), "a <remark>", feedback, 70)));
+                .forEach(one -> book.enter(one.name(), feedback -> Mark.of(new Points(875), remark, feedback, 70)));
         book.write(new OutputFolder(folder.resolve("out")));
         return folder.resolve("out");
     }

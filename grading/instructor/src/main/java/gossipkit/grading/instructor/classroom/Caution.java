@@ -1,0 +1,43 @@
+package gossipkit.grading.instructor.classroom;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Something in Moodle's worksheet that the instructor should know about a submission. It changes no mark. */
+record Caution(Kind kind, String text) {
+
+    /** Each kind is a list of its own on the screen, so that many of one kind do not hide another. */
+    enum Kind {
+        LATE,
+        DRAFT,
+        CONTRADICTION,
+        COMMENT
+    }
+
+    /** The caution for a changed row that has text of the instructor's. */
+    static final Caution FLATTENED_COMMENT = new Caution(
+            Kind.COMMENT, "your comment keeps its text, but loses any links and lists: Moodle does not export them");
+
+    /**
+     * Those for a learner whose submission is in the folder.
+     *
+     * @param hasLateDays whether the instructor has said how many days are to count
+     */
+    static List<Caution> of(SubmissionStatus status, boolean hasLateDays) {
+        List<Caution> all = new ArrayList<>();
+        status.lateness()
+                .map(late -> hasLateDays ? late : late + ", which costs nothing without --late-from-roster")
+                .ifPresent(text -> all.add(new Caution(Kind.LATE, text)));
+        switch (status.state()) {
+            case DRAFT -> all.add(new Caution(Kind.DRAFT, "this is a draft, which was not submitted"));
+            case REOPENED ->
+                all.add(new Caution(Kind.CONTRADICTION, "the attempt was reopened, so this may be an earlier one"));
+            case NONE ->
+                all.add(new Caution(
+                        Kind.CONTRADICTION,
+                        "has no submission in the worksheet, which may be outdated or another assignment's"));
+            default -> {}
+        }
+        return all;
+    }
+}

@@ -1,0 +1,82 @@
+package gossipkit.grading.instructor.classroom;
+
+import gossipkit.grading.instructor.classroom.table.Words;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What Moodle's worksheet says of a submission, as in {@code Submitted for grading - 2 days 3 hours late - Graded}.
+ *
+ * @param lateness the part that says how late it was, as Moodle has written it
+ */
+record SubmissionStatus(State state, Optional<String> lateness) {
+
+    static final SubmissionStatus UNKNOWN = new SubmissionStatus(State.UNKNOWN, Optional.empty());
+
+    private static final Pattern BETWEEN_PARTS = Pattern.compile("\\h-(?=\\h|$)");
+
+    /** An overdue assignment has a duration too, but other words around it. */
+    private static final Pattern LATE = Pattern.compile(
+            "(?iu)\\d.*\\h(late|zu spät|später|verspätet|de retard|después|tarde|de retraso)|en retard de\\h\\d.*");
+
+    private static final Pattern AMOUNT = Pattern.compile("(?<count>\\d{1,4})\\h*(?<unit>\\p{L}+)");
+    private static final Pattern YEARS = Pattern.compile("years?|jahre?|ans?|annees?|anos?");
+    private static final Pattern DAYS = Pattern.compile("days?|tage?|jours?|dias?");
+    private static final int DAYS_OF_YEAR = 365;
+
+    /** How the status begins, in English, German, French and Spanish. */
+    enum State {
+        SUBMITTED("Submitted", "Zur Bewertung abgegeben", "Remis", "Enviado"),
+        DRAFT("Draft", "Entwurf", "Brouillon", "Borrador"),
+        REOPENED("Reopened", "Erneut geöffnet", "Rouvert", "Reabierto"),
+        NONE("No submission", "Keine Abgabe", "Pas de travail remis", "Non remis", "Sin entrega", "No entregado"),
+        UNKNOWN;
+
+        private final List<String> keys;
+
+        State(String... beginnings) {
+            keys = Stream.of(beginnings).map(Words::key).toList();
+        }
+
+        private static State of(String cell) {
+            String key = Words.key(cell);
+            return Stream.of(values())
+                    .filter(state -> state.keys.stream().anyMatch(key::startsWith))
+                    .findFirst()
+                    .orElse(UNKNOWN);
+        }
+    }
+
+    static SubmissionStatus of(String cell) {
+        State state = State.of(cell);
+        // Moodle calls a reopened attempt late from the moment when the instructor reopened it.
+        Optional<String> lateness = BETWEEN_PARTS
+                .splitAsStream(cell)
+                .map(String::strip)
+                .filter(part -> state != State.REOPENED && LATE.matcher(part).matches())
+                .findFirst();
+        return new SubmissionStatus(state, lateness);
+    }
+
+    /** A day that has begun counts as a whole one. */
+    int daysLate() {
+        int whole = 0;
+        int begun = 0;
+        Matcher amount = AMOUNT.matcher(lateness.orElse(""));
+        while (amount.find()) {
+            int count = Integer.parseInt(amount.group("count"));
+            String unit = Words.key(amount.group("unit"));
+            if (YEARS.matcher(unit).matches()) {
+                whole += DAYS_OF_YEAR * count;
+            } else if (DAYS.matcher(unit).matches()) {
+                whole += count;
+            } else {
+                begun = 1;
+            }
+        }
+        return whole + begun;
+    }
+}
