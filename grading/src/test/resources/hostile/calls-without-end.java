@@ -2,7 +2,7 @@
 // kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
-// message: tick\(\) of node1 entered methods ten million times, the last one from GossipProtocol\.java:\d+$
+// message: tick\(\) of node1 took more than 10,000,000 steps and was stopped at GossipProtocol\.java:\d+: it is too slow, or it never ends$
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

@@ -2,7 +2,7 @@
 // kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
-// message: tick\(\) of node1 did not return within 2 s of computing
+// message: tick\(\) of node1 took more than 2 s of CPU time and was stopped.*: it is too slow, or it never ends
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

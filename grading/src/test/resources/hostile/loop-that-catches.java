@@ -2,7 +2,7 @@
 // kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
-// message: tick\(\) of node1 (went round the loop at|did not return within 2 s of computing).*GossipProtocol\.java:\d+
+// message: tick\(\) of node1 took more than (10,000,000 steps|2 s of CPU time).*GossipProtocol\.java:\d+
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

@@ -2,6 +2,7 @@
 // kind: threads
 // verdict: GRADED
 // outcome: TIMED_OUT
+// message: tick\(\) of node1 waits in take\(\) at GossipProtocol\.java:22, and would wait for ever
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

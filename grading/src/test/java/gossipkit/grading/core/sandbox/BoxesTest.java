@@ -127,7 +127,7 @@ class BoxesTest {
         Box box = assumed(level);
         assertThatThrownBy(() -> tick(box, "loop-inside-java", 0))
                 .isInstanceOf(HostGone.class)
-                .hasMessageContaining("tick() of node1 did not return within 2 s of computing");
+                .hasMessageContaining("tick() of node1 took more than 2 s of CPU time");
         assertThat(ProcessHandle.current().descendants().filter(BoxesTest::isHost))
                 .isEmpty();
     }

@@ -9,6 +9,7 @@ import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.BonusSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
@@ -88,6 +89,17 @@ class ForbiddenCodeTest {
         } finally {
             TimeZone.setDefault(before);
         }
+    }
+
+    @Test
+    void aCallThatWouldBlockTimesOutEvenIfThatIsCaught() throws Ungradable {
+        GradeReport report =
+                grade("", "try { new java.util.concurrent.Semaphore(0).acquire(); } catch (Throwable ignored) { }");
+
+        assertThat(report.allFailures()).isNotEmpty().allSatisfy(check -> {
+            assertThat(check.outcome()).isEqualTo(Outcome.TIMED_OUT);
+            assertThat(check.message().orElseThrow().text()).contains("waits in acquire() at VersionedRegister.java:");
+        });
     }
 
     @Test

@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 
 /**
  * Runs the subject on another thread, and goes on without it when it does not return. What counts is what the thread
- * computes: on a loaded machine every run takes longer by the clock. Endless loops are found earlier, by their steps.
+ * computes: on a loaded machine every run takes longer by the clock. Steps find most slow or endless calls earlier, and
+ * {@link gossipkit.grading.remote.host.Waits} most calls that block.
  */
 public final class KillSwitch {
 
@@ -30,7 +31,7 @@ public final class KillSwitch {
     /** Each look costs an exception, with its stack. */
     private static final int LOOKS_WITHIN_LIMIT = 20;
 
-    /** Whoever has to wait for a processor gets that much more by the clock; after that it waits for nothing. */
+    /** A thread that computes nothing at all gets that much more by the clock. */
     private static final int IDLE_FACTOR = 10;
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -42,7 +43,8 @@ public final class KillSwitch {
     private ExecutorService executor;
     private long seenRun;
     private long computedBefore;
-    private long seenSince;
+    private long computedLast;
+    private long idleSince;
 
     /** @param limit what one run may compute */
     public KillSwitch(Duration limit) {
@@ -89,7 +91,7 @@ public final class KillSwitch {
      * @param runs one run after another, each timed by the stopwatch
      * @param stopwatch a new one
      * @throws TimedOut if one of the runs does not return in time; the others are not done then
-     * @throws GraderFault if the work throws
+     * @throws GraderFault if the work throws, or the machine does not let it run
      */
     public <T> T watch(Callable<T> runs, Stopwatch stopwatch) throws TimedOut {
         Future<T> result = executor.submit(runs);
@@ -97,10 +99,7 @@ public final class KillSwitch {
             try {
                 return result.get(limit.toNanos() / LOOKS_WITHIN_LIMIT, TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
-                if (hangs(stopwatch.run()) && stopwatch.expire(seenRun)) {
-                    abandonWorker();
-                    throw new TimedOut(limit);
-                }
+                look(stopwatch);
             } catch (ExecutionException e) {
                 throw new GraderFault("a check crashed: " + e.getCause(), e.getCause());
             } catch (InterruptedException e) {
@@ -110,16 +109,28 @@ public final class KillSwitch {
         }
     }
 
-    private boolean hangs(long run) {
+    private void look(Stopwatch stopwatch) throws TimedOut {
+        long run = stopwatch.run();
         long computed = THREADS.getThreadCpuTime(worker.getId());
         long now = clock.nanos();
-        if (run != seenRun) {
-            seenRun = run;
-            computedBefore = computed;
-            seenSince = now;
+        boolean idle = run == seenRun && computed == computedLast;
+        computedBefore = run == seenRun ? computedBefore : computed;
+        idleSince = idle ? idleSince : now;
+        seenRun = run;
+        computedLast = computed;
+        boolean overLimit = computed - computedBefore > limit.toNanos();
+        if (run == Stopwatch.IDLE || !idle && !overLimit) {
+            return;
         }
-        return run != Stopwatch.IDLE
-                && (computed - computedBefore > limit.toNanos() || now - seenSince > IDLE_FACTOR * limit.toNanos());
+        WorkerSnapshot snapshot = WorkerSnapshot.of(worker);
+        boolean hangs = overLimit || snapshot.waitsInSubject() || now - idleSince > IDLE_FACTOR * limit.toNanos();
+        if (hangs && stopwatch.expire(run)) {
+            abandonWorker();
+            if (!overLimit && !snapshot.waits()) {
+                throw new GraderFault("a check did not run: a process was stopped, or the machine is overloaded");
+            }
+            throw overLimit ? TimedOut.computing(limit, snapshot.place()) : TimedOut.waiting(snapshot.place());
+        }
     }
 
     private void abandonWorker() {

@@ -68,12 +68,14 @@ record Thrown(String type, Optional<String> message, Optional<Place> place) {
 
     private static Stream<StackTraceElement> subjectFrames(Throwable thrown) {
         StackTraceElement[] frames = orElse(() -> thrown.getStackTrace().clone(), new StackTraceElement[0]);
-        return Arrays.stream(frames)
-                .filter(Objects::nonNull)
-                .filter(frame -> SUBJECT_PACKAGES.stream().anyMatch(frame.getClassName()::startsWith));
+        return Arrays.stream(frames).filter(Objects::nonNull).filter(Thrown::isOfSubject);
     }
 
-    private static Place place(StackTraceElement frame) {
+    static boolean isOfSubject(StackTraceElement frame) {
+        return SUBJECT_PACKAGES.stream().anyMatch(frame.getClassName()::startsWith);
+    }
+
+    static Place place(StackTraceElement frame) {
         return new Place(Harmless.line(String.valueOf(frame.getFileName()), CHARS_MAX), frame.getLineNumber());
     }
 

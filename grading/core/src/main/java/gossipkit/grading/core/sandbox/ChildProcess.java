@@ -6,8 +6,6 @@ import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Frames;
 import gossipkit.grading.remote.host.Protocol;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -101,9 +99,19 @@ final class ChildProcess implements AutoCloseable {
         watchdog.exchangeEnds();
     }
 
-    /** Whether it was killed because no answer came in time. */
+    /** Whether it was killed because it computed for too long for one answer, or {@link #wasIdle}. */
     boolean wasTooSlow() {
-        return watchdog.hasBitten();
+        return watchdog.hasBitten() && !wasStalled();
+    }
+
+    /** Whether it was killed because it neither answered nor computed, although it could have. */
+    boolean wasIdle() {
+        return watchdog.verdict() == Watchdog.Verdict.IDLE;
+    }
+
+    /** Whether it was killed because the machine did not let it run for a very long time. */
+    boolean wasStalled() {
+        return watchdog.verdict() == Watchdog.Verdict.STALLED;
     }
 
     /** Whether it was killed because it had computed for too long in all. */
@@ -121,9 +129,9 @@ final class ChildProcess implements AutoCloseable {
         return endsWith(List.of(OUT_OF_MEMORY));
     }
 
-    /** Whether something other than its watchdog killed it, as a system does that has no memory left. */
+    /** Whether it ended through no fault of its own: a system that has no memory left kills processes, for example. */
     boolean wasKilledFromOutside() {
-        return !wasTooSlow() && !wasTooCostly() && endsWith(SIGNALLED);
+        return wasStalled() || !wasTooSlow() && !wasTooCostly() && endsWith(SIGNALLED);
     }
 
     private boolean endsWith(List<Integer> statuses) {
@@ -173,12 +181,7 @@ final class ChildProcess implements AutoCloseable {
 
     /** A dead one that nobody has asked about yet is still listed; it may stay so for a second. */
     private static boolean isRunning(ProcessHandle process) {
-        try {
-            String state = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
-            return !state.contains(") Z ");
-        } catch (IOException noSuchFile) {
-            return process.isAlive();
-        }
+        return ProcessorTime.stateOf(process).map(state -> state != 'Z').orElseGet(process::isAlive);
     }
 
     private static void awaitEndOf(List<ProcessHandle> all) throws InterruptedException {

@@ -144,7 +144,7 @@ final class CompilerProcess implements AutoCloseable {
     /** Returns the limit that it has broken, in words; empty if it crashed. */
     private Optional<String> endDeadCompiler() {
         Optional<String> limit = Optional.empty();
-        if (child.wasTooSlow()) {
+        if (child.wasTooSlow() && !child.wasIdle()) {
             limit = Optional.of("javac did not finish within " + Limits.COMPILING.toSeconds()
                     + " s: is a type or constant endless?");
         } else if (child.ranOutOfMemory()) {

@@ -6,16 +6,16 @@ import gossipkit.grading.core.sandbox.HostGone.Reason;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.client.Pipe;
-import gossipkit.grading.remote.client.SubjectThrew;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
+import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.Limits;
-import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.Observations;
 import gossipkit.grading.remote.host.Protocol;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
@@ -58,7 +58,7 @@ final class HostProcess implements Pipe, AutoCloseable {
             load(secret);
         } catch (IOException broken) {
             // Another JVM took these classes: whatever is wrong with them, the first call will tell.
-            lost(LOADING, null);
+            lost(LOADING, Stuck.UNKNOWN);
         }
     }
 
@@ -73,7 +73,7 @@ final class HostProcess implements Pipe, AutoCloseable {
         try {
             load(OptionalLong.of(secret));
         } catch (IOException broken) {
-            throw lost(LOADING, null);
+            throw lost(LOADING, Stuck.UNKNOWN);
         }
     }
 
@@ -148,12 +148,12 @@ final class HostProcess implements Pipe, AutoCloseable {
      */
     @Override
     public <T> T exchange(Supplier<String> call, Results<T> results) {
-        StackTraceElement stuckAt = null;
+        Stuck stuck = Stuck.UNKNOWN;
         try {
             child.send(request);
             Decoder answer = child.receive();
             for (int kind = answer.u8(); kind != Protocol.ANSWER; kind = answer.u8()) {
-                stuckAt = stuckAt(kind, answer);
+                stuck = Stuck.read(kind, answer);
                 answer = child.receive();
             }
             child.answered();
@@ -166,29 +166,30 @@ final class HostProcess implements Pipe, AutoCloseable {
             print(aside.takeRest());
             return result;
         } catch (IOException | RuntimeException broken) {
-            throw lost(call.get(), stuckAt);
+            throw lost(call.get(), stuck);
         }
     }
 
-    private HostGone lost(String call, StackTraceElement stuckAt) {
+    private HostGone lost(String call, Stuck stuck) {
         if (gone == null) {
-            gone = whyGone(call, stuckAt);
-            // No submission that passes the gate can send a signal.
-            boolean killed = child.wasKilledFromOutside();
+            gone = whyGone(call, stuck);
+            Optional<String> fault = faultOfTheMachine(stuck);
             close();
-            if (killed) {
-                throw new GraderFault(
-                        "the submission's process was killed from outside: the machine may be out of memory");
+            if (fault.isPresent()) {
+                throw new GraderFault("the submission's process " + fault.get());
             }
         }
         return gone;
     }
 
-    private static StackTraceElement stuckAt(int kind, Decoder frame) throws IOException {
-        if (kind != Protocol.STUCK) {
-            throw new IOException("no kind of answer");
+    /** No submission that passes the gate can send a signal, or keep its host from saying that a call waits. */
+    private Optional<String> faultOfTheMachine(Stuck stuck) {
+        if (child.wasStalled() || child.wasIdle() && !stuck.waits()) {
+            return Optional.of("did not run: it was stopped from outside, or the machine is overloaded");
         }
-        return Lists.nullable(frame, SubjectThrew::frame);
+        return child.wasKilledFromOutside()
+                ? Optional.of("was killed from outside: the machine may be out of memory")
+                : Optional.empty();
     }
 
     /** Whoever listens to what a submission prints listens to this process's standard output. */
@@ -198,19 +199,18 @@ final class HostProcess implements Pipe, AutoCloseable {
         }
     }
 
-    private HostGone whyGone(String call, StackTraceElement stuckAt) {
+    private HostGone whyGone(String call, Stuck stuck) {
         if (child.wasTooCostly()) {
-            return new HostGone(
-                    Reason.TIMED_OUT,
-                    call + " was called after " + Limits.COMPUTING_OF_GRADE.toSeconds()
-                            + " s of computing: each call must be much cheaper");
+            return new HostGone(Reason.TIMED_OUT, budget.whyNoComputingIsLeft());
+        }
+        if (child.wasIdle()) {
+            return new HostGone(Reason.TIMED_OUT, call + " " + EndlessCall.waits(stuck.place()));
         }
         if (child.wasTooSlow()) {
-            String place = stuckAt == null ? "" : " (" + stuckAt.getFileName() + ":" + stuckAt.getLineNumber() + ")";
             return new HostGone(
                     Reason.TIMED_OUT,
-                    call + " did not return within " + Limits.COMPUTING_OF_CALL.toSeconds() + " s of computing"
-                            + place);
+                    call + " took more than " + Limits.COMPUTING_OF_CALL.toSeconds() + " s of CPU time and was stopped"
+                            + stuck.place() + ": " + EndlessCall.SLOW_OR_ENDLESS);
         }
         return child.ranOutOfMemory()
                 ? new HostGone(Reason.CRASHED, call + " ran out of memory")

@@ -1,21 +1,26 @@
 package gossipkit.grading.core.sandbox;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the system says of the threads of some processes; nothing where it does not tell. Each thread is kept apart: it
- * takes its times with it when it ends, and on a loaded machine they can be long.
+ * What the system says of the threads of some processes. Each thread is kept apart: it takes its times with it when it
+ * ends, and on a loaded machine they can be long. Systems other than Linux tell only how long a whole process has run.
  */
 final class ProcessorTime {
 
+    private static final boolean TELLS_OF_THREADS = Files.exists(Path.of("/proc/self/schedstat"));
+
     private final Map<Path, Times> threads = new HashMap<>();
+    private boolean stopped;
 
     /**
      * Those of a thread.
@@ -49,6 +54,8 @@ final class ProcessorTime {
 
     private void addWithDescendants(ProcessHandle process) {
         add(process);
+        stopped |=
+                stateOf(process).filter(state -> state == 'T' || state == 't').isPresent();
         childrenOf(process).forEach(this::addWithDescendants);
     }
 
@@ -67,7 +74,27 @@ final class ProcessorTime {
         }
     }
 
+    /** The letter that {@code ps} shows for it; empty if it has ended, or the system does not tell. */
+    static Optional<Character> stateOf(ProcessHandle process) {
+        try {
+            String line = Files.readString(folderOf(process).resolve("stat"), StandardCharsets.ISO_8859_1);
+            return Optional.of(line.charAt(line.lastIndexOf(") ") + 2));
+        } catch (IOException | IndexOutOfBoundsException endedOrNotTold) {
+            return Optional.empty();
+        }
+    }
+
+    private static Path folderOf(ProcessHandle process) {
+        return Path.of("/proc", Long.toString(process.pid()));
+    }
+
     private void add(ProcessHandle process) {
+        if (!TELLS_OF_THREADS) {
+            process.info()
+                    .totalCpuDuration()
+                    .ifPresent(used -> threads.put(folderOf(process), new Times(used.toNanos(), 0)));
+            return;
+        }
         for (Path thread : threadsOf(process)) {
             try {
                 String[] times = Files.readString(thread.resolve("schedstat")).split(" ");
@@ -79,7 +106,7 @@ final class ProcessorTime {
     }
 
     static List<Path> threadsOf(ProcessHandle process) {
-        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
+        try (Stream<Path> threads = Files.list(folderOf(process).resolve("task"))) {
             return threads.toList();
         } catch (IOException endedOrNotTold) {
             return List.of();
@@ -98,8 +125,14 @@ final class ProcessorTime {
     ProcessorTime withWaitOf(ProcessorTime other) {
         ProcessorTime both = new ProcessorTime();
         both.threads.putAll(threads);
+        both.stopped = stopped;
         other.threads.forEach((thread, times) -> both.threads.put(thread, new Times(0, times.waited)));
         return both;
+    }
+
+    /** Whether a signal or a debugger has stopped one of the processes. */
+    boolean isStopped() {
+        return stopped;
     }
 
     /** For how long they ran. */

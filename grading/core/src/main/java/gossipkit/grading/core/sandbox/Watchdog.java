@@ -6,9 +6,21 @@ import java.util.function.LongSupplier;
 
 /**
  * Kills a process that computes too much, for one answer or in all, or that neither answers nor computes. The clock
- * alone kills nobody: on a loaded machine neither side may get a processor.
+ * alone blames nobody: on a loaded machine neither side may get a processor, and a process may be stopped from outside.
  */
 final class Watchdog implements AutoCloseable {
+
+    /** What it has found out about an exchange. */
+    enum Verdict {
+        /** The answer may still come. */
+        PATIENT,
+        /** The process has computed more than the limit. */
+        COMPUTED,
+        /** It has done nothing, although nothing that can be seen has kept it from running. */
+        IDLE,
+        /** It was stopped, or got no processor, for longer than anybody waits. */
+        STALLED
+    }
 
     private static final int POLL_MILLIS = 50;
 
@@ -31,11 +43,12 @@ final class Watchdog implements AutoCloseable {
     private volatile long lifeNanos;
 
     private volatile long since = IDLE;
-    private volatile boolean bit;
+    private volatile Verdict verdict = Verdict.PATIENT;
     private volatile boolean lifeSpent;
     private volatile boolean closed;
     private long computed;
     private long told;
+    private long stoppedNanos;
 
     /**
      * @param limit what the process may compute for one exchange
@@ -72,7 +85,11 @@ final class Watchdog implements AutoCloseable {
 
     /** Whether it killed the process because an answer did not come. */
     boolean hasBitten() {
-        return bit;
+        return verdict != Verdict.PATIENT;
+    }
+
+    Verdict verdict() {
+        return verdict;
     }
 
     /** Whether it killed the process because it had computed too much in all. */
@@ -105,17 +122,19 @@ final class Watchdog implements AutoCloseable {
             if (start != IDLE && start != watched && System.nanoTime() - start > LOOK_NANOS) {
                 watched = start;
                 before = times();
+                stoppedNanos = 0;
                 // Not since the exchange began: what was waited for until now is in no difference.
                 watchedSince = clock.nanos();
             } else if (start != IDLE && start == watched && now - looked > LOOK_NANOS) {
                 looked = now;
-                bit = isOver(now - watchedSince, times().minus(before)) && start == since;
+                Verdict found = judge(now - watchedSince, times(), before);
+                verdict = start == since ? found : Verdict.PATIENT;
             } else if (now - looked > LOOK_AT_LIFE_NANOS) {
                 looked = now;
                 look();
             }
             lifeSpent = computed > lifeNanos;
-            if (bit || lifeSpent) {
+            if (hasBitten() || lifeSpent) {
                 bite();
                 return;
             }
@@ -123,11 +142,19 @@ final class Watchdog implements AutoCloseable {
         }
     }
 
-    private boolean isOver(long elapsed, ProcessorTime spent) {
-        long idle = elapsed - spent.usedNanos() - spent.waitedNanos();
-        return spent.usedNanos() > limitNanos
-                || idle > IDLE_FACTOR * limitNanos
-                || elapsed > PROLONGED_MAX * limitNanos;
+    private Verdict judge(long elapsed, ProcessorTime now, ProcessorTime before) {
+        ProcessorTime spent = now.minus(before);
+        long unexplained = elapsed - spent.usedNanos() - spent.waitedNanos();
+        if (now.isStopped()) {
+            stoppedNanos = unexplained;
+        }
+        if (spent.usedNanos() > limitNanos) {
+            return Verdict.COMPUTED;
+        }
+        if (unexplained - stoppedNanos > IDLE_FACTOR * limitNanos) {
+            return Verdict.IDLE;
+        }
+        return elapsed > PROLONGED_MAX * limitNanos ? Verdict.STALLED : Verdict.PATIENT;
     }
 
     private ProcessorTime times() {

@@ -3,6 +3,7 @@ package gossipkit.grading.core.submission;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.Limits;
 import java.time.Duration;
+import java.util.Locale;
 
 /**
  * What a subject may still use up in the grade under way. Its base and its bonus share it: whoever stays inside the
@@ -55,12 +56,21 @@ public final class Budget {
     /** @throws EndlessCall if nothing is left */
     public synchronized void require() {
         if (steps < 0) {
-            throw new EndlessCall("the submission took more than " + Limits.STEPS_OF_GRADE / 1_000_000
-                    + " million steps in all: each call must be much cheaper");
+            throw new EndlessCall(tookMoreThan(String.format(Locale.ROOT, "%,d steps", Limits.STEPS_OF_GRADE)));
         }
         if (nanos <= 0) {
-            throw new EndlessCall("the submission computed for more than " + Limits.COMPUTING_OF_GRADE.toSeconds()
-                    + " s in all: each call must be much cheaper");
+            throw new EndlessCall(whyNoComputingIsLeft());
         }
+    }
+
+    /** What the report says when the CPU time of the grade is used up. */
+    public synchronized String whyNoComputingIsLeft() {
+        return tookMoreThan(Limits.COMPUTING_OF_GRADE.toSeconds() + " s of CPU time");
+    }
+
+    /** Calls that never end use up the budget too, each as much as one call may take. */
+    private String tookMoreThan(String limit) {
+        return "all calls together took more than " + limit + ": your class is too slow"
+                + (stepsOfCallMax > Limits.STEPS_OF_CALL ? ", or some of its calls never end" : "");
     }
 }

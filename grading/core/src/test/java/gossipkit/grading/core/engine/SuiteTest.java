@@ -149,7 +149,7 @@ class SuiteTest {
                 .containsExactly("refutation.tick-returns", "refutation.tick-returns-each-time");
         assertThat(result.checks()).filteredOn(CheckResult::passed).hasSize(1);
         assertThat(result.checks().get(6).failure().map(Failure::found).orElse(""))
-                .startsWith("one run did not end within 400 ms");
+                .matches("a call waits at Specimen.java:\\d+, and would wait for ever: .*");
     }
 
     @Test

@@ -16,6 +16,7 @@ import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.Protocol;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,17 @@ class HostFaultTest {
 
         assertThat(report.verdict()).isEqualTo(Verdict.GRADER_ERROR);
         assertThat(report.reason().orElseThrow()).contains("was killed from outside");
+    }
+
+    /** As a host in a frozen container: it is not marked as stopped, and never says that a call waits. */
+    @Test
+    void aHostThatFallsSilentIsNoScore() throws Ungradable {
+        String hello = String.format("\\0\\0\\0\\5\\%o\\0\\0\\0\\%o", Protocol.HELLO, Protocol.VERSION);
+
+        GradeReport report = grade(List.of("sh", "-c", "printf '" + hello + "'; exec sleep 1000"), Progress.NONE);
+
+        assertThat(report.verdict()).isEqualTo(Verdict.GRADER_ERROR);
+        assertThat(report.reason().orElseThrow()).contains("it was stopped from outside");
     }
 
     private static void killHostOf(Path jar) {

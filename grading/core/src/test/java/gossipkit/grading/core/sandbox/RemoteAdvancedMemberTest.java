@@ -116,8 +116,9 @@ class RemoteAdvancedMemberTest {
             MembershipProtocol base = baseMember(there);
             assertThatThrownBy(BonusSources.member(there)::autoTune)
                     .isInstanceOf(EndlessCall.class)
-                    .hasMessage("autoTune() of node1 went round the loop at AdvancedGossipProtocol.java:77"
-                            + " ten million times");
+                    .hasMessage(
+                            "autoTune() of node1 took more than 10,000,000 steps and was stopped in the loop at AdvancedGossipProtocol.java:77"
+                                    + ": it is too slow, or it never ends");
             assertThat(base.tick()).isEmpty();
             assertThat(there.instances().findNondeterminism()).isEmpty();
         }

@@ -144,8 +144,9 @@ class RemoteMemberTest {
             MembershipProtocol member = member(there);
             assertThatThrownBy(member::tick)
                     .isInstanceOf(EndlessCall.class)
-                    .hasMessageMatching("tick\\(\\) of node1 went round the loop at GossipProtocol\\.java:\\d+"
-                            + " ten million times");
+                    .hasMessageMatching(
+                            "tick\\(\\) of node1 took more than 10,000,000 steps and was stopped in the loop at GossipProtocol\\.java:\\d+"
+                                    + ": it is too slow, or it never ends");
             assertThatThrownBy(member::tick).isInstanceOf(EndlessCall.class);
             assertThat(member(there).leave()).isEmpty();
         }

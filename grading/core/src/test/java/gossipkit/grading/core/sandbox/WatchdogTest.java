@@ -85,6 +85,19 @@ class WatchdogTest {
     }
 
     @Test
+    void aProcessThatIsStoppedFromOutsideIsNotBlamed() throws IOException, InterruptedException {
+        Process process = shell("kill -STOP $$");
+        while (!ProcessorTime.of(process.toHandle()).isStopped()) {
+            Thread.onSpinWait();
+        }
+        try (Watchdog watchdog = new Watchdog(process, LIMIT, LONG, () -> System.nanoTime() * 10)) {
+            watchdog.exchangeBegins();
+            assertThat(ended(process)).isTrue();
+            assertThat(watchdog.verdict()).isEqualTo(Watchdog.Verdict.STALLED);
+        }
+    }
+
+    @Test
     void whatItHasStartedIsKilledToo() throws IOException, InterruptedException {
         Process process = shell("sleep 1000 & wait");
         try (Watchdog watchdog = new Watchdog(process, LIMIT, LONG)) {

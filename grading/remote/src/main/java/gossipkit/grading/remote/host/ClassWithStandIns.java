@@ -75,6 +75,7 @@ final class ClassWithStandIns extends ClassVisitor {
         int opcode = switch (target.getTag()) {
             case Opcodes.H_INVOKESTATIC -> Opcodes.INVOKESTATIC;
             case Opcodes.H_NEWINVOKESPECIAL, Opcodes.H_INVOKESPECIAL -> Opcodes.INVOKESPECIAL;
+            case Opcodes.H_INVOKEINTERFACE -> Opcodes.INVOKEINTERFACE;
             default -> Opcodes.INVOKEVIRTUAL;
         };
         return StandIns.of(opcode, target.getOwner(), target.getName(), target.getDesc(), target.isInterface())
@@ -106,7 +107,7 @@ final class ClassWithStandIns extends ClassVisitor {
             }
             call.accept(code);
             code.visitInsn(result.getOpcode(Opcodes.IRETURN));
-            code.visitMaxs(slots + 2, slots);
+            code.visitMaxs(slots + Waits.STACK, slots);
             code.visitEnd();
         });
         return new Handle(Opcodes.H_INVOKESTATIC, className, name, type, isInterface);
@@ -149,6 +150,11 @@ final class ClassWithStandIns extends ClassVisitor {
                 }
             }
             super.visitInvokeDynamicInsn(name, type, bootstrap, replaced);
+        }
+
+        @Override
+        public void visitMaxs(int stack, int locals) {
+            super.visitMaxs(stack + Waits.STACK, locals);
         }
     }
 }

@@ -1,11 +1,17 @@
 package gossipkit.grading.remote.host;
 
-import java.util.Arrays;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A call has taken more steps than any call needs. An error and not an exception: no check may expect it. */
+/**
+ * A call has taken more steps than any call needs, or was about to block. An error and not an exception: no check may
+ * expect it.
+ */
 public final class EndlessCall extends Error {
+
+    /** A limit cannot tell these two apart. */
+    public static final String SLOW_OR_ENDLESS = "it is too slow, or it never ends";
 
     private static final long serialVersionUID = 1L;
 
@@ -15,7 +21,7 @@ public final class EndlessCall extends Error {
 
     private final boolean named;
 
-    /** @param message which call went on without end, and with what */
+    /** @param message which call was stopped, and why */
     public EndlessCall(String message) {
         this(message, true);
     }
@@ -32,17 +38,26 @@ public final class EndlessCall extends Error {
 
     /** @param loop as for {@link Steps#count} */
     static EndlessCall at(int loop) {
-        // A method that is just entered has no line yet: its caller has.
-        StackTraceElement last = Arrays.stream(new Throwable().getStackTrace())
-                .filter(frame -> !frame.getClassName().startsWith(Steps.class.getPackageName() + "."))
-                .filter(frame -> loop > 0 || frame.getLineNumber() > 0 && frame.getModuleName() == null)
-                .findFirst()
-                .orElseThrow();
-        return stopped(
-                loop > 0
-                        ? "went round the loop at " + last.getFileName() + ":" + loop + " ten million times"
-                        : "entered methods ten million times, the last one from " + last.getFileName() + ":"
-                                + last.getLineNumber());
+        String place = SubmissionLine.running()
+                .map(line -> loop > 0 ? " in the loop at " + line.file() + ":" + loop : " at " + line)
+                .orElse("");
+        return stopped(String.format(Locale.ROOT, "took more than %,d steps and was stopped", Limits.STEPS_OF_CALL)
+                + place + ": " + SLOW_OR_ENDLESS);
+    }
+
+    /** @param method the name of the method that would block */
+    static EndlessCall waitingIn(String method) {
+        return stopped(waits(" in " + method + "()"
+                + SubmissionLine.running().map(line -> " at " + line).orElse("")));
+    }
+
+    /**
+     * What a call does that has blocked, as the end of a sentence.
+     *
+     * @param where such as {@code " at Gate.java:12"}, or empty
+     */
+    public static String waits(String where) {
+        return "waits" + where + ", and would wait for ever: your class has only one thread, so nothing can wake it up";
     }
 
     /** The one that was thrown, or that made a class unusable when it was first needed; null if there is none. */

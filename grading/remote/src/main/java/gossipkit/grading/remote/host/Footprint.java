@@ -1,7 +1,6 @@
 package gossipkit.grading.remote.host;
 
 import gossipkit.net.Address;
-import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -12,14 +11,13 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Counts the objects that a member holds. It reads the fields of the submission's classes, and asks the JDK's
- * collections for their elements, so the count depends neither on the JDK nor on where the member runs. A value counts
- * each time it is referred to: whether two equal values are one object differs between the isolations.
+ * Counts the objects that a member holds. It reads the fields of the submission's classes, and asks
+ * {@link JdkHolders} about all other objects. The count does not depend on where the member runs. A value counts each
+ * time it is referred to: whether two equal values are one object differs between the isolations.
  */
 public final class Footprint {
 
@@ -48,16 +46,24 @@ public final class Footprint {
         return footprint.count;
     }
 
-    /** The clock and the random stream are the grader's. */
     private void reach(Object object) {
-        if (object != null && !(object instanceof InstantSource) && !(object instanceof RandomGenerator)) {
+        if (object != null && !isOfGrader(object)) {
             count++;
-            if (object instanceof CharSequence text) {
-                count += text.length() / ELEMENTS_OF_AN_OBJECT;
+            if (object instanceof CharSequence && !isOfSubmission(object)) {
+                count += JdkHolders.primitivesIn(object) / ELEMENTS_OF_AN_OBJECT;
             } else if (isValue(object) || visited.add(object)) {
                 waiting.add(object);
             }
         }
+    }
+
+    /** The clock and the random stream that a member was given. */
+    private static boolean isOfGrader(Object object) {
+        return (object instanceof InstantSource || object instanceof RandomGenerator) && !isOfSubmission(object);
+    }
+
+    private static boolean isOfSubmission(Object object) {
+        return object.getClass().getClassLoader() instanceof SubmissionLoader;
     }
 
     /** A record of a vocabulary. It is immutable, so it is part of no cycle. */
@@ -67,34 +73,20 @@ public final class Footprint {
     }
 
     private void visit(Object object) {
-        if (object instanceof Map<?, ?> map) {
-            map.forEach(this::reachBoth);
-        } else if (object instanceof Collection<?> elements) {
-            elements.forEach(this::reach);
-        } else if (object instanceof Map.Entry<?, ?> entry) {
-            reachBoth(entry.getKey(), entry.getValue());
-        } else if (object instanceof Optional<?> optional) {
-            optional.ifPresent(this::reach);
-        } else if (object instanceof Object[] elements) {
-            for (Object element : elements) {
-                reach(element);
-            }
-        } else if (object.getClass().isArray()) {
-            count += Array.getLength(object) / ELEMENTS_OF_AN_OBJECT;
-        }
-        for (Class<?> type = object.getClass(); hasFieldsToRead(type); type = type.getSuperclass()) {
+        count += JdkHolders.primitivesIn(object) / ELEMENTS_OF_AN_OBJECT;
+        JdkHolders.forEachIn(object, this::reach);
+        for (Class<?> type = object.getClass(); hasFieldsToRead(object, type); type = type.getSuperclass()) {
             readFields(object, type);
         }
     }
 
-    private void reachBoth(Object key, Object value) {
-        reach(key);
-        reach(value);
-    }
-
-    /** Those of the JDK are closed, and the host's own stand in for the JDK's. */
-    private static boolean hasFieldsToRead(Class<?> type) {
-        return type != null && !type.getModule().isNamed() && !type.getName().startsWith("gossipkit.grading.");
+    /** The host's stand-ins and the gate's collections count as those of the JDK do. */
+    private static boolean hasFieldsToRead(Object object, Class<?> type) {
+        boolean isCollection = object instanceof Map<?, ?> || object instanceof Collection<?>;
+        return type != null
+                && !type.getModule().isNamed()
+                && !type.getName().startsWith("gossipkit.grading.")
+                && !(isCollection && type.getName().startsWith(SubmissionLoader.SUBSTITUTES));
     }
 
     private void readFields(Object object, Class<?> type) {

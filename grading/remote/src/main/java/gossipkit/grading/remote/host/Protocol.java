@@ -18,6 +18,8 @@ public final class Protocol {
     public static final int ANSWER = 1;
     /** Where a call is that has not returned for a while; the answer may still come. */
     public static final int STUCK = 2;
+    /** The same for a call that waits instead of computing. */
+    public static final int WAITING = 3;
 
     /**
      * The first byte of a request. The interface follows, the parameters of the constructor, the
@@ -33,7 +35,7 @@ public final class Protocol {
     /** What was thrown follows. */
     public static final int THREW = 1;
 
-    /** The call was stopped, since it took too many steps; what it went on with follows. */
+    /** The call was stopped, since it took too many steps or was about to block; the reason follows. */
     public static final int ENDLESS = 2;
 
     /** A call: none of the objects made so far is called again. It has no arguments and no result. */

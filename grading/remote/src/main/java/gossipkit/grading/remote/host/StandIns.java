@@ -53,7 +53,7 @@ final class StandIns {
         return SUBCLASSES.getOrDefault(type, type);
     }
 
-    /** Writes the code that replaces a call, and needs no more stack; empty if the call stays as it is. */
+    /** Writes the code that replaces a call, and needs at most {@link Waits#STACK} more slots; empty if the call stays as it is. */
     static Optional<Consumer<MethodVisitor>> of(
             int opcode, String owner, String name, String type, boolean ofInterface) {
         Consumer<MethodVisitor> original = code -> code.visitMethodInsn(opcode, owner, name, type, ofInterface);
@@ -61,7 +61,9 @@ final class StandIns {
             return Optional.of(code -> code.visitMethodInsn(opcode, subclassOf(owner), name, type, false));
         }
         if (opcode != Opcodes.INVOKESTATIC) {
-            return (name + type).equals("hashCode()I") ? ofHashCode(opcode, owner) : Optional.empty();
+            return (name + type).equals("hashCode()I")
+                    ? ofHashCode(opcode, owner)
+                    : Waits.check(opcode, owner, name, type).map(check -> check.andThen(original));
         }
         return Optional.ofNullable(
                 switch (owner + "." + name) {

@@ -36,6 +36,16 @@ public final class Steps {
         return spent;
     }
 
+    /** Ends the call under way for that reason, even if it catches the result. The steps that it had left stay unspent. */
+    static EndlessCall stop(EndlessCall reason) {
+        if (budget != UNLIMITED && spent == null) {
+            spent = reason;
+            budget -= left;
+            left = 0;
+        }
+        return reason;
+    }
+
     /** Ends the call under way at its next step, even if it catches what it was thrown. */
     static void spendAll() {
         if (budget != UNLIMITED) {

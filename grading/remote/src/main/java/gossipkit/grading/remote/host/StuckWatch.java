@@ -2,7 +2,10 @@ package gossipkit.grading.remote.host;
 
 import java.io.IOException;
 
-/** Tells the grader in which line a call is that does not return. What to do about it is the grader's decision. */
+/**
+ * Tells the grader in which line a call is that does not return, and whether it waits. What to do about it is the
+ * grader's decision.
+ */
 final class StuckWatch implements Runnable {
 
     private static final int POLL_MILLIS = 50;
@@ -13,6 +16,8 @@ final class StuckWatch implements Runnable {
     private final Frames frames;
     private volatile long since = IDLE;
     private volatile SubmissionLoader submission;
+    private long toldCall = IDLE;
+    private int toldKind;
 
     private StuckWatch(Frames frames) {
         this.frames = frames;
@@ -39,12 +44,10 @@ final class StuckWatch implements Runnable {
 
     @Override
     public void run() {
-        long told = IDLE;
         while (true) {
             long start = since;
-            if (start != IDLE && start != told && System.nanoTime() - start > PATIENCE_NANOS) {
-                told = start;
-                tell();
+            if (start != IDLE && System.nanoTime() - start > PATIENCE_NANOS) {
+                look(start);
             }
             try {
                 Thread.sleep(POLL_MILLIS);
@@ -54,13 +57,22 @@ final class StuckWatch implements Runnable {
         }
     }
 
-    private void tell() {
+    private void look(long call) {
+        StackTraceElement[] stack = caller.getStackTrace();
+        // To Java, a thread is runnable while it waits in a call of the system.
+        boolean waits = caller.getState() != Thread.State.RUNNABLE || stack.length > 0 && stack[0].isNativeMethod();
+        int kind = waits ? Protocol.WAITING : Protocol.STUCK;
+        if (call == since && (call != toldCall || kind != toldKind)) {
+            toldCall = call;
+            toldKind = kind;
+            tell(kind, stack);
+        }
+    }
+
+    private void tell(int kind, StackTraceElement[] stack) {
         Encoder frame = new Encoder(Protocol.FRAME_BYTES_MAX);
-        frame.u8(Protocol.STUCK);
-        Lists.nullable(
-                frame,
-                ThrownText.newestFrame(caller.getStackTrace(), submission).orElse(null),
-                ThrownText::write);
+        frame.u8(kind);
+        Lists.nullable(frame, ThrownText.newestFrame(stack, submission).orElse(null), ThrownText::write);
         try {
             frames.send(frame);
         } catch (IOException e) {

@@ -17,12 +17,12 @@ public final class SubmissionLoader extends ClassLoader {
 
     /** What the kit makes the classes of a submission call. */
     private static final List<Class<?>> HOOKS =
-            List.of(Steps.class, Branches.class, Statics.class, ForbiddenCall.class, DebugStop.class);
+            List.of(Steps.class, Waits.class, Branches.class, Statics.class, ForbiddenCall.class, DebugStop.class);
 
     private static final String STAND_INS = MemberJvm.class.getPackageName() + ".";
 
     /** What the gate makes them call. */
-    private static final String SUBSTITUTES = "gossipkit.tests.purity.jdk.";
+    static final String SUBSTITUTES = "gossipkit.tests.purity.jdk.";
 
     static {
         registerAsParallelCapable();

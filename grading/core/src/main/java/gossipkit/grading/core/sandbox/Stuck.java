@@ -1,0 +1,28 @@
+package gossipkit.grading.core.sandbox;
+
+import gossipkit.grading.remote.client.SubjectThrew;
+import gossipkit.grading.remote.host.Decoder;
+import gossipkit.grading.remote.host.Lists;
+import gossipkit.grading.remote.host.Protocol;
+import java.io.IOException;
+
+/**
+ * What a host has last said about a call that has not returned.
+ *
+ * @param waits whether the call waits instead of computing
+ * @param place such as {@code " at Gate.java:12"}; empty if no line of the submission is known
+ */
+record Stuck(boolean waits, String place) {
+
+    static final Stuck UNKNOWN = new Stuck(false, "");
+
+    /** @param kind the first byte of the frame */
+    static Stuck read(int kind, Decoder frame) throws IOException {
+        if (kind != Protocol.STUCK && kind != Protocol.WAITING) {
+            throw new IOException("no kind of answer");
+        }
+        StackTraceElement line = Lists.nullable(frame, SubjectThrew::frame);
+        return new Stuck(
+                kind == Protocol.WAITING, line == null ? "" : " at " + line.getFileName() + ":" + line.getLineNumber());
+    }
+}

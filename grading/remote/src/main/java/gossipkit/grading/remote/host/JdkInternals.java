@@ -1,0 +1,67 @@
+package gossipkit.grading.remote.host;
+
+import java.lang.invoke.MethodHandles.Lookup;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Optional;
+
+/**
+ * Reads what the JDK keeps private: no public method tells what a stream or a composed function holds. The option
+ * {@code --add-opens} would allow it too, but an editor that runs the checks does not pass that. On a Java where this
+ * way is closed, nothing is read: a leak may then go unnoticed, but no correct class fails.
+ */
+final class JdkInternals {
+
+    /** The access modes of the JDK's own lookup. */
+    private static final int TRUSTED = -1;
+
+    private static final Optional<Lookup> LOOKUP = trustedLookup();
+
+    private JdkInternals() {}
+
+    /** Libraries for serialisation may call any constructor. By reflection: the compiler warns of each use. */
+    private static Optional<Lookup> trustedLookup() {
+        try {
+            Class<?> factories = Class.forName("sun.reflect.ReflectionFactory");
+            Object factory = factories.getMethod("getReflectionFactory").invoke(null);
+            Constructor<?> closed = Lookup.class.getDeclaredConstructor(Class.class, Class.class, int.class);
+            Constructor<?> open = (Constructor<?>) factories
+                    .getMethod("newConstructorForSerialization", Class.class, Constructor.class)
+                    .invoke(factory, Lookup.class, closed);
+            return Optional.of((Lookup) open.newInstance(Object.class, null, TRUSTED));
+        } catch (ReflectiveOperationException anotherJava) {
+            return Optional.empty();
+        }
+    }
+
+    /** The value of a field of any class of the JDK; null if it cannot be read. */
+    static Object read(Field field, Object object) {
+        try {
+            return LOOKUP.isEmpty() ? null : LOOKUP.get().unreflectGetter(field).invoke(object);
+        } catch (Throwable thrown) {
+            throw AsItIs.thrown(thrown);
+        }
+    }
+
+    /** Its value on this thread; null if it has none yet, because {@code get()} would make one. */
+    static Object valueOf(ThreadLocal<?> local) {
+        try {
+            Object values =
+                    call(local, ThreadLocal.class.getDeclaredMethod("getMap", Thread.class), Thread.currentThread());
+            boolean present = values != null
+                    && call(values, values.getClass().getDeclaredMethod("getEntry", ThreadLocal.class), local) != null;
+            return present ? local.get() : null;
+        } catch (NoSuchMethodException anotherJava) {
+            return null;
+        }
+    }
+
+    private static Object call(Object receiver, Method method, Object argument) {
+        try {
+            return LOOKUP.isEmpty() ? null : LOOKUP.get().unreflect(method).invoke(receiver, argument);
+        } catch (Throwable thrown) {
+            throw AsItIs.thrown(thrown);
+        }
+    }
+}
