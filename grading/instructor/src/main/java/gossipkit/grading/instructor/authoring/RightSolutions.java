@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Looks for false alarms: the reference and each correct variant must pass all checks with every seed. */
+/**
+ * Looks for false alarms: the reference and each correct variant must pass all checks with every seed, far
+ * below the limits of steps.
+ */
 final class RightSolutions {
 
     private static final int FAILURES_SHOWN_MAX = 10;

@@ -6,14 +6,17 @@ import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.Limits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -33,6 +36,9 @@ public record Soak(Lab lab, Optional<String> variant) {
     /** What is said of a seed with which nothing failed. */
     static final String PASSED = "passed";
 
+    /** A right solution must fit so many times into each limit of steps. */
+    private static final int HEADROOM = 5;
+
     /**
      * In this JVM.
      *
@@ -44,8 +50,22 @@ public record Soak(Lab lab, Optional<String> variant) {
         LoadedSubject subject = load(subjects);
         for (long seed = first; seed < first + seeds; seed++) {
             GradeReport report = grader.grade(subject, seed, Optional.empty());
-            lines.accept(passes(report) ? PASSED : report.seedText() + ": " + told(report));
+            Optional<String> flaw = passes(report) ? nearLimit(subject.budget()) : Optional.of(told(report));
+            lines.accept(flaw.map(text -> report.seedText() + ": " + text).orElse(PASSED));
         }
+    }
+
+    /** Learners write slower classes than any variant, and must still stay within the limits. */
+    static Optional<String> nearLimit(Budget used) {
+        return nearLimit("one call", used.stepsOfCallMax(), Limits.STEPS_OF_CALL)
+                .or(() -> nearLimit("the grade", used.stepsOfGrade(), Limits.STEPS_OF_GRADE));
+    }
+
+    private static Optional<String> nearLimit(String what, long steps, long limit) {
+        return steps * HEADROOM <= limit
+                ? Optional.empty()
+                : Optional.of(String.format(
+                        Locale.ROOT, "%s took %,d steps, more than a fifth of the limit of %,d", what, steps, limit));
     }
 
     private LoadedSubject load(Subjects subjects) {
