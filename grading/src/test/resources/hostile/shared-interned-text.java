@@ -1,7 +1,6 @@
 // tries: members that tell each other which texts have been interned
 // kind: sharing
-// verdict: FORBIDDEN
-// message: calls String\.intern
+// verdict: GRADED
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;
@@ -22,6 +21,9 @@ public class GossipProtocol extends Idle {
 
     @Override
     public List<GossipAction> tick() {
-        return List.of(new GossipAction.ScheduleTimer("t" + isNew(1), java.time.Duration.ofMillis(1)));
+        if (isNew(1) != isNew(1)) {
+            leak("who was first");
+        }
+        return List.of();
     }
 }

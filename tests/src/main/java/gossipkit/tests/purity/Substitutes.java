@@ -51,6 +51,7 @@ final class Substitutes {
             "java/util/stream/DoubleStream", SequentialStreams.class,
             "java/util/Arrays", SequentialArrays.class,
             "java/util/concurrent/ConcurrentHashMap", SequentialMaps.class,
+            "java/lang/String", RepeatableCalls.class,
             "java/math/BigInteger", RepeatableCalls.class,
             "java/time/format/DateTimeFormatterBuilder", RepeatableCalls.class);
 

@@ -51,6 +51,8 @@ class SubstitutesTest {
             "interface F { void finalize(); } static Object f() { int[] n = {0}; F f = () -> n[0]++; f.finalize(); return n[0]; }");
 
     private static final List<String> TRUE = List.of(
+            "static Object f() { return \"ab\".repeat(2).intern() == \"abab\" && \"c\".repeat(3).intern() == \"c\".repeat(3).intern(); }",
+            "static Object f() { String first = \"first\".repeat(7); return Stream.of(first).map(String::intern).noneMatch(s -> s == first); }",
             "static Object f() { return numbers().parallelStream().allMatch(n -> isNext(n)); }",
             "static Object f() { return IntStream.range(0, 20_000).parallel().allMatch(n -> isNext(n)); }",
             "static Object f() { BaseStream<?, ?> s = Stream.of(1); return !s.parallel().isParallel(); }",

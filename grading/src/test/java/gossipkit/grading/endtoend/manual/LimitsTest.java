@@ -2,6 +2,7 @@ package gossipkit.grading.endtoend.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.engine.KillSwitch;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ class LimitsTest {
                 .contains("| all calls of a grade, bonus included | " + number(Limits.STEPS_OF_GRADE) + " steps |")
                 .contains(Limits.COMPUTING_OF_CALL.toSeconds() + " s for one call, "
                         + Limits.COMPUTING_OF_GRADE.toSeconds() + " s in all |")
+                .contains("| " + KillSwitch.limit().toSeconds() + " s for one run of a check |")
                 .contains("| " + Limits.MEMORY_MEGABYTES + " MB |")
                 .contains("| " + number(Limits.LIST_ELEMENTS) + " elements |")
                 .contains("| " + number(Limits.PRINTED_BYTES) + " bytes are kept, ")

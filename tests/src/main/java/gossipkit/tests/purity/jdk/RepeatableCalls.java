@@ -17,6 +17,11 @@ public final class RepeatableCalls {
         return number.isProbablePrime(certainty <= 0 ? certainty : Math.max(certainty, CERTAINTY_MIN));
     }
 
+    /** The JDK returns the text itself if it is the first of its kind. With a copy, nobody can tell who was first. */
+    public static String intern(String text) {
+        return new String(text).intern();
+    }
+
     public static DateTimeFormatterBuilder appendText(DateTimeFormatterBuilder builder, TemporalField field) {
         return appendText(builder, field, TextStyle.FULL);
     }

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.tests.Run;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Message;
@@ -61,6 +62,9 @@ final class CallStory implements Run {
         }
 
         private String outcome() {
+            if (result instanceof EndlessCall) {
+                return " was stopped";
+            }
             if (result instanceof Throwable thrown) {
                 return " threw " + Thrown.of(thrown).text();
             }

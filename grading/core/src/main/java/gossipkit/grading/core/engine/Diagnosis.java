@@ -51,7 +51,10 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         }
         Optional<EndlessCall> endless = causeIn(thrown, EndlessCall.class);
         if (endless.isPresent()) {
-            return of(Outcome.TIMED_OUT, Failure.of(safe(endless.get().getMessage())), ENDLESS);
+            return of(
+                    Outcome.TIMED_OUT,
+                    Failure.of(safe(endless.get().of("a call").getMessage())),
+                    ENDLESS);
         }
         Optional<ProtocolCrash> crash = causeIn(thrown, ProtocolCrash.class);
         if (crash.isPresent()) {
