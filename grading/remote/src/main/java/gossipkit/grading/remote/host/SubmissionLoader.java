@@ -51,6 +51,8 @@ public final class SubmissionLoader extends ClassLoader {
         this.kit = type.getClassLoader();
         this.vocabulary = type.getPackageName() + ".";
         DefaultZone.fix();
+        // An editor starts Java with -ea, and a host does not. The grade must be the same in both.
+        clearAssertionStatus();
     }
 
     /**
