@@ -52,7 +52,7 @@ final class AwkwardRuns {
             String replica = draw.of(action == Action.MERGE ? replicas : callers);
             int box = draw.below(boxes);
             if (draw.oneIn(25)) {
-                steps.addAll(divergence(draw, replica, draw.of(replicas), elements));
+                steps.addAll(Divergence.any(draw, replicas, elements).steps());
             } else if (action == Action.RESTART_LATER) {
                 int height = manyDots ? draw.of(8, 126) : draw.of(126, 254, 1_022, 9_900);
                 steps.add(new Step(action, replica, "", height, manyDots));
@@ -65,26 +65,6 @@ final class AwkwardRuns {
                 steps.add(new Step(Action.MERGE, next, "", box, false));
             }
         }
-        return steps;
-    }
-
-    /** Two replicas come to know the same, then each makes one call, and then they meet again. */
-    private static List<Step> divergence(Draw draw, String one, String other, List<String> elements) {
-        int first = draw.below(elements.size());
-        String mine = elements.get(first);
-        String yours = elements.get((first + draw.of(0, 1, 1)) % elements.size());
-        List<Action> calls =
-                List.of(Action.REMOVE, Action.REMOVE, Action.REMOVE, Action.ADD, Action.INCREMENT, Action.DECREMENT);
-        List<Step> swap = List.of(
-                new Step(Action.TELL, one, "", 0, true),
-                new Step(Action.MERGE, other, "", 0, true),
-                new Step(Action.MERGE, one, "", 0, false));
-        List<Step> steps = new ArrayList<>();
-        steps.addAll(List.of(new Step(Action.ADD, one, mine, 0, false), new Step(Action.ADD, other, yours, 0, false)));
-        steps.addAll(swap);
-        steps.add(new Step(draw.of(calls), one, mine, 0, false));
-        steps.add(new Step(draw.of(calls), other, yours, 0, false));
-        steps.addAll(swap);
         return steps;
     }
 

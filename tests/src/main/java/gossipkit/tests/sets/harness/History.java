@@ -37,6 +37,9 @@ public final class History {
     /** The replicas that were called since the model looked at them. */
     private final Set<String> unseen = new LinkedHashSet<>();
 
+    /** Whether the model looks after the current step. */
+    private boolean looks;
+
     /** @param state as a replica has written it down; null if the model has not asked, and writes it down itself */
     private record Parcel(Meaning meaning, SetState state, boolean whole) {
 
@@ -82,9 +85,11 @@ public final class History {
 
     private void play(Step step) {
         String name = step.replica();
+        looks = referee.looks() || step.action() == Step.Action.MERGE_AND_LOOK;
         referee.begins(step.action().counts() ? COUNTER : MERGE);
         switch (step.action()) {
-            case MERGE -> Optional.ofNullable(boxes.get(step.box())).ifPresent(parcel -> merge(step, parcel));
+            case MERGE, MERGE_AND_LOOK ->
+                Optional.ofNullable(boxes.get(step.box())).ifPresent(parcel -> merge(step, parcel));
             case TELL -> boxes.put(step.box(), new Parcel(known(name)));
             case RESTART -> restart(step, oldNews(step), known(name));
             case RESTART_LATER -> restart(step, List.of(), known(name).later(name, step.box(), step.whole()));
@@ -92,7 +97,7 @@ public final class History {
             case MANY_REPLICAS, ODD_DOTS, EVEN_DOTS, LATER_DOTS -> merge(step, new Parcel(Strangers.stateOf(step)));
             default -> call(step);
         }
-        if (referee.looks()) {
+        if (looks) {
             for (String other : List.copyOf(unseen)) {
                 Meaning expected = known(other);
                 Meaning found = look(other, expected).meaning();
@@ -206,7 +211,7 @@ public final class History {
         Holdings.offer(() -> Holdings.of(name, Meaning.of(replica(name).state()).texts(), expected.texts()));
         Parcel now = new Parcel(expected);
         unseen.add(name);
-        if (referee.looks()) {
+        if (looks) {
             unseen.remove(name);
             SetState state = replica(name).state();
             SetState right = expected.normalForm();
@@ -221,7 +226,7 @@ public final class History {
 
     /** @param rule the rule of the last call, which wrong elements break */
     private void compareViews(String name, Parcel after, String rule, int task) {
-        if (referee.looks() && withCounter) {
+        if (looks && withCounter) {
             referee.noteUnlessEqual(
                     COUNTER,
                     "C2",
@@ -229,7 +234,7 @@ public final class History {
                     after.meaning().counter(),
                     replica(name).counter());
         }
-        if (referee.looks() && withElements) {
+        if (looks && withElements) {
             referee.noteUnlessEqual(
                     task,
                     rule,

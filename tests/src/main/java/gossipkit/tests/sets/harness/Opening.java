@@ -25,7 +25,7 @@ record Opening(List<String> replicas, List<Step> steps) {
             case 1 -> backlog(draw, Awkward.RUNNING_TOGETHER, element, turn % 2 == 0);
             case 3 -> backlog(draw, PREFIXES.get(turn % PREFIXES.size()), element, false);
             case 5 -> lostRemovals(names, element, turn % 2 == 0 ? Action.REMOVE : Action.ADD);
-            case 7 -> crossedRemovals(names, element);
+            case 7 -> divergences(turn, names, element);
             case 9 -> lateOwnAdd(names, element);
             default -> new Opening(names, List.of());
         };
@@ -57,17 +57,13 @@ record Opening(List<String> replicas, List<Step> steps) {
         return new Opening(names, steps);
     }
 
-    /** Two replicas have seen the same dots and hold equally many elements, but not the same ones. */
-    private static Opening crossedRemovals(List<String> names, String element) {
+    /** The runs of a grade go through every way in which two replicas can edit the same things. */
+    private static Opening divergences(int turn, List<String> names, String element) {
         return new Opening(
                 names,
-                List.of(
-                        delta(Action.ADD, names.get(0), element, 0),
-                        new Step(Action.ADD, names.get(0), element + "2", 0, true),
-                        delta(Action.MERGE, names.get(1), "", 0),
-                        delta(Action.REMOVE, names.get(0), element, 1),
-                        new Step(Action.REMOVE, names.get(1), element + "2", 0, true),
-                        delta(Action.MERGE, names.get(0), "", 0)));
+                Divergence.ofTurn(turn, names, element).stream()
+                        .flatMap(divergence -> divergence.steps().stream())
+                        .toList());
     }
 
     /** A replica that has restarted hears of an add of its earlier life only after a later one. */

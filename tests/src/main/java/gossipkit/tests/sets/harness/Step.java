@@ -57,7 +57,9 @@ public record Step(Action action, String replica, String element, int box, boole
         /** The same with the other dots. */
         EVEN_DOTS,
         /** The same with all dots but the first. */
-        LATER_DOTS;
+        LATER_DOTS,
+        /** As MERGE, and the model looks at once, also in a run in which it looks seldom: the next merge may hide it. */
+        MERGE_AND_LOOK;
 
         boolean counts() {
             return this == INCREMENT || this == DECREMENT;
