@@ -1,5 +1,6 @@
 package gossipkit.tests.sets;
 
+import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.sets.harness.Demands.demandElements;
 
 import gossipkit.sets.Dot;
@@ -17,6 +18,7 @@ import gossipkit.tests.sets.harness.Step.Action;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -58,12 +60,17 @@ public class AnyOrderChecks {
     void aGapStaysOpen() {
         SetReplica a = Subject.make(SetReplica.class, "a");
         SetReplica b = Subject.make(SetReplica.class, "b");
-        a.add("milk");
+        SetState milk = added(FIRST, "milk", a.add("milk"));
         b.merge(added(SECOND, "bread", a.add("bread")));
-        demandElements("M1", b, "bread");
         SetState state = b.state();
-        if (state.seen(FIRST)) {
-            throw new RuleBroken("M2", "a:1 unseen in b, which was told only of a:2", state.toString());
+        demandNoSymptom("M2", state.seen(FIRST), "a:1 unseen in b, which was told only of a:2", state);
+        demandElements("M1", b, "bread");
+        // A class may close the gap without showing it in its state. Then only a replica without a gap takes the milk.
+        SetReplica c = Subject.make(SetReplica.class, "c");
+        c.merge(milk);
+        if (c.elements().contains("milk")) {
+            b.merge(milk);
+            demandElements("M2", b, Set.of("bread")::equals, "bread", "milk");
         }
     }
 

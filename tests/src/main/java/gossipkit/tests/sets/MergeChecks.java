@@ -1,6 +1,7 @@
 package gossipkit.tests.sets;
 
 import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.sets.harness.Demands.demandElements;
 
 import gossipkit.sets.Dot;
@@ -17,6 +18,7 @@ import gossipkit.tests.sets.harness.Step.Action;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -29,6 +31,10 @@ public class MergeChecks {
 
     private static final Dot FIRST = new Dot("a", 1);
     private static final Dot SECOND = new Dot("a", 2);
+
+    /** The state of b after it has removed a:1, and added bread. */
+    private static final SetState MILK_REMOVED =
+            new SetState(Map.of(new Dot("b", 1), "bread"), Map.of("a", 1L, "b", 1L), Set.of(), Map.of(), Map.of());
 
     /** More than there are small numbers that the JVM keeps as objects. */
     private static final int MANY = 200;
@@ -72,17 +78,33 @@ public class MergeChecks {
         SetReplica a = Subject.make(SetReplica.class, "a");
         SetReplica b = Subject.make(SetReplica.class, "b");
         a.add("milk");
-        b.merge(a.state());
+        SetState first = a.state();
+        b.merge(first);
         b.remove("milk");
         b.add("bread");
         SetState news = b.state();
-        if (!news.seen(FIRST) || news.alive().containsKey(FIRST)) {
-            throw new RuleBroken("E4", "a:1 dead in the state of b: seen, and not alive", news.toString());
+        boolean tellsOfRemoval = news.seen(FIRST) && !news.alive().containsKey(FIRST);
+        if (!tellsOfRemoval && !first.alive().containsKey(FIRST)) {
+            throw removalUntold(news);
         }
-        a.merge(news);
-        if (a.elements().contains("milk")) {
+        // A wrong state of b must not hide what the merge of a does with a right one.
+        a.merge(tellsOfRemoval ? news : MILK_REMOVED);
+        Set<String> found = a.elements();
+        demandNoSymptom(
+                "M1",
+                found.contains("milk") && found.contains("bread"),
+                "only bread in a, after b has removed the milk and added bread",
+                "milk and bread");
+        if (!tellsOfRemoval) {
+            throw removalUntold(news);
+        }
+        if (found.contains("milk")) {
             throw new RuleBroken("M1", "no milk in a after b has removed it", "it is still there");
         }
+    }
+
+    private static RuleBroken removalUntold(SetState ofB) {
+        return new RuleBroken("E4", "a:1 dead in the state of b: seen, and not alive", ofB.toString());
     }
 
     @Example
@@ -103,9 +125,7 @@ public class MergeChecks {
         SetReplica a = Subject.make(SetReplica.class, "a");
         a.add("milk");
         a.remove("milk");
-        demandSeen("M1", a, FIRST);
-        a.add("bread");
-        demandSeen("E3", a, SECOND);
+        demandNewNumber(a);
     }
 
     @Example
@@ -117,13 +137,22 @@ public class MergeChecks {
         b.merge(before.state());
         SetReplica after = Subject.make(SetReplica.class, "a");
         after.merge(b.state());
-        demandSeen("M1", after, FIRST);
-        after.add("bread");
-        demandSeen("E3", after, SECOND);
+        demandNewNumber(after);
     }
 
-    private static void demandSeen(String rule, SetReplica replica, Dot dot) {
-        SetState state = replica.state();
+    /** The replica has seen a:1, and adds bread. */
+    private static void demandNewNumber(SetReplica a) {
+        SetState before = a.state();
+        SetState delta = a.add("bread");
+        SetState after = a.state();
+        boolean usedAgain = Stream.of(delta, after)
+                .anyMatch(state -> state != null && "bread".equals(state.alive().get(FIRST)));
+        demandNoSymptom("E3", usedAgain, "the dot a:2 for bread, since milk had a:1", "a:1 once more");
+        demandSeen("M1", a + " before it adds bread", before, FIRST);
+        demandSeen("E3", a.toString(), after, SECOND);
+    }
+
+    private static void demandSeen(String rule, String replica, SetState state, Dot dot) {
         if (!state.seen(dot)) {
             throw new RuleBroken(rule, dot + " seen in the state of " + replica, state.toString());
         }

@@ -6,7 +6,7 @@ place: 5
 title: A set that replicas change without asking each other
 hours: {pass: 5, all: 8}
 
-# In percent of the points. Nobody passes with one of the classic mistakes.
+# In percent of the points. Nobody passes with a broken guarantee or a classic mistake.
 passMark: 70
 
 # 100 points. Each check has three hints, from a question to nearly the answer.
@@ -267,23 +267,55 @@ exercise:
           - List the dots that it has seen for each replica, from 1 on. N1 puts all before the first gap into the clock.
           - The clock ends where the first number is missing. The cloud has the seen dots after that, and no others.
 
+# All must hold for a pass.
+guarantees:
+  no-add-is-lost:
+    says: no add is lost
+    hints:
+      - Follow the last add of the missing element through the run. Did it get a new dot, and what became of that dot?
+      - Each add makes a dot that nobody has used (E2, E3), and tells of it (D1). Only a call that has seen this dot may
+        end it (M1, M2).
+      - Take over each alive dot that you have not seen. Count as seen only the dots that a state names, and name no
+        others in a delta.
+  removed-elements-stay-gone:
+    says: an element that was removed stays gone
+    hints:
+      - Follow each add of this element through the run. Does its dot never die, or does it come back?
+      - A remove ends all dots of the element (E4). States and deltas must tell of dead dots (D1), and a merge must keep
+        them dead (M1).
+      - A dot that a state has seen and does not list as alive is dead. Remove it, remember it as seen, and never take
+        it over again.
+  replicas-agree:
+    says: replicas that have heard the same hold the same elements
+    hints:
+      - Each replica has heard of every call. Which element does one of them hold, and another not?
+      - By M1, the order of messages does not matter. By D1, a delta tells others all that the call did here.
+      - Merge dot by dot, and give each the later of its two stages. Put each dot that a call changes into its delta.
+  each-call-is-counted-once:
+    says: the counter counts each call once
+    hints:
+      - Compare the counter with the calls in the run. Is a call missing, or is one counted twice?
+      - Each replica raises only its own counts (C1), a delta has the new count (D1), and messages may come twice (C3).
+      - Keep increments and decrements for each replica. A merge keeps the larger count, and counter() is the difference
+        of the sums.
+
 # Any one of them means "not passed".
 classicMistakes:
   A:
     name: merge is a union
     rule: M1
-    checks: [merge.a-removal-travels]
+    symptomIn: [merge.a-removal-travels]
   B:
     name: what was removed stays out
     rule: M1
-    checks: [add_wins.what-one-removed-another-may-add]
+    symptomIn: [add_wins.what-one-removed-another-may-add]
   C:
     name: a gap in the deltas is closed
     rule: M2
-    checks: [any_order.a-gap-stays-open]
+    symptomIn: [any_order.a-gap-stays-open]
   D:
     name: numbers are given out again
     rule: E3
-    checks:
+    symptomIn:
       - merge.the-number-of-a-removed-add-is-not-used-again
       - merge.after-a-restart-no-number-is-used-again

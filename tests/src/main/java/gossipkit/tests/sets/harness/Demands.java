@@ -3,9 +3,11 @@ package gossipkit.tests.sets.harness;
 import gossipkit.sets.SetReplica;
 import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
+import gossipkit.tests.RuleBroken;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What a check insists on. */
@@ -20,11 +22,22 @@ public final class Demands {
      * @param replica called by its name in the message
      */
     public static void demandElements(String rule, SetReplica replica, String... elements) {
+        demandElements(rule, replica, found -> false, elements);
+    }
+
+    /**
+     * The same, in a check that looks for a classic mistake.
+     *
+     * @param symptom whether wrong elements show that mistake
+     */
+    public static void demandElements(
+            String rule, SetReplica replica, Predicate<Set<String>> symptom, String... elements) {
         Set<String> found = new TreeSet<>(replica.elements());
         Set<String> expected = Set.of(elements);
         if (!expected.equals(found)) {
             Holdings.offer(() -> Holdings.of(replica.toString(), present(found), present(expected)));
-            throw Contrast.broken(rule, "elements of " + replica, expected, found);
+            RuleBroken broken = Contrast.broken(rule, "elements of " + replica, expected, found);
+            throw symptom.test(found) ? broken.asSymptom() : broken;
         }
     }
 

@@ -1,0 +1,45 @@
+package gossipkit.tests.sets;
+
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import gossipkit.tests.sets.harness.Workload;
+import gossipkit.tests.sets.harness.WorkloadRun;
+import java.util.List;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/** What a replicated set is for. The rules leave no result free, so a correct class measures 0 in each run. */
+@Checks(Checks.GUARANTEES)
+public class Guarantees {
+
+    @Property(tries = Workload.RUNS)
+    @Check(rules = {})
+    void noAddIsLost(@ForAll("workloads") List<Workload.Step> steps) {
+        WorkloadRun.demandNone(WorkloadRun.Fault.LOST, steps);
+    }
+
+    @Property(tries = Workload.RUNS)
+    @Check(rules = {})
+    void removedElementsStayGone(@ForAll("workloads") List<Workload.Step> steps) {
+        WorkloadRun.demandNone(WorkloadRun.Fault.STALE, steps);
+    }
+
+    @Property(tries = Workload.RUNS)
+    @Check(rules = {})
+    void replicasAgree(@ForAll("workloads") List<Workload.Step> steps) {
+        WorkloadRun.demandNone(WorkloadRun.Fault.DIVERGED, steps);
+    }
+
+    @Property(tries = Workload.RUNS)
+    @Check(rules = {})
+    void eachCallIsCountedOnce(@ForAll("workloads") List<Workload.Step> steps) {
+        WorkloadRun.demandNone(WorkloadRun.Fault.MISCOUNTED, steps);
+    }
+
+    @Provide
+    Arbitrary<List<Workload.Step>> workloads() {
+        return Workload.any();
+    }
+}

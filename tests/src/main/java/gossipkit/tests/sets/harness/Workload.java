@@ -1,0 +1,184 @@
+package gossipkit.tests.sets.harness;
+
+import gossipkit.tests.Draw;
+import gossipkit.tests.Scripts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import net.jqwik.api.Arbitrary;
+
+/**
+ * Ordinary work at up to three replicas, for the guarantees. A workload has some random steps, and then one race about
+ * other elements. Each race is played once with whole states, and once with deltas alone.
+ */
+public final class Workload {
+
+    private static final int RACES = 7;
+
+    /** Two for each race. */
+    public static final int RUNS = 2 * RACES;
+
+    private static final List<String> REPLICAS = List.of("a", "b", "c");
+    private static final int RANDOM_STEPS = 4;
+    private static final String MILK = "milk";
+    private static final String BREAD = "bread";
+
+    private final List<Step> steps = new ArrayList<>();
+    private final boolean withDeltas;
+
+    private Workload(boolean withDeltas) {
+        this.withDeltas = withDeltas;
+    }
+
+    /** What a replica can do. */
+    public enum Action {
+        ADD,
+        REMOVE,
+        INCREMENT,
+        DECREMENT,
+        /** It sends its whole state to all others. */
+        SEND_STATE,
+        /** It merges the last message that another replica has sent. Earlier ones are overtaken. */
+        RECEIVE
+    }
+
+    /**
+     * Each step makes sense after any others, so a failing run can be shrunk.
+     *
+     * @param argument the element, or the sender of the message
+     * @param sendsDelta whether the replica sends what the call returns to all others
+     */
+    public record Step(Action action, String replica, String argument, boolean sendsDelta) {}
+
+    /** The same workloads for all guarantees of a grade. */
+    public static Arbitrary<List<Step>> any() {
+        return Scripts.of(
+                "sets workload",
+                draw -> new Workload(draw.number() % RUNS >= RACES).write(draw),
+                UnaryOperator.identity());
+    }
+
+    private List<Step> write(Draw draw) {
+        for (int step = 0; step < RANDOM_STEPS; step++) {
+            List<String> replicas = shuffled(draw);
+            switch (draw.below(4)) {
+                case 0 -> add(replicas.get(0), draw.of(List.of("salt", "tea")));
+                case 1 -> remove(replicas.get(0), "salt");
+                case 2 -> step(Action.INCREMENT, replicas.get(0), "");
+                default -> tell(replicas.get(0), replicas.get(1));
+            }
+        }
+        String here = shuffled(draw).get(0);
+        String there = REPLICAS.get((REPLICAS.indexOf(here) + draw.between(1, 2)) % REPLICAS.size());
+        switch (draw.number() % RACES) {
+            case 0 -> removedElsewhere(here, there);
+            case 1 -> overtaken(here, there);
+            case 2 -> addedAgain(here, there);
+            case 3 -> removeHasSeenAllAdds(here, there);
+            case 4 -> removeHasSeenOneAdd(here, there);
+            case 5 -> bothAddAndRemove(here, there);
+            default -> bothCount(here, there);
+        }
+        return steps;
+    }
+
+    private static List<String> shuffled(Draw draw) {
+        return draw.shuffled(REPLICAS.size()).stream().map(REPLICAS::get).toList();
+    }
+
+    /** The removal is all that the one replica has to tell the other. */
+    private void removedElsewhere(String here, String there) {
+        tell(there, here);
+        add(here, MILK);
+        tell(here, there);
+        remove(there, MILK);
+    }
+
+    /** Of these calls, the other replica hears of the last one first. */
+    private void overtaken(String here, String there) {
+        add(here, BREAD);
+        add(here, MILK);
+        remove(here, MILK);
+        tell(here, there);
+        add(here, "soup");
+    }
+
+    /** Milk is added again while it is removed, and bread after it was removed. */
+    private void addedAgain(String here, String there) {
+        add(here, MILK);
+        tell(here, there);
+        add(here, BREAD);
+        remove(here, BREAD);
+        remove(here, MILK);
+        add(there, MILK);
+        add(there, BREAD);
+    }
+
+    private void removeHasSeenAllAdds(String here, String there) {
+        add(here, MILK);
+        add(here, MILK);
+        add(there, MILK);
+        tell(there, here);
+        remove(here, MILK);
+    }
+
+    /** Whichever of two adds a merge might forget, the removal of the other one shows it. */
+    private void removeHasSeenOneAdd(String here, String there) {
+        addAtBoth(here, there, MILK);
+        tell(here, there);
+        remove(here, MILK);
+        addAtBoth(here, there, BREAD);
+        tell(there, here);
+        remove(there, BREAD);
+    }
+
+    /** Each replica hears of the other's add only after it has removed its own. */
+    private void bothAddAndRemove(String here, String there) {
+        addAtBoth(here, there, MILK);
+        sendState(here);
+        sendState(there);
+        remove(here, MILK);
+        remove(there, MILK);
+        step(Action.RECEIVE, here, there);
+        step(Action.RECEIVE, there, here);
+    }
+
+    private void bothCount(String here, String there) {
+        step(Action.INCREMENT, here, "");
+        step(Action.INCREMENT, here, "");
+        step(Action.INCREMENT, there, "");
+        step(Action.INCREMENT, there, "");
+        tell(here, there);
+        step(Action.DECREMENT, here, "");
+        step(Action.DECREMENT, here, "");
+        step(Action.DECREMENT, there, "");
+    }
+
+    private void addAtBoth(String here, String there, String element) {
+        add(here, element);
+        add(there, element);
+    }
+
+    private void add(String replica, String element) {
+        step(Action.ADD, replica, element);
+    }
+
+    private void remove(String replica, String element) {
+        step(Action.REMOVE, replica, element);
+    }
+
+    private void tell(String from, String to) {
+        sendState(from);
+        step(Action.RECEIVE, to, from);
+    }
+
+    private void sendState(String replica) {
+        if (!withDeltas) {
+            step(Action.SEND_STATE, replica, "");
+        }
+    }
+
+    private void step(Action action, String replica, String argument) {
+        steps.add(new Step(action, replica, argument, withDeltas));
+    }
+}
