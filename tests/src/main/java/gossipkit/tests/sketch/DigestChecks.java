@@ -62,7 +62,7 @@ public class DigestChecks {
     @Example
     @Check(rules = {"D1", "D2"})
     void theNextDigestHasAnotherSalt() {
-        demandNewSalts(2, MEALS);
+        demandNewSalts(3, MEALS);
     }
 
     @Example
@@ -161,7 +161,9 @@ public class DigestChecks {
         List<Long> salts = new ArrayList<>();
         while (salts.size() < digests) {
             Digests.judgeSalt(a.digest(items, 0.1), salts).ifPresent(broken -> {
-                throw broken;
+                int last = salts.size() - 1;
+                boolean asBefore = last > 0 && salts.get(last).equals(salts.get(last - 1));
+                throw asBefore ? broken.asSymptom() : broken;
             });
         }
     }

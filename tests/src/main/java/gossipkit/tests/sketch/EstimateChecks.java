@@ -2,6 +2,7 @@ package gossipkit.tests.sketch;
 
 import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.Demands.demandNoSymptom;
 
 import gossipkit.net.Bytes;
 import gossipkit.sketch.Filter;
@@ -46,7 +47,8 @@ public class EstimateChecks {
     void aFewItemsAreCountedByTheEmptyRegisters() {
         long found = estimateOf("01".repeat(10) + "00".repeat(REGISTERS - 10));
         String expected = "estimate() of 1024 registers, of which 1014 hold 0: 10";
-        demand("E2", found < 0.65 * REGISTERS || found > 0.75 * REGISTERS, expected, found + ", the raw estimate");
+        boolean isRaw = found >= 0.65 * REGISTERS && found <= 0.75 * REGISTERS;
+        demandNoSymptom("E2", isRaw, expected, found + ", the raw estimate");
         if (found == 0) {
             // Either a class that does nothing, or a mistake in E2 that the other checks name.
             demand("E3", estimateOf("03".repeat(REGISTERS)) != 0, "estimate() of registers that hold 3: 5903", 0);

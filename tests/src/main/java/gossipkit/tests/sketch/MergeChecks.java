@@ -2,6 +2,7 @@ package gossipkit.tests.sketch;
 
 import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.Demands.demandRefused;
 
 import gossipkit.net.Bytes;
@@ -51,10 +52,11 @@ public class MergeChecks {
     @Check(rules = {"M2", "M3"})
     void ranksAreNotSummed() {
         Sketch a = Transcript.begin(Step.SMALL).sketch("a");
-        demandEqual("M3", "the result of merge", true, a.merge(EMPTY, onlyInRegisterZero(3)));
+        boolean fits = a.merge(EMPTY, onlyInRegisterZero(3));
         a.merge(EMPTY, onlyInRegisterZero(6));
         boolean summed = onlyInRegisterZero(9).equals(a.registers());
-        demand("M2", !summed, "6 in register 0, the higher of 3 and 6", "9, their sum");
+        demandNoSymptom("M2", summed, "6 in register 0, the higher of 3 and 6", "9, their sum");
+        demandEqual("M3", "the result of the first merge", true, fits);
     }
 
     /** A check of its own, since a wrong rank may be too high for {@code Registers}, and a crash blames every rule. */

@@ -2,6 +2,7 @@ package gossipkit.tests.sketch;
 
 import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.Demands.demandNoSymptom;
 
 import gossipkit.net.Bytes;
 import gossipkit.sketch.Registers;
@@ -37,15 +38,18 @@ public class RegistersChecks {
         Differences.demandEqual(elsewhere ? "H1" : "H2", what, expected, found);
     }
 
-    /** Classic mistake A. In register 0, both ways to make it give a rank that is exactly p too high. */
+    /**
+     * Classic mistake A. In register 0, both ways to make it give a rank that is exactly p too high.
+     * The last bit is set, so that a class that numbers its registers by the lowest bits is not taken for it.
+     */
     @Example
     @Check(rules = {"H2", "H3"})
     void theRankBeginsAfterTheBitsOfTheRegister() {
-        Registers found = afterAdding(4, 0x0200_0000_0000_0000L);
+        Registers found = afterAdding(4, 0x0200_0000_0000_0001L);
         demand("H3", found != null && found.ranks().hex().matches(".*[^0].*"), "a register above 0", "none");
-        demand(
+        demandNoSymptom(
                 "H2",
-                rankIn(found, 0) != 3 + 4,
+                rankIn(found, 0) == 3 + 4,
                 "rank 3 in register 0 for x, whose first begins with the bits 0000 0010",
                 "rank 7: the 4 bits that number the register are counted too");
     }

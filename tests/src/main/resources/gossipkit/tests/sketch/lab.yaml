@@ -6,7 +6,7 @@ place: 6
 title: A Bloom filter and a HyperLogLog that gossip can merge
 hours: {pass: 4, all: 5}
 
-# In percent of the points. Nobody passes with one of the classic mistakes.
+# In percent of the points. Nobody passes with a broken guarantee or a classic mistake.
 passMark: 70
 
 # 100 points. Each check has three hints, from a question to nearly the answer.
@@ -256,21 +256,50 @@ exercise:
           - D1 and D3 hold for thousands of items, and for digests of up to 2^20 bits.
           - Take every item, with the digest's own shape and salt. Read the digest's bytes once, not once for each item.
 
+# All must hold for a pass.
+guarantees:
+  added-items-are-found:
+    says: an item that was added is always found
+    hints:
+      - Does the member that added an item find it? Does it still find it after a merge, and do the others?
+      - add and mightContain must use the same positions (F1, F3). filter() must tell every bit (F2), and a merge must
+        clear none (M1).
+      - Compute the positions in one method. Combine the bits of two filters with "or", up to the last byte.
+  false-positives-are-rare:
+    says: most items that were never added are not found
+    hints:
+      - Is your filter too small, is it too full, or does mightContain say true too easily?
+      - Compare shapeFor(50, 0.01) with S1 and S2. Then look at the positions (F1), and at how many must be set (F3).
+      - 50 items need 480 bits and 7 hashes. Each item sets 7 positions, and mightContain is true only if all 7 are set.
+  the-estimate-is-near:
+    says: the estimate is near the true count
+    hints:
+      - Are the registers wrong, or the number that you compute from them? Try the examples of tasks 3 and 5.
+      - H1 to H3 say what the registers hold. E1 is the formula for many items, and E2 that for few.
+      - Each register keeps the highest rank, counted after its own p bits. Compute with double, and use the empty
+        registers while the raw estimate is small.
+  gossip-keeps-the-count:
+    says: merging sketches does not change the count
+    hints:
+      - The members have heard of the same items as the sketch that was given them all. What else differs?
+      - add and merge must treat a register alike (H3, M2), and estimate() must use the registers as they are now (E3).
+      - Both add and merge keep the higher of two ranks. Compute the estimate anew in each call.
+
 # Any one of them means "not passed".
 classicMistakes:
   A:
     name: the rank counts the register's bits
     rule: H2
-    checks: [registers.the-rank-begins-after-the-bits-of-the-register]
+    symptomIn: [registers.the-rank-begins-after-the-bits-of-the-register]
   B:
     name: merging adds registers up
     rule: M2
-    checks: [merge.ranks-are-not-summed]
+    symptomIn: [merge.ranks-are-not-summed]
   C:
     name: no correction for small counts
     rule: E2
-    checks: [estimate.a-few-items-are-counted-by-the-empty-registers]
+    symptomIn: [estimate.a-few-items-are-counted-by-the-empty-registers]
   D:
     name: the same salt again
     rule: D2
-    checks: [digest.the-next-digest-has-another-salt]
+    symptomIn: [digest.the-next-digest-has-another-salt]
