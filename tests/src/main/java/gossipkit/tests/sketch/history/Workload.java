@@ -1,7 +1,6 @@
 package gossipkit.tests.sketch.history;
 
 import gossipkit.net.Bytes;
-import gossipkit.sketch.Registers;
 import gossipkit.sketch.Shape;
 import gossipkit.sketch.Sketch;
 import gossipkit.sketch.SketchSettings;
@@ -82,7 +81,7 @@ public record Workload(long salt) {
     /** After gossip, each member has the estimate of one sketch that was given all items. */
     public void demandSameEstimateAfterGossip() {
         // So few registers that the estimate comes from their ranks, and not from the number of empty ones.
-        Transcript run = Transcript.begin(settings().withPrecision(Registers.MIN_PRECISION));
+        Transcript run = Transcript.begin(settings().withPrecision(4));
         List<Bytes> items = items("item", COUNTED_ITEMS);
         Sketch alone = run.sketch("alone");
         items.forEach(alone::add);
