@@ -37,7 +37,8 @@ public class AddWinsChecks {
         a.remove("bread");
         b.add("milk");
         swapStates(a, b);
-        demandElements("E2", b, "milk");
+        // If b still has its milk, its add was right, and only its merge can be wrong.
+        demandElements(b.elements().contains("milk") ? "M1" : "E2", b, "milk");
         demandElements("M1", a, "milk");
     }
 

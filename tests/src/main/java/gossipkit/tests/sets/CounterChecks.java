@@ -30,21 +30,12 @@ public class CounterChecks {
         SetReplica b = Subject.make(SetReplica.class, "b");
         a.increment();
         a.increment();
-        b.increment();
-        swapStates(a, b);
-        demandEqual("C3", "counter of a", 3L, a.counter());
-        demandEqual("C3", "counter of b", 3L, b.counter());
-        a.decrement();
-        b.increment();
-        swapStates(a, b);
-        demandEqual("C3", "counter of a", 3L, a.counter());
-        demandEqual("C3", "counter of b", 3L, b.counter());
-    }
-
-    private static void swapStates(SetReplica a, SetReplica b) {
-        SetState ofA = a.state();
+        b.decrement();
+        b.merge(a.state());
+        b.merge(a.state());
+        demandEqual("C3", "counter of b", 1L, b.counter());
         a.merge(b.state());
-        b.merge(ofA);
+        demandEqual("C3", "counter of a", 1L, a.counter());
     }
 
     @Example

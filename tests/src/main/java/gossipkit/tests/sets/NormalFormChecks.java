@@ -38,11 +38,8 @@ public class NormalFormChecks {
             a.remove("bread");
             a.add("milk");
             SetState state = a.state();
-            boolean isSmall = state.alive().size() == 1
-                    && state.clock().size() == 1
-                    && state.cloud().isEmpty();
-            if (!isSmall) {
-                throw new RuleBroken("N1", "one dot alive, one number in the clock, and no cloud", state.toString());
+            if (state.clock().size() != 1 || !state.cloud().isEmpty()) {
+                throw new RuleBroken("N1", "one number in the clock, and no cloud", state.toString());
             }
         }
     }

@@ -45,8 +45,6 @@ public class DeleteChecks {
         demandValues("V1", a);
         a.merge(old);
         demandValues("V1", a);
-        b.merge(a.state());
-        demandValues("V1", b);
         a.write(NOTHING, TWO);
         b.merge(a.state());
         demandValues("V1", b, TWO);

@@ -40,8 +40,8 @@ public class MergeChecks {
         a.write(NOTHING, ONE);
         b.write(NOTHING, TWO);
         RegisterState old = b.state();
-        a.merge(old);
         b.merge(a.state());
+        a.merge(old);
         demandValues("V1", a, ONE, TWO);
         demandValues("V1", b, ONE, TWO);
         a.write(a.read().context(), THREE);

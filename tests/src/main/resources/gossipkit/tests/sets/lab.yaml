@@ -252,8 +252,7 @@ exercise:
         two-hundred-adds-leave-one-number:
           - How much does your state say about the things that were removed?
           - a:1 to a:200 are seen without a gap. N1 says how to write that down.
-          - Move dots from the cloud into the clock as long as the next number is there. And let add replace the old
-            dots.
+          - Move dots from the cloud into the clock as long as the next number is there.
         each-delta-has-its-own-clock:
           - Which dots does the delta speak of, if you look at nothing else?
           - N1 holds for each delta taken by itself. Look for the first number that it has.

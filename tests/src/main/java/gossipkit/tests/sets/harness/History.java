@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 /** A run of replicas with the model beside it: after each step, what the replica knows and what it returns are compared. */
 public final class History {
 
+    /** No check is about this task: other runs have to show whose mistake it is. */
+    private static final int UNKNOWN = 0;
+
     private static final int COUNTER = 1;
     private static final int MERGE = 3;
     private static final int ADD_WINS = 4;
@@ -151,10 +154,13 @@ public final class History {
         boolean adds = step.action() == Step.Action.ADD;
         Dot added = before.nextDot(name);
         boolean wasThere = before.dotsOf(step.element()).findAny().isPresent();
-        if (adds
-                && !(wasThere && found.equals(before))
-                && !expected.stage(added).equals(found.stage(added))) {
+        boolean didNothing = wasThere && found.equals(before);
+        if (adds && !didNothing && !expected.stage(added).equals(found.stage(added))) {
             referee.stop(before.hasGaps() ? ANY_ORDER : MERGE, Judge.wrongStage("E3", added, name, expected, found));
+        }
+        if (adds && didNothing && before.hasGaps()) {
+            // A number that overlooks a gap may be that of the old dot. Then the two mistakes look the same.
+            judge.compareDots(UNKNOWN, "E2", name, expected, found);
         }
         if (before.hasTwinDots(step.element())) {
             judge.compareDots(ANY_ORDER, "M2", name, expected, found);

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public record Meaning(Map<Dot, Optional<String>> dots, Map<String, Long> increments, Map<String, Long> decrements) {
 
     /** Of the state that says nothing. */
-    static final Meaning NOTHING = of(SetState.empty());
+    public static final Meaning NOTHING = of(SetState.empty());
 
     private static final Optional<String> DEAD = Optional.empty();
 
@@ -106,7 +106,7 @@ public record Meaning(Map<Dot, Optional<String>> dots, Map<String, Long> increme
     }
 
     /** What a replica knows that knew both: rules M1 and C3. */
-    Meaning and(Meaning other) {
+    public Meaning and(Meaning other) {
         Map<Dot, Optional<String>> both = new TreeMap<>(dots);
         other.dots.forEach((dot, its) -> both.merge(dot, its, (one, two) -> one.equals(two) ? one : DEAD));
         return new Meaning(both, larger(increments, other.increments), larger(decrements, other.decrements));
@@ -177,7 +177,7 @@ public record Meaning(Map<Dot, Optional<String>> dots, Map<String, Long> increme
     }
 
     /** Those that have a dot alive: rule E1. */
-    Set<String> elements() {
+    public Set<String> elements() {
         return dots.values().stream().flatMap(Optional::stream).collect(Collectors.toSet());
     }
 
