@@ -2,6 +2,7 @@ package gossipkit.tests.sketch.history;
 
 import gossipkit.sketch.Shape;
 import gossipkit.sketch.SketchSettings;
+import gossipkit.tests.Awkward;
 import gossipkit.tests.Draw;
 import gossipkit.tests.sketch.model.Item;
 import gossipkit.tests.sketch.model.Step;
@@ -98,16 +99,20 @@ public final class DigestHistories {
         });
     }
 
-    /** A digest of more than 2^16 bits; and an answer of more than 10,000 items, to a digest of 2^20 bits. */
+    /**
+     * A digest of more than 2^16 bits; an answer to one of 2^20 bits; and an answer of more than 10,000 items. The last
+     * two are separate calls, since a correct class may copy the digest's bytes for each position.
+     */
     public static Arbitrary<List<Step>> large() {
         return Script.all("large digest", script -> {
             if (script.number() == 0) {
                 script.then(Step.digestOfMany(1_600, SizeHistories.LEAST_RATE));
             } else {
                 SketchSettings kind = Step.SMALL
-                        .withShape(new Shape(1 << 20, 5))
+                        .withShape(new Shape(1 << 20, 3))
                         .withSalt(script.choices().anyLong());
-                script.then(Step.lackingOfMany(kind, 13_000));
+                script.then(Step.lackingOfMany(kind, Awkward.SIZES.get(0)));
+                script.then(Step.lackingOfMany(kind.withShape(new Shape(2_000, 2)), 10_500));
             }
             // More than a dozen steps are played only once.
             script.fillTo(13, () -> script.then(Step.add(script.choices().plain())));

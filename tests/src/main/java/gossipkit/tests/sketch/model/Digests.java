@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 /** Rules D1 to D3 for one sketch. The {@link Model} notices if these calls change it (D4). */
 public final class Digests {
 
+    /** Of many items that are asked for, the digest holds so many at most. So a small digest lacks most of them. */
+    private static final int HELD_MAX = 30;
+
     private final Referee referee;
     private final Sketch sketch;
     private final SketchSettings settings;
@@ -60,7 +63,7 @@ public final class Digests {
         if (step.action() == Step.Action.DIGEST) {
             digest(union(step.items(), numbered), step.rate());
         } else if (step.action() == Step.Action.LACKING) {
-            Set<Bytes> held = union(step.items(), numbered.subList(0, numbered.size() / 5));
+            Set<Bytes> held = union(step.items(), numbered.subList(0, Math.min(numbered.size() / 5, HELD_MAX)));
             lacking(Contents.of(step.settings(), hasher, held).filter(), asked);
         } else if (last != null) {
             lacking(last, asked);

@@ -107,7 +107,7 @@ public record Step(
         return of(Action.DIGEST, SMALL, count, rate);
     }
 
-    /** Calls {@code lacking} for so many numbered items, with a digest of that shape and salt that holds a fifth of them. */
+    /** Calls {@code lacking} for so many numbered items, with a digest of that shape and salt that holds a few of them. */
     public static Step lackingOfMany(SketchSettings settings, int count) {
         return of(Action.LACKING, settings, count, 0);
     }
