@@ -108,7 +108,8 @@ class CardTest {
                         "mutants/variants/swim/all-timers",
                         "mutants/variants/swim/frugal",
                         "mutants/variants/swim/generous",
-                        "mutants/variants/swim/one-class");
+                        "mutants/variants/swim/one-class",
+                        "mutants/variants/swim/plain-lists");
         assertThat(texts(validation.get("expected_fail"), "subject"))
                 .startsWith("exercise", "mutant:no-indirect-probe")
                 .hasSize(MUTANTS.size() + 1);
