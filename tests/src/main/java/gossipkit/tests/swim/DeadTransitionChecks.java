@@ -3,6 +3,7 @@ package gossipkit.tests.swim;
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
 
+import gossipkit.sim.ProtocolCrash;
 import gossipkit.sim.ScheduleSearch;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.swim.GossipConfig;
@@ -11,11 +12,14 @@ import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Claim;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Invariants;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
@@ -141,18 +145,35 @@ public class DeadTransitionChecks {
     @Check(rules = "T3")
     void withoutLossOnlyTheCrashedAreDead(@ForAll boolean pair, @ForAll boolean hasty) {
         int members = pair ? 2 : 4;
+        boolean deathsAreDue = hasBegunTask6();
         GossipConfig config = hasty ? HASTY : GossipConfig.defaults();
-        Cluster cluster = new Cluster(Cluster.calm(members, 0).withConfig(config), Invariants.noDeathBut(members));
+        Cluster cluster = new Cluster(
+                Cluster.calm(members, 0).withConfig(config),
+                Invariants.noDeathBut(members).asSymptom());
         cluster.introduceAll().demandAllAlive("T3");
         cluster.runForSeconds(10).act(running -> running.crash(members)).runForSeconds(40);
         for (int viewer = 1; viewer < members; viewer++) {
             Optional<MemberState> held = cluster.belief(viewer, members).map(Member::state);
-            cluster.demandOf(
-                    members,
-                    "T3",
-                    held.filter(Active::is).isEmpty(),
-                    "node" + viewer + " to hold node" + members + " DEAD, 40 s after its crash",
-                    held);
+            if (held.filter(Active::is).isPresent()) {
+                String expected = "node" + viewer + " to hold node" + members + " DEAD, 40 s after its crash";
+                RuleBroken unnoticed = new RuleBroken("T3", expected, Wording.ofAny(held), "node" + members);
+                throw deathsAreDue ? unnoticed.asSymptom() : unnoticed;
+            }
+        }
+    }
+
+    /**
+     * Whether the class answers a suspicion of itself in any way. If not, its author is at an earlier task. Then nobody
+     * dies because that part is not written yet, which is no classic mistake.
+     */
+    private static boolean hasBegunTask6() {
+        SoloMember member = SoloMember.start();
+        try {
+            member.learns(Peer.numbers(2, 5));
+            Actions answer = member.receive(Peer.number(2), Peer.gossip(member.accusation()));
+            return member.incarnation() > 0 || !answer.sends().isEmpty();
+        } catch (ProtocolCrash reportedByTask6) {
+            return false;
         }
     }
 

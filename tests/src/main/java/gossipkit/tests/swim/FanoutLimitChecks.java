@@ -2,6 +2,7 @@ package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
+import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
 
 import gossipkit.sim.ScheduleSearch;
 import gossipkit.sim.SimulationSettings;
@@ -14,6 +15,7 @@ import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Invariants;
@@ -51,6 +53,7 @@ public class FanoutLimitChecks {
     @Property(tries = 10)
     @Check(rules = "G3")
     void aTickInABigClusterStaysWithinTheFanout(@ForAll @IntRange(min = 2, max = 40) int first) {
+        demandNoFanoutThatGrows();
         SoloMember member = SoloMember.start(TERSE);
         List<Peer> others = Peer.numbers(first, first + 9);
         member.learns(others);
@@ -68,6 +71,23 @@ public class FanoutLimitChecks {
                 known.containsAll(contacted),
                 "messages only to members that it holds ALIVE or SUSPECT",
                 contacted);
+    }
+
+    /** Classic mistake D. A fixed number of messages too many, or too few, is another mistake. */
+    private static void demandNoFanoutThatGrows() {
+        int few = messagesOfATick(10);
+        int many = messagesOfATick(40);
+        demandNoSymptom(
+                "G3",
+                many > few && many > 2 * TERSE.fanout(),
+                "3 messages in a tick with fanout 3, however large the cluster is",
+                few + " messages with 10 others, and " + many + " with 40");
+    }
+
+    private static int messagesOfATick(int others) {
+        SoloMember member = SoloMember.start(TERSE);
+        member.learns(Peer.numbers(2, others + 1));
+        return member.tick().sends().size();
     }
 
     @Property(tries = 15)
@@ -118,15 +138,29 @@ public class FanoutLimitChecks {
     @Example
     @Check(rules = {"G1", "G3"})
     void messagesDoNotGrowWithTheNews() {
+        int largest = largestMessage(40);
+        demand("G3", largest > 0, "messages with updates, since 40 are queued", "none");
+        // One too many is another mistake, and has checks of its own.
+        if (largest > 6) {
+            int later = largestMessage(80);
+            String expected = "at most 3 updates in a message, however many are queued";
+            String found = largest + " in one message with 40 queued, and " + later + " with 80";
+            demandNoSymptom("G1", later > largest, expected, found);
+            throw new RuleBroken("G1", expected, found);
+        }
+    }
+
+    /** How many updates the fullest message has, of a tick, the PingReqs after it, and an Ack. */
+    private static int largestMessage(int queued) {
         SoloMember member = SoloMember.start(GossipConfig.defaults().withMaxPiggyback(3));
-        member.learns(Peer.numbers(2, 41));
-        int largest = member.tick().sends().stream()
+        member.learns(Peer.numbers(2, queued + 1));
+        Actions actions = member.tick()
+                .and(member.advance(member.config().probeTimeout()))
+                .and(member.receive(Peer.number(2), Peer.number(2).ping(1)));
+        return actions.sends().stream()
                 .mapToInt(send -> send.message().updates().size())
                 .max()
                 .orElse(0);
-        demand("G3", largest > 0, "messages with updates, since 40 are queued", "none");
-        // One too many is another mistake, and has checks of its own.
-        demand("G1", largest <= 6, "at most 3 updates in a message, with 40 queued", largest + " in one message");
     }
 
     @Property(tries = 12)

@@ -2,6 +2,7 @@ package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
+import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
 
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage.Ping;
@@ -9,6 +10,7 @@ import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Invariants;
 import gossipkit.tests.swim.harness.Peer;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -38,6 +41,7 @@ public class IndirectProbeChecks {
     @Property(tries = 10)
     @Check(rules = "P4")
     void silenceAsksTheRelays(@ForAll @IntRange(min = 1, max = 4) int relays) {
+        demandNoSuspicionWithoutRelays();
         SoloMember member = SoloMember.start(GossipConfig.defaults().withIndirectProbes(relays));
         member.learns(Peer.numbers(2, 6));
         Pinged ping = Pinged.in(member.tick(), "P1");
@@ -46,6 +50,24 @@ public class IndirectProbeChecks {
         boolean forTarget = requests.stream()
                 .allMatch(request -> request.target().equals(ping.target().id()));
         demand("P4", forTarget, "PingReqs for " + ping.target() + ", which has not answered", requests);
+    }
+
+    /** Classic mistake A. Too few PingReqs, or late ones, are other mistakes. */
+    private static void demandNoSuspicionWithoutRelays() {
+        SoloMember member = SoloMember.start();
+        member.learns(Peer.numbers(2, 6));
+        Actions actions = member.tick();
+        Peer target = Pinged.in(actions, "P1").target();
+        actions = actions.and(member.advance(member.config().probeTimeout()));
+        for (int periods = 0; periods < 3 && actions.sends(PingReq.class).isEmpty(); periods++) {
+            Optional<MemberState> held = member.state(target).filter(state -> state != MemberState.ALIVE);
+            demandNoSymptom(
+                    "P4",
+                    held.isPresent(),
+                    "PingReqs for " + target + " before it is suspected",
+                    "no PingReq, and " + target + " " + held.orElse(MemberState.ALIVE));
+            actions = member.nextTick();
+        }
     }
 
     @Property(tries = 20)

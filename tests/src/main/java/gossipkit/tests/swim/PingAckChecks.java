@@ -36,6 +36,7 @@ import net.jqwik.api.constraints.IntRange;
 @Checks("ping_ack")
 public class PingAckChecks {
 
+    private static final int TASK = 3;
     private static final Duration MILLISECOND = Duration.ofMillis(1);
     private static final int RELAYS_OF_A_PERIOD = 10;
     private static final int FEW_PERIODS = 3;
@@ -47,6 +48,7 @@ public class PingAckChecks {
     void pingIsAnsweredWithAnAck(@ForAll @IntRange(min = 2, max = 9) int sender, @ForAll @IntRange(max = 99) int seq) {
         SoloMember member = SoloMember.start();
         Peer asker = Peer.number(sender);
+        member.learns(List.of(asker));
         demandAck(member.receive(asker, asker.ping(seq)), asker, seq, member.self());
     }
 
@@ -76,9 +78,13 @@ public class PingAckChecks {
     @Property(tries = 10)
     @Check(rules = "P8")
     void answersThatAreTooLateAreNotForwarded(@ForAll @IntRange(min = 3, max = 6) int periods) {
-        Scene scene = Scene.judging(Clause.P8).learns(Peer.numbers(2, 4)).answeredTicks(1);
+        SoloMember member = SoloMember.start();
+        Scene scene = new Scene(member, Clause.P8).learns(Peer.numbers(2, 4)).answeredTicks(1);
         Pinged relay = relay(scene);
-        scene.answeredTicks(periods).receive(relay.target(), relay.ack());
+        scene.answeredTicks(periods);
+        if (couldCleanUp(member)) {
+            scene.receive(relay.target(), relay.ack());
+        }
     }
 
     @Example
@@ -90,8 +96,15 @@ public class PingAckChecks {
         OptionalLong few = member.heldObjects();
         int more = 9 * FEW_PERIODS;
         relayFor(scene, FEW_PERIODS, more);
-        HeldObjects.demandBounded(
-                "P8", "node1", few, member.heldObjects(), more, more + " more periods of probes and relays");
+        if (couldCleanUp(member)) {
+            HeldObjects.demandBounded(
+                    "P8", "node1", few, member.heldObjects(), more, more + " more periods of probes and relays");
+        }
+    }
+
+    /** P8 lets timers remove what is old. So a member with timers is judged once it has written handleTimer. */
+    private static boolean couldCleanUp(SoloMember member) {
+        return !member.hasSkippedTimer();
     }
 
     /** In each period the member probes once and relays several Pings, of which half are answered. */
@@ -150,7 +163,8 @@ public class PingAckChecks {
     @Example
     @Check(rules = "R1")
     void aForgottenTargetBreaksNothing() {
-        SoloMember member = SoloMember.start(GossipConfig.defaults().withDeadRetention(MILLISECOND));
+        SoloMember member = SoloMember.start(GossipConfig.defaults().withDeadRetention(MILLISECOND))
+                .forTask(TASK);
         member.learns(Peer.numbers(2, 5));
         Peer target = Pinged.in(member.tick(), "P1").target();
         member.receive(Peer.number(9), Peer.gossip(target.dead(0)));
@@ -171,7 +185,8 @@ public class PingAckChecks {
         GossipConfig config = GossipConfig.defaults();
         AtomicInteger forwarded = new AtomicInteger();
         new ScheduleSearch(Cluster.SEARCHED_EVENTS, 1).explore(schedule -> {
-            Cluster cluster = new Cluster(
+            Cluster cluster = Cluster.forTask(
+                    TASK,
                     schedule,
                     Cluster.talkative(3, 0),
                     Invariants.promptAcks(),
@@ -194,7 +209,7 @@ public class PingAckChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"P2", "P3", "P6", "P7", "P8", "R1"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demandRulesOf(3, history);
+        Histories.demandRulesOf(TASK, history);
     }
 
     @Property(tries = Histories.COUNT)

@@ -31,6 +31,8 @@ import net.jqwik.api.constraints.Size;
 @Checks("probe_cycle")
 public class ProbeCycleChecks {
 
+    private static final int TASK = 2;
+
     /** Nobody answers here, for Acks are a later task; and whoever is suspected meanwhile does not die. */
     private static final GossipConfig PATIENT = GossipConfig.defaults().withSuspicionMultiplier(1000);
 
@@ -61,7 +63,7 @@ public class ProbeCycleChecks {
     @Check(rules = "P1", falseAlarm = 1.7e-21)
     void theOrderIsShuffledAgainAfterEachPass() {
         int others = 5;
-        SoloMember member = SoloMember.start(PATIENT);
+        SoloMember member = SoloMember.start(PATIENT).forTask(TASK);
         member.learns(Peer.numbers(2, others + 1));
         List<String> pinged = pingedIn(member, 12 * others);
         demandEqual("P1", "Pings in " + 12 * others + " ticks:", 12 * others, pinged.size());
@@ -79,8 +81,8 @@ public class ProbeCycleChecks {
     @Property(tries = 15)
     @Check(rules = "D1")
     void sameInputsGiveSameActions(@ForAll("inputs") List<Input> script) {
-        SoloMember one = SoloMember.start(PATIENT);
-        SoloMember other = SoloMember.start(PATIENT);
+        SoloMember one = SoloMember.start(PATIENT).forTask(TASK);
+        SoloMember other = SoloMember.start(PATIENT).forTask(TASK);
         demandEqual(
                 "D1",
                 "what an equal member returned for the same Sync:",
@@ -102,7 +104,7 @@ public class ProbeCycleChecks {
 
     @Provide
     Arbitrary<List<Input>> inputs() {
-        return Input.scripts(2);
+        return Input.scripts(TASK);
     }
 
     private static List<String> pingedIn(SoloMember member, int ticks) {
@@ -147,6 +149,6 @@ public class ProbeCycleChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"V2", "P1", "P2", "G5"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demandRulesOf(2, history);
+        Histories.demandRulesOf(TASK, history);
     }
 }

@@ -1,6 +1,7 @@
 package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
+import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
 
 import gossipkit.sim.ScheduleSearch;
 import gossipkit.sim.SimulationSettings;
@@ -44,17 +45,42 @@ public class RefutationChecks {
     private static final GossipConfig PATIENT = GossipConfig.defaults().withSuspicionMultiplier(1000);
 
     @Property(tries = 10)
-    @Check(rules = "S1")
+    @Check(rules = {"S1", "S2"})
     void suspicionOfOneselfIsRefuted(@ForAll @IntRange(max = 5) int claimed) {
+        demandNoRefutationAtTheSameIncarnation();
         SoloMember member = SoloMember.start();
-        Actions actions =
-                member.receive(Peer.number(2), Peer.gossip(member.self().suspect(claimed)));
-        List<MemberUpdate> refutations = actions.sends(Gossip.class).stream()
+        Actions actions = accuse(member, claimed);
+        boolean told = actions.sends(Gossip.class).stream()
                 .flatMap(send -> send.message().updates().stream())
                 .filter(claim -> claim.id().equals(member.self().id()) && claim.state() == MemberState.ALIVE)
+                .anyMatch(claim -> claim.incarnation() > claimed);
+        boolean held = member.ownClaim()
+                .filter(own -> own.state() == MemberState.ALIVE && own.incarnation() > claimed)
+                .isPresent();
+        demand(held ? "S2" : "S1", told, "a Gossip with node1 ALIVE above incarnation " + claimed, actions);
+    }
+
+    /** Classic mistake B. A member that announces nothing at once may still answer in its next tick. */
+    private static void demandNoRefutationAtTheSameIncarnation() {
+        SoloMember member = SoloMember.start();
+        Actions answer = accuse(member, 0);
+        if (answer.sends().isEmpty() && member.incarnation() == 0) {
+            answer = member.tick();
+        }
+        List<MemberUpdate> refutations = answer.claimsAbout(member.self()).stream()
+                .filter(claim -> claim.state() == MemberState.ALIVE)
                 .toList();
-        boolean raised = refutations.stream().anyMatch(claim -> claim.incarnation() > claimed);
-        demand("S1", raised, "a Gossip with node1 ALIVE above incarnation " + claimed, actions);
+        demandNoSymptom(
+                "S1",
+                !refutations.isEmpty() && refutations.stream().allMatch(claim -> claim.incarnation() == 0),
+                "node1 ALIVE above incarnation 0, since node1 SUSPECT@0 wins over node1 ALIVE@0",
+                "node1 ALIVE@0");
+    }
+
+    /** As in the example of the task: the member knows four others, and one of them brings the suspicion. */
+    private static Actions accuse(SoloMember member, int incarnation) {
+        member.learns(Peer.numbers(2, 5));
+        return member.receive(Peer.number(2), Peer.gossip(member.self().suspect(incarnation)));
     }
 
     /** The messages that can carry a rumour. */

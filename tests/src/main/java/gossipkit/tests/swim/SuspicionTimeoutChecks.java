@@ -2,8 +2,10 @@ package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
+import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
 
 import gossipkit.swim.GossipConfig;
+import gossipkit.swim.GossipMessage;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
@@ -37,9 +39,8 @@ public class SuspicionTimeoutChecks {
     @Check(rules = "P5")
     void silenceMakesASuspect(@ForAll @IntRange(min = 2, max = 9) int other) {
         SoloMember member = SoloMember.start();
-        Peer silent = Peer.number(other);
-        member.learns(List.of(silent));
-        member.tick();
+        member.learns(Peer.numbers(other, other + 1));
+        Peer silent = Pinged.in(member.tick(), "P1").target();
         member.nextTick();
         demandEqual("P5", "a period after the Ping, " + silent, Optional.of(MemberState.SUSPECT), member.state(silent));
     }
@@ -187,8 +188,9 @@ public class SuspicionTimeoutChecks {
             @ForAll @IntRange(min = 2, max = 6) int members, @ForAll @IntRange(max = 1000) int seed) {
         GossipConfig patient =
                 GossipConfig.defaults().withFanout(members).withSuspicionMultiplier(PATIENT.suspicionMultiplier());
-        Cluster cluster =
-                new Cluster(Cluster.calm(members, seed).withConfig(patient), Invariants.suspicionBeforeDeath());
+        Cluster cluster = new Cluster(
+                Cluster.calm(members, seed).withConfig(patient),
+                Invariants.suspicionBeforeDeath().asSymptom());
         cluster.introduceAll().runForSeconds(3).act(running -> running.crash(members));
         cluster.runForSeconds(2L * members + 2);
         for (int viewer = 1; viewer < members; viewer++) {
@@ -200,11 +202,17 @@ public class SuspicionTimeoutChecks {
                     "node" + viewer + " to suspect the crashed node" + members,
                     held.map(MemberState::toString).orElse("nothing known of node" + members));
         }
-        demand(
+        boolean reported = !cluster.changesTo(MemberState.SUSPECT).isEmpty();
+        boolean told = cluster.sent()
+                .flatMap(sent -> ((GossipMessage) sent.message()).updates().stream())
+                .anyMatch(claim -> claim.state() == MemberState.SUSPECT);
+        boolean dead = cluster.belief(1, members).map(Member::state).equals(Optional.of(MemberState.DEAD));
+        demandNoSymptom(
                 "T1",
-                !cluster.changesTo(MemberState.SUSPECT).isEmpty(),
-                "a report that node" + members + " is SUSPECT",
-                "no such report");
+                dead && !reported && !told,
+                "node" + members + " to be SUSPECT before it is DEAD",
+                "node" + members + " DEAD, and no report or message with SUSPECT");
+        demand("T1", reported, "a report that node" + members + " is SUSPECT", "no such report");
     }
 
     @Property(tries = Histories.COUNT)

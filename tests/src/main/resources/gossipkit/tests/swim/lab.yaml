@@ -10,7 +10,7 @@ hours: {pass: 5, all: 10}
 # How clusters of its members are simulated and shown.
 simulation: gossipkit.tests.swim.simulation.SwimSimulation
 
-# In percent of the points. Nobody passes with one of the classic mistakes.
+# In percent of the points. Nobody passes with a broken guarantee, or with one of the classic mistakes.
 passMark: 70
 
 # The exercise itself: 100 points. Each check has three hints, from a question to nearly the answer.
@@ -372,7 +372,7 @@ exercise:
       essential: suspicion-of-oneself-is-refuted
       hints:
         suspicion-of-oneself-is-refuted:
-          - Somebody says that you are suspect. Which claim about yourself wins over that?
+          - Somebody says that you are suspect. Which claim about yourself wins over that, and who must hear it?
           - Look at your merging when the claim is about yourself. What do you compare, what do you raise, what do you
             send (S1, S2)?
           - Your incarnation becomes one more than that of the claim. You say ALIVE at that incarnation, in a Gossip to
@@ -638,7 +638,7 @@ exercise:
           - The receivers are a random choice among the others that are ALIVE or SUSPECT, made anew in each tick and for
             each announcement.
         messages-do-not-grow-with-the-news:
-          - Forty members are new to you, and you may put three updates into a message. How long does it get?
+          - Many members are new to you, and you may put three updates into a message. How long does it get?
           - Look at where you take updates from your queue. What ends that loop (G1)?
           - However many updates are queued, a message carries at most maxPiggyback of them. The others wait for the
             next messages.
@@ -908,29 +908,69 @@ bonus:
           - Look at the first line of autoTune, and at what config() returns (U1).
           - Without dynamicTuning config() is the base of the settings given, for ever.
 
-# A class makes a mistake if one of these checks fails and blames this rule.
+# What the class is for. Whole runs judge each, and give no points.
+guarantees:
+  every-join-is-noticed:
+    says: all members learn of a member that joins
+    hints:
+      - All members ask node1 for its view. How does an early member hear of one that asks later?
+      - Follow the claim of a newcomer from its SyncRequest (J1, J2) into your queue (M4), and into your Pings (G2).
+      - Merge the updates of every message, and queue each claim that wins. Pings carry what is queued, and an update
+        stays queued until it has been sent 3 x L(n) times.
+  every-crash-is-noticed:
+    says: all members declare a crashed member dead
+    hints:
+      - The crashed member answers nothing. Who pings it, who suspects it, and what ends the suspicion?
+      - Follow it from a Ping (P1) to the suspicion (P5), and from the timer (T2) to the death (T3). Then look for an
+        old claim that brings it back (M1).
+      - Ping every member in turn, and suspect one that is silent for a period. Each suspicion gets one timer, which
+        makes the suspect DEAD. Only a higher incarnation makes it ALIVE again.
+  false-suspicions-are-rare:
+    says: lost messages rarely make a running member a suspect
+    hints:
+      - A Ping or its Ack is lost in one probe of five. Which other way can the answer take, and how long do you wait?
+      - Follow a probe from probeTimeout (P4) through a relay (P7) to the forwarded Ack (P6). When do you suspect (P5)?
+      - At probeTimeout, ask the relays and keep the probe open. One Ack through any relay ends it. Suspect the target
+        only if no valid Ack has come after a whole probeInterval.
+  no-running-member-is-declared-dead:
+    says: no running member is declared dead
+    hints:
+      - A member that pauses is suspected. How long does it have to refute, and who hears the refutation?
+      - Follow the suspicion (T1, T2) to the suspect (T6), and its refutation (S1) to all others (M1, G2). What does the
+        old timer do then (T3)?
+      - Wait the whole time of T2. The suspect answers with a higher incarnation, and everybody passes that claim on. A
+        timer makes a member DEAD only if it is still SUSPECT at that incarnation.
+  a-restarted-member-comes-back:
+    says: a member that restarts is taken back
+    hints:
+      - The new process starts at incarnation 0, and the others hold it DEAD. How does it learn that, and what wins?
+      - Look at the Sync that answers it (J2, T7), at its refutation (S1), and at how the others merge that (M1, L3).
+      - The Sync tells the member that it is DEAD. It refutes that like a suspicion, and ALIVE at the higher incarnation
+        replaces DEAD in every view.
+
+# A class makes a mistake if one of these checks sees its symptom.
 classicMistakes:
   A:
     name: no indirect probe
     rule: P4
-    checks: [indirect_probe.silence-asks-the-relays]
+    symptomIn: [indirect_probe.silence-asks-the-relays]
   B:
     name: a refutation without a higher incarnation
     rule: S1
-    checks: [refutation.suspicion-of-oneself-is-refuted]
+    symptomIn: [refutation.suspicion-of-oneself-is-refuted]
   C:
     name: no SUSPECT state
     rule: T1
-    checks: [suspicion_timeout.everybody-suspects-a-crashed-member]
+    symptomIn: [suspicion_timeout.everybody-suspects-a-crashed-member]
   D:
-    name: Gossip to more than fanout members
+    name: a fanout that grows with the cluster
     rule: G3
-    checks: [fanout_limit.a-tick-in-a-big-cluster-stays-within-the-fanout]
+    symptomIn: [fanout_limit.a-tick-in-a-big-cluster-stays-within-the-fanout]
   E:
     name: messages without a bound
     rule: G1
-    checks: [fanout_limit.messages-do-not-grow-with-the-news]
+    symptomIn: [fanout_limit.messages-do-not-grow-with-the-news]
   F:
     name: a crash goes unnoticed, or a running member is declared dead
     rule: T3
-    checks: [dead_transition.without-loss-only-the-crashed-are-dead]
+    symptomIn: [dead_transition.without-loss-only-the-crashed-are-dead]

@@ -36,12 +36,12 @@ public final class Cluster {
     /** After how many events the search of one check ends. */
     public static final long SEARCHED_EVENTS = 1_000;
 
-    private static final long EVENTS_MAX = 200_000;
+    static final long EVENTS_MAX = 200_000;
     private static final long SCHEDULED_EVENTS_MAX = 2_000;
     private static final long QUIET_SECONDS = 3;
 
     /** Sixteen members pass on all news in 240 ticks, even with one update in each tick. */
-    private static final long QUIET_AFTER_MILLIS_MAX = 300_000;
+    private static final Duration QUIET_AFTER_MAX = Duration.ofSeconds(300);
 
     private final List<RuleInvariant> invariants;
     private final SimulationSettings settings;
@@ -78,6 +78,15 @@ public final class Cluster {
         this.invariants = List.of(invariants);
         this.simulation = guarded(() -> simulation.apply(settings));
         Subject.began(SwimWords.run(this.simulation.trace()));
+    }
+
+    /** A scheduled cluster for a check of that task: a timer that stops at the TODO of a later task does nothing. */
+    public static Cluster forTask(
+            int task, Schedule schedule, SimulationSettings settings, RuleInvariant... invariants) {
+        return new Cluster(
+                settings.withEventBudget(SCHEDULED_EVENTS_MAX),
+                bounded -> Simulation.by(schedule, ClusterMembers.forTask(task), bounded, List.of(invariants)),
+                invariants);
     }
 
     /**
@@ -125,11 +134,16 @@ public final class Cluster {
 
     /** Time passes until no message carries news: how long that takes depends on how full the messages are. */
     public Cluster runUntilQuiet() {
+        return runUntilQuiet(QUIET_AFTER_MAX);
+    }
+
+    /** The same, but only until the run has reached that age. */
+    public Cluster runUntilQuiet(Duration ageMax) {
         long since;
         do {
             since = simulation.nowMillis();
             runForSeconds(QUIET_SECONDS);
-        } while (simulation.nowMillis() < QUIET_AFTER_MILLIS_MAX && hasCarriedNews(since));
+        } while (simulation.nowMillis() < ageMax.toMillis() && hasCarriedNews(since));
         return this;
     }
 
@@ -249,7 +263,7 @@ public final class Cluster {
         return settings.members();
     }
 
-    private List<Member> members(int viewer) {
+    List<Member> members(int viewer) {
         MembershipProtocol protocol = simulation.node(viewer);
         try {
             return List.copyOf(protocol.allMembers());
@@ -265,7 +279,7 @@ public final class Cluster {
             throw invariants.stream()
                     .filter(invariant -> invariant.name().equals(broken.invariant()))
                     .findFirst()
-                    .map(invariant -> new RuleBroken(invariant.rule(), invariant.expected(), broken.sentence()))
+                    .map(invariant -> invariant.failure(broken.sentence()))
                     .orElseThrow(() -> broken);
         } catch (BudgetExhausted endless) {
             throw new RuleBroken("G6", "a run of at most " + settings.eventBudget() + " events", endless.getMessage());

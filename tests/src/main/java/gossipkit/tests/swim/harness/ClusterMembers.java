@@ -2,10 +2,15 @@ package gossipkit.tests.swim.harness;
 
 import gossipkit.sim.AdvancedProtocolFactory;
 import gossipkit.sim.ProtocolFactory;
+import gossipkit.sim.Step;
 import gossipkit.swim.AdvancedMembershipProtocol;
 import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.Subject;
 import gossipkit.tests.protocol.SimulatedGroup;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** Makes the subject's members for a simulation, each with a random stream of its own. */
@@ -16,6 +21,25 @@ final class ClusterMembers {
     static ProtocolFactory plain() {
         return (id, address, config, random, clock) ->
                 Subject.make(MembershipProtocol.class, id, address, config, apart(random), clock);
+    }
+
+    /** Members whose timers do nothing where they stop at the TODO of a later task. */
+    static ProtocolFactory forTask(int task) {
+        return (id, address, config, random, clock) -> {
+            MembershipProtocol member = plain().create(id, address, config, random, clock);
+            InvocationHandler handler = (proxy, method, arguments) -> {
+                try {
+                    return method.invoke(member, arguments);
+                } catch (InvocationTargetException thrown) {
+                    if (method.getName().equals(Step.TIMER) && Todo.isAfter(task, thrown.getCause())) {
+                        return List.of();
+                    }
+                    throw thrown.getCause();
+                }
+            };
+            Class<MembershipProtocol> type = MembershipProtocol.class;
+            return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+        };
     }
 
     static AdvancedProtocolFactory advanced() {

@@ -21,6 +21,13 @@ public final class Demands {
         }
     }
 
+    /** As {@link gossipkit.tests.Demands#demandNoSymptom}, in the words of this lab. */
+    public static void demandNoSymptom(String rule, boolean seen, String expected, Object found) {
+        if (seen) {
+            throw new RuleBroken(rule, expected, Wording.ofAny(found)).asSymptom();
+        }
+    }
+
     /**
      * @param rule the rule that demands it
      * @param what what is compared, put before both values

@@ -3,6 +3,7 @@ package gossipkit.tests.swim.harness;
 import gossipkit.sim.Invariant;
 import gossipkit.sim.Step;
 import gossipkit.swim.MembershipProtocol;
+import gossipkit.tests.RuleBroken;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -12,6 +13,7 @@ public final class RuleInvariant implements Invariant<MembershipProtocol> {
     private final String rule;
     private final String expected;
     private final Function<SwimStep, Optional<String>> found;
+    private final boolean symptom;
 
     /**
      * @param rule the rule
@@ -19,9 +21,24 @@ public final class RuleInvariant implements Invariant<MembershipProtocol> {
      * @param found what is there instead, if a step breaks it
      */
     public RuleInvariant(String rule, String expected, Function<SwimStep, Optional<String>> found) {
+        this(rule, expected, found, false);
+    }
+
+    private RuleInvariant(String rule, String expected, Function<SwimStep, Optional<String>> found, boolean symptom) {
         this.rule = rule;
         this.expected = expected;
         this.found = found;
+        this.symptom = symptom;
+    }
+
+    /** The same, where a step that breaks it is the symptom of a classic mistake. */
+    public RuleInvariant asSymptom() {
+        return new RuleInvariant(rule, expected, found, true);
+    }
+
+    RuleBroken failure(String sentence) {
+        RuleBroken broken = new RuleBroken(rule, expected, sentence);
+        return symptom ? broken.asSymptom() : broken;
     }
 
     @Override

@@ -50,6 +50,8 @@ public final class SoloMember {
     private Supplier<Holdings> holdings = () -> ViewText.of(self().id(), allMembers());
     private Duration now = Duration.ZERO;
     private Optional<Duration> lastTick = Optional.empty();
+    private int task = Integer.MAX_VALUE;
+    private boolean skippedTimer;
 
     /**
      * @param factory makes it
@@ -118,7 +120,31 @@ public final class SoloMember {
 
     /** The host calls handleTimer with any name, now. */
     public Actions fire(String name) {
-        return call("handleTimer(\"" + name + "\")", () -> protocol.handleTimer(name));
+        return call("handleTimer(\"" + name + "\")", () -> {
+            try {
+                return protocol.handleTimer(name);
+            } catch (UnsupportedOperationException thrown) {
+                if (!Todo.isAfter(task, thrown)) {
+                    throw thrown;
+                }
+                skippedTimer = true;
+                return List.of();
+            }
+        });
+    }
+
+    /**
+     * From now on, a timer that stops at the TODO of a later task does nothing. Task 2 schedules a timer, but
+     * {@code handleTimer} is written in task 4.
+     */
+    public SoloMember forTask(int checked) {
+        task = checked;
+        return this;
+    }
+
+    /** Whether a timer has stopped at such a TODO. */
+    public boolean hasSkippedTimer() {
+        return skippedTimer;
     }
 
     /** The host calls updateMetadata, now. */

@@ -6,11 +6,11 @@ import gossipkit.tests.Scripts;
 import gossipkit.tests.SharedRuns;
 import gossipkit.tests.swim.harness.Demands;
 import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.harness.Todo;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ArbitrarySupplier;
 
@@ -30,7 +30,6 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     private static final int EVENTS_MIN = 6;
     private static final int EVENTS_MAX = 30;
     private static final int EVENTS_OF_LONG_LIFE = 700;
-    private static final Pattern TODO = Pattern.compile("TODO (\\d{1,2})\\b");
 
     /** Ends a history of which nothing more can be judged. */
     private static final class Diverged extends RuntimeException {
@@ -106,14 +105,11 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
 
     /** A TODO stops the check of its task. Any other exception breaks R1, and costs that rule only. */
     private static Set<Integer> tasksStoppedBy(ProtocolCrash crash) {
-        Matcher todo = TODO.matcher(
-                crash.getCause() instanceof UnsupportedOperationException unwritten
-                        ? String.valueOf(unwritten.getMessage())
-                        : "");
-        if (!todo.find()) {
+        OptionalInt todo = Todo.taskOf(crash.getCause());
+        if (todo.isEmpty()) {
             return Set.of(CRASHES);
         }
-        int task = Integer.parseInt(todo.group(1));
+        int task = todo.getAsInt();
         return task == TASK_OF_R1 ? Set.of(task, CRASHES) : Set.of(task);
     }
 }

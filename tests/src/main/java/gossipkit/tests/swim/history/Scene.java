@@ -20,7 +20,8 @@ import java.util.stream.IntStream;
  * gossipkit.tests.RuleBroken} if one of the scene's clauses is broken.
  *
  * <p>If the model loses track of the member for a rule of the same or an earlier task, the scene fails too. If it is for
- * a rule of a later task, which the learner need not have begun, the rest of the scene is not judged.
+ * a rule of a later task, which the learner need not have begun, the rest of the scene is not judged. A timer that
+ * stops at the TODO of a later task does nothing.
  */
 public final class Scene {
 
@@ -44,7 +45,7 @@ public final class Scene {
                 throw finding.asFailure();
             }
         };
-        watched = new WatchedMember(member, false, listener);
+        watched = new WatchedMember(member.forTask(task), false, listener);
         peers = new Peers(new Setup(List.of()), watched);
         queries = new Queries(watched, listener);
     }

@@ -1,0 +1,171 @@
+package gossipkit.grading.endtoend.labs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A SWIM class passes if it works, and is named with a classic mistake only if it shows the symptom. */
+@Tag("slow")
+class SwimVerdictTest {
+
+    /** One edit of the reference. */
+    record Slip(String name, String file, String before, String after) {
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    private static final Slip EARLY_SUSPICION = new Slip(
+            "suspects at probeTimeout, while it asks the relays", "FailureDetector", "if (chosen.isEmpty())", "");
+    private static final Slip DEATH_DESPITE_REFUTATION = new Slip(
+            "declares a suspect dead that has refuted",
+            "Membership",
+            "if (others.get(suspicion.id()) == suspicion) {\n            merge(suspicion.as(",
+            "if (others.get(suspicion.id()) != null) {\n            merge(others.get(suspicion.id()).as(");
+    private static final Slip NO_GOSSIP =
+            new Slip("sends no Gossip in ticks", "GossipProtocol", "dissemination.spread(out);", "");
+    private static final Slip ONE_GOSSIP_TOO_MANY =
+            new Slip("sends one Gossip too many", "Dissemination", "- out.messages()", "- out.messages() + 1");
+
+    private final Subjects subjects = new Subjects();
+    private final CheckCatalogue catalogue = CheckCatalogue.of(Swim.LAB);
+
+    static Stream<Arguments> brokenGuarantees() {
+        return Stream.of(
+                arguments(EARLY_SUSPICION, List.of("guarantee.false-suspicions-are-rare")),
+                arguments(DEATH_DESPITE_REFUTATION, List.of("guarantee.no-running-member-is-declared-dead")),
+                arguments(NO_GOSSIP, List.of()),
+                arguments(ONE_GOSSIP_TOO_MANY, List.of()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("brokenGuarantees")
+    @Tag("exhaustive")
+    void withEnoughPointsTheGuaranteesDecide(Slip slip, List<String> broken) throws Ungradable {
+        GradeReport report = new Grader(catalogue, SuiteSettings.outcomesOnly()).grade(load(slip), 1, Optional.empty());
+
+        assertThat(report.hasEnoughPoints()).isTrue();
+        assertThat(report.classicMistakes()).isEmpty();
+        assertThat(report.unmetGuarantees()).map(CheckReport::id).isEqualTo(broken);
+        assertThat(report.passed()).isEqualTo(broken.isEmpty());
+    }
+
+    static Stream<Arguments> letters() {
+        String fill = "taken.size() < maxPiggyback";
+        String renew = "self.renew(highest + 1);";
+        return Stream.of(
+                arguments(NO_GOSSIP, ""),
+                arguments(ONE_GOSSIP_TOO_MANY, ""),
+                arguments(
+                        new Slip(
+                                "tells a quarter",
+                                "Dissemination",
+                                "config.fanout() - out.messages()",
+                                "others.clusterSize() / 4"),
+                        "D"),
+                arguments(
+                        new Slip(
+                                "asks one relay less",
+                                "FailureDetector",
+                                "config.indirectProbes()",
+                                "config.indirectProbes() - 1"),
+                        ""),
+                arguments(
+                        new Slip(
+                                "suspects in time, but asks nobody",
+                                "FailureDetector",
+                                "later -> askRelays(probe, later)",
+                                "later -> {}"),
+                        "A"),
+                arguments(
+                        new Slip("refutes at the claim's incarnation", "GossipProtocol", renew, "self.renew(highest);"),
+                        "B"),
+                arguments(
+                        new Slip(
+                                "refutes one above its own",
+                                "GossipProtocol",
+                                renew,
+                                "self.renew(self.claim().incarnation() + 1);"),
+                        ""),
+                arguments(new Slip("always allows ten updates", "BroadcastQueue", fill, "taken.size() < 10"), ""),
+                arguments(
+                        new Slip("sends half its queue", "BroadcastQueue", fill, "taken.size() <= entries.size() / 2"),
+                        "E"),
+                arguments(
+                        new Slip("ends no suspicion", "Membership", "merge(suspicion.as(MemberState.DEAD), out);", ""),
+                        "F"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("letters")
+    void aClassicMistakeIsNamedByItsSymptom(Slip slip, String letter) throws Ungradable {
+        List<ClassicMistake> mistakes = Swim.LAB.classicMistakes();
+        List<CheckReport> checks = run(
+                slip,
+                id -> mistakes.stream().anyMatch(mistake -> mistake.checks().contains(id)));
+
+        assertThat(checks)
+                .filteredOn(CheckReport::showsClassicMistake)
+                .map(check -> check.message().orElseThrow().mistake().orElseThrow())
+                .isEqualTo(mistakes.stream()
+                        .filter(mistake -> mistake.letter().equals(letter))
+                        .map(ClassicMistake::toString)
+                        .toList());
+    }
+
+    @Test
+    void aRefutationThatMissesTheAccuserBreaksOnlyS2() throws Ungradable {
+        Slip slip = new Slip("does not answer the accuser", "Dissemination", "tellOwnClaim(rumourCameFrom, out);", "");
+
+        List<CheckReport> checks = run(slip, id -> id.matches("refutation.(suspicion-of-oneself|every-accusation).*"));
+
+        assertThat(checks).filteredOn(CheckReport::essential).singleElement().matches(CheckReport::passed);
+        assertThat(checks).flatMap(CheckReport::broken).map(Rule::id).containsExactly("S2");
+    }
+
+    private List<CheckReport> run(Slip slip, Predicate<String> ids) throws Ungradable {
+        List<CheckInfo> checks =
+                catalogue.base().stream().filter(check -> ids.test(check.id())).toList();
+        return new Suite(catalogue, SuiteSettings.outcomesOnly())
+                .run(load(slip), 1, checks, Progress.NONE).checks().stream()
+                        .map(CheckReport::of)
+                        .toList();
+    }
+
+    private LoadedSubject load(Slip slip) throws Ungradable {
+        SortedMap<String, String> files =
+                new TreeMap<>(subjects.reference(Swim.LAB).sources().base().files());
+        String file = slip.file() + ".java";
+        assertThat(files.get(file)).containsOnlyOnce(slip.before());
+        files.put(file, files.get(file).replace(slip.before(), slip.after()));
+        return subjects.load(new SubjectSources(slip.name(), Swim.LAB, files));
+    }
+}

@@ -1,0 +1,53 @@
+package gossipkit.tests.swim.harness;
+
+import gossipkit.sim.SimulationSettings;
+import gossipkit.tests.Measurement;
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Subject;
+import java.util.function.Function;
+
+/** Plays the runs that guarantees judge. */
+public final class WholeRuns {
+
+    /**
+     * Of {@link #demandOneWithNone}, if a correct class fails one run in five at most: 0.2^16. The variant that sends the
+     * least news fails about one run in ten of the hardest kind.
+     */
+    public static final double FALSE_ALARM = 7e-12;
+
+    private static final int RUNS_MAX = 16;
+
+    private WholeRuns() {}
+
+    /** The default settings, with a seed for that purpose alone. */
+    public static SimulationSettings settings(String purpose, int members) {
+        return SimulationSettings.of(members, Subject.seedFor("guarantee " + purpose));
+    }
+
+    /**
+     * Gossip is random, so even a correct class fails a run now and then. A broken class fails them all. So the run is
+     * repeated with other seeds until it measures 0, which a correct class nearly always does at once.
+     */
+    public static void demandOneWithNone(String purpose, int members, Function<Cluster, Measurement> run) {
+        Measurement last;
+        int runs = 0;
+        do {
+            runs++;
+            last = play(new Cluster(settings(purpose + " " + runs, members)), run);
+        } while (last.value() != 0 && runs < RUNS_MAX);
+        new Measurement(last.what() + ", in the last of " + runs + " failed runs", last.value(), last.about())
+                .demandNone();
+    }
+
+    /** Plays a run in which no rule is judged. A flood of messages or timers ends it, and breaks the guarantee. */
+    public static Measurement play(Cluster cluster, Function<Cluster, Measurement> run) {
+        try {
+            return run.apply(cluster);
+        } catch (RuleBroken flood) {
+            Measurement events =
+                    Measurement.of("messages, timers and ticks until the run was stopped", Cluster.EVENTS_MAX);
+            events.demandAtMost(Cluster.EVENTS_MAX - 1, "a few thousand");
+            return events;
+        }
+    }
+}
