@@ -168,12 +168,10 @@ public final class WorkloadRun {
             stale.removeAll(elementsBesides(removed.surely()));
             stale.retainAll(held.get(id));
             if (!lost.isEmpty()) {
-                String which = "with an add that no remove has seen, which replica " + id + " lacks";
-                faults.putIfAbsent(Fault.LOST, count(lost, which));
+                faults.putIfAbsent(Fault.LOST, count(lost, "added", "replica " + id + " lacks"));
             }
             if (!stale.isEmpty()) {
-                String which = "whose adds were all removed, which replica " + id + " holds";
-                faults.putIfAbsent(Fault.STALE, count(stale, which));
+                faults.putIfAbsent(Fault.STALE, count(stale, "removed", "replica " + id + " still holds"));
             }
             long counter = node.replica.counter();
             if (counter != total) {
@@ -198,8 +196,8 @@ public final class WorkloadRun {
         return elements;
     }
 
-    private static Measurement count(Set<String> elements, String which) {
-        return Measurement.of(
-                "elements such as " + elements.iterator().next() + " " + which + AT_THE_END, elements.size());
+    private static Measurement count(Set<String> elements, String kind, String finding) {
+        String what = kind + " elements, such as " + elements.iterator().next() + ", that " + finding + AT_THE_END;
+        return Measurement.of(what, elements.size());
     }
 }

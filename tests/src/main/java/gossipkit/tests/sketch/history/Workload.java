@@ -8,6 +8,7 @@ import gossipkit.tests.Measurement;
 import gossipkit.tests.sketch.model.Item;
 import gossipkit.tests.sketch.model.Transcript;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Ordinary use of sketches, for the guarantees. It compares their answers with the true set, and only passes filters and
@@ -39,12 +40,13 @@ public record Workload(long salt) {
         // An answer from before the gossip must not be remembered.
         members.get(2).mightContain(items.get(0));
         gossip(members);
-        int missed = 0;
-        for (int index = 0; index < items.size(); index++) {
-            missed += members.get((index + 2) % members.size()).mightContain(items.get(index)) ? 0 : 1;
-        }
-        Measurement.of("added items that a member denies after two rounds of gossip, of " + items.size(), missed)
-                .demandNone();
+        List<Integer> denied = IntStream.range(0, items.size())
+                .filter(index -> !members.get((index + 2) % members.size()).mightContain(items.get(index)))
+                .boxed()
+                .toList();
+        String example = denied.isEmpty() ? "" : ", such as item" + denied.get(denied.size() - 1) + ",";
+        String what = "added items" + example + " that a member denies after two rounds of gossip, of " + items.size();
+        Measurement.of(what, denied.size()).demandNone();
     }
 
     /** A filter of the size that the class itself chooses denies most other items. */
