@@ -68,7 +68,7 @@ public class DescentChecks {
     @Example
     @Check(rules = "T3")
     void aHashIsThatOfTheChildrensHashes() {
-        Replicas replicas = Replicas.begin(CONFIG.withDepth(3));
+        Replicas replicas = Replicas.begin(CONFIG);
         replicas.put("a", "eve", ENTRY);
         replicas.put("a", "ida", Entry.deleted(2));
         demandMadeOfChildren(Tree.ROOT, replicas.root("a"), replicas);
@@ -80,7 +80,7 @@ public class DescentChecks {
         Bytes joined = Tree.sha256(children.values().toArray(Bytes[]::new));
         demandEqual("T3", "hash of node '" + path + "', from those of its children", joined, hash);
         String towardsEve = Tree.bucketOf("eve", path.length() + 1);
-        if (towardsEve.startsWith(path) && path.length() < 2) {
+        if (towardsEve.length() < CONFIG.depth()) {
             demandMadeOfChildren(path + "0", children.get(path + "0"), replicas);
             demandMadeOfChildren(towardsEve, children.get(towardsEve), replicas);
         }

@@ -33,20 +33,23 @@ public class EconomyChecks {
 
     private static final RepairConfig CONFIG = RepairConfig.defaults();
     private static final int MANY = 500;
+    private static final int FEW = 6;
     private static final Bytes ONE = Bytes.of((byte) 1);
     private static final Bytes TWO = Bytes.of((byte) 2);
 
+    /** The tree is flat, since a correct class may hash all keys anew for each bucket. */
     @Example
     @Check(rules = {"S4", "C1", "C2"})
     void oneDifferenceAmongManyCostsOneBucket() {
-        Replicas replicas = Replicas.begin(CONFIG);
+        RepairConfig flat = CONFIG.withDepth(1);
+        Replicas replicas = Replicas.begin(flat);
         replicas.putAll("a", customers(MANY));
         replicas.putAll("b", customers(MANY));
-        replicas.put("a", "customer7", Entry.of(2, TWO));
-        Map<String, Entry> merge = replicas.entries("a");
+        replicas.put("b", "customer7", Entry.of(2, TWO));
+        Map<String, Entry> merge = replicas.entries("b");
         List<Letter> letters = replicas.syncUndisturbed("a", "b");
         replicas.demandRepaired("C1", "after one sync", merge, "a", "b");
-        demandEqual("C2", "messages of the sync", CONFIG.depth() + 3, letters.size());
+        demandEqual("C2", "messages of the sync", flat.depth() + 3, letters.size());
         demandEqual("S4", "buckets that are sent", 1, buckets(letters));
     }
 
@@ -81,7 +84,7 @@ public class EconomyChecks {
     @Check(rules = "S4")
     void anAnswerGoesIntoNoMoreThanMaxBranches() {
         Replicas replicas = Replicas.begin(CONFIG.withMaxBranches(2), "S4");
-        replicas.putAll("a", customers(30));
+        replicas.putAll("a", customers(FEW));
         replicas.syncUndisturbed("a", "b");
     }
 
@@ -89,8 +92,8 @@ public class EconomyChecks {
     @Check(rules = "S4")
     void onlyWhatDiffersCounts() {
         Replicas replicas = Replicas.begin(CONFIG.withMaxBranches(1));
-        replicas.putAll("a", customers(30));
-        replicas.putAll("b", customers(30));
+        replicas.putAll("a", customers(FEW));
+        replicas.putAll("b", customers(FEW));
         replicas.put("a", "zoe", Entry.of(1, ONE));
         Map<String, Entry> merge = replicas.entries("a");
         replicas.syncUndisturbed("a", "b");

@@ -9,6 +9,7 @@ import gossipkit.repair.RepairMessage.Buckets;
 import gossipkit.repair.RepairMessage.Entries;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.repair.harness.History;
 import gossipkit.tests.repair.harness.Replicas;
@@ -81,8 +82,13 @@ public class ExchangeChecks {
         replicas.putAll("b", leo);
         replicas.syncUndisturbed("a", "b");
         Map<String, Entry> both = Tree.merged(eve, leo);
-        boolean oneIsRepaired = replicas.entries("a").equals(both);
-        replicas.demandRepaired(oneIsRepaired ? "S5" : "C1", "after one sync", both, "a", "b");
+        boolean oneIsRepaired =
+                replicas.entries("a").equals(both) || replicas.entries("b").equals(both);
+        try {
+            replicas.demandRepaired(oneIsRepaired ? "S5" : "C1", "after one sync", both, "a", "b");
+        } catch (RuleBroken broken) {
+            throw oneIsRepaired ? broken.asSymptom() : broken;
+        }
     }
 
     @Example

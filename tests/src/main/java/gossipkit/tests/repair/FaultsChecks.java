@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
@@ -169,8 +170,14 @@ public class FaultsChecks {
     @Example
     @Check(rules = "D1")
     void equalCallsHaveEqualResults() {
-        List<List<Letter>> first = fiveSyncs();
-        List<List<Letter>> again = fiveSyncs();
+        // First the choice is among buckets, then among the nodes above them.
+        demandRepeatable(() -> syncs(new RepairConfig(1, 2), 30, 5));
+        demandRepeatable(() -> syncs(new RepairConfig(2, 5), 14, 1));
+    }
+
+    private static void demandRepeatable(Supplier<List<List<Letter>>> run) {
+        List<List<Letter>> first = run.get();
+        List<List<Letter>> again = run.get();
         for (int i = 0; i < first.size(); i++) {
             demandMessages(
                     "D1", "messages of a sync, as in the run before", Letter.messages(first.get(i)), again.get(i));
@@ -178,11 +185,11 @@ public class FaultsChecks {
     }
 
     /** Each answer has more nodes to choose from than it may go into. The choice is free, but no matter of luck. */
-    private static List<List<Letter>> fiveSyncs() {
-        Replicas replicas = Replicas.begin(CONFIG.withMaxBranches(2));
-        IntStream.rangeClosed(1, 30).forEach(i -> replicas.put("a", "customer" + i, Entry.of(1, ONE)));
+    private static List<List<Letter>> syncs(RepairConfig config, int keys, int syncs) {
+        Replicas replicas = Replicas.begin(config);
+        IntStream.rangeClosed(1, keys).forEach(i -> replicas.put("a", "customer" + i, Entry.of(1, ONE)));
         return Stream.generate(() -> replicas.syncUndisturbed("a", "b"))
-                .limit(5)
+                .limit(syncs)
                 .toList();
     }
 

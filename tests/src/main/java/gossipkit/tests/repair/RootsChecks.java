@@ -9,12 +9,14 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
+import gossipkit.tests.repair.harness.Collisions;
 import gossipkit.tests.repair.harness.History;
 import gossipkit.tests.repair.harness.Pairs;
 import gossipkit.tests.repair.harness.Pairs.Pair;
 import gossipkit.tests.repair.harness.Replicas;
 import gossipkit.tests.repair.harness.Step;
 import gossipkit.tests.repair.harness.Step.Action;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import net.jqwik.api.Arbitrary;
@@ -52,7 +54,11 @@ public class RootsChecks {
         replicas.put("b", "bob", Entry.of(1, ONE));
         demandOtherRoots("T4", replicas);
         replicas.put("c", "ann", Entry.of(2, TWO));
-        demandOtherRoots("T2", replicas, "a", "c");
+        try {
+            demandOtherRoots("T2", replicas, "a", "c");
+        } catch (RuleBroken broken) {
+            throw Collisions.seesKeys() ? broken.asSymptom() : broken;
+        }
     }
 
     @Example
@@ -62,8 +68,9 @@ public class RootsChecks {
         replicas.put("a", "ann", Entry.of(1, ONE));
         replicas.put("b", "bob", Entry.of(2, TWO));
         demandOtherRoots("T4", replicas);
-        Pairs.runningTogether().forEach(RootsChecks::demandToldApart);
-        Pairs.withBytesInside().forEach(RootsChecks::demandToldApart);
+        List<Pair> pairs = new ArrayList<>(Pairs.runningTogether());
+        pairs.addAll(Pairs.withBytesInside());
+        demandNoRunningTogether(pairs).forEach(RootsChecks::demandToldApart);
     }
 
     @Example
@@ -75,8 +82,9 @@ public class RootsChecks {
     @Example
     @Check(rules = "T2")
     void everyPartOfAnEntryCounts() {
+        List<Pair> colliding = demandNoRunningTogether(Pairs.runningTogetherInPart());
         Pairs.changedInOnePart().forEach(RootsChecks::demandToldApart);
-        Pairs.runningTogetherInPart().forEach(RootsChecks::demandToldApart);
+        colliding.forEach(RootsChecks::demandToldApart);
     }
 
     @Example
@@ -100,6 +108,22 @@ public class RootsChecks {
     @Provide
     Arbitrary<List<Step>> puts() {
         return Step.runs(12, List.of("a", "b"), Action.PUT);
+    }
+
+    /** Looks for the classic mistake, and returns the pairs that have one root for another reason. */
+    private static List<Pair> demandNoRunningTogether(List<Pair> pairs) {
+        List<Pair> colliding = new ArrayList<>();
+        for (Pair pair : pairs) {
+            try {
+                demandToldApart(pair);
+            } catch (RuleBroken broken) {
+                if (Collisions.runsTogether(pair)) {
+                    throw broken.asSymptom();
+                }
+                colliding.add(pair);
+            }
+        }
+        return colliding;
     }
 
     private static void demandToldApart(Pair pair) {

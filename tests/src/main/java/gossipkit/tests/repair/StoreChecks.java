@@ -1,6 +1,7 @@
 package gossipkit.tests.repair;
 
 import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.Demands.demandRefused;
 
 import gossipkit.net.Bytes;
@@ -50,6 +51,8 @@ public class StoreChecks {
         replicas.put("a", "ann", Entry.of(1, ONE));
         demandHeld("M1", replicas, Map.of("ann", Entry.of(1, ONE)));
         replicas.put("a", "ann", Entry.deleted(2));
+        Map<String, Entry> held = replicas.entries("a");
+        demandNoSymptom("M2", !held.containsKey("ann"), "entries(): {ann=deleted@2}", held);
         demandHeld("M2", replicas, Map.of("ann", Entry.deleted(2)));
     }
 

@@ -6,7 +6,7 @@ place: 7
 title: Replicas that repair their differences, with hash trees
 hours: {pass: 4, all: 6}
 
-# In percent of the points. Nobody passes with one of the classic mistakes.
+# In percent of the points. Nobody passes with a broken guarantee or a classic mistake.
 passMark: 70
 
 # 100 points. Each check has three hints, from a question to nearly the answer.
@@ -201,7 +201,7 @@ exercise:
         one-difference-among-many-costs-one-bucket:
           - 500 keys, and one of them differs. Which buckets have to travel?
           - Count the messages and what they carry. C2 and S4 bound both.
-          - Three times Hashes, each time with the children of one node, then one bucket, then one entry.
+          - At depth 1, two Hashes travel, with the root and with its children. Then one bucket, then one entry.
         equal-replicas-send-one-message:
           - Both hold the same. Who sends the second message, and what for?
           - C2 allows one message here. Does an equal root get an answer?
@@ -273,21 +273,58 @@ exercise:
           - Begin each public method with Objects.requireNonNull for each argument. Return a new collection, or an
             unmodifiable copy, from each call.
 
+# All must hold for a pass. They need tasks 1 to 4.
+guarantees:
+  every-write-reaches-all-replicas:
+    says: every write reaches all replicas
+    hints:
+      - One replica lacks the newest value of a key. At which message of the last syncs does that key drop out?
+      - If the hashes do not differ, read T2 and T4. If the entry does not travel or is not stored, read S3, S5 and M1.
+      - Hash key, version and value of each entry. Answer each message from what you hold now, send back what a Buckets
+        lacks, and store an entry if it supersedes yours.
+  a-lost-message-only-delays-a-write:
+    says: a lost message only delays a write
+    hints:
+      - The first sync loses a message. Where does the next sync end, and why does b not store the new value?
+      - Look for fields that remember a sync or a message. S1 to S3 and S5 hold whatever happened before.
+      - Answer each message from what you hold now. Hash version and value, and send back an entry that is newer.
+  a-deleted-key-stays-deleted:
+    says: a deleted key stays deleted
+    hints:
+      - Replica b still had the old values. How does it learn of the deletions, and why does a not take the values back?
+      - Follow the deletions through put, the hashes and the messages. By M2, a deletion is an entry like any other.
+      - Store a deletion, for an unknown key too. Hash it and send it, and let no older entry replace it (M1).
+  a-new-replica-gets-all-keys:
+    says: a new replica gets all keys
+    hints:
+      - Replica b begins with nothing. Which keys does it still lack, and in which buckets do they lie?
+      - Look at buckets that are empty at one replica and hold several keys at the other. S3 and S5 cover both.
+      - Name each bucket that differs, an empty one too. Send all its entries that the other one lacks, and store each
+        entry that arrives.
+  a-sync-does-not-send-the-whole-store:
+    says: a sync does not send the whole store
+    hints:
+      - The two replicas differ in one key. Why does the last sync send the entries of other buckets, or the same ones
+        again?
+      - Equal buckets need equal hashes, however the entries came (T2, T4). S3, S5 and S6 say which entries travel.
+      - Hash the entries that you hold now, in the order of their keys. Send only the buckets that differ, and never
+        answer Entries.
+
 # Any one of them means "not passed".
 classicMistakes:
   A:
     name: only keys are hashed
     rule: T2
-    checks: [roots.a-new-value-changes-the-root]
+    symptomIn: [roots.a-new-value-changes-the-root]
   B:
     name: fields run together in the hash
     rule: T2
-    checks: [roots.the-end-of-a-field-counts]
+    symptomIn: [roots.the-end-of-a-field-counts, roots.every-part-of-an-entry-counts]
   C:
     name: only one side is repaired
     rule: S5
-    checks: [exchange.the-other-one-is-repaired-too]
+    symptomIn: [exchange.the-other-one-is-repaired-too]
   D:
     name: a deletion takes the key away
     rule: M2
-    checks: [store.a-deletion-is-kept]
+    symptomIn: [store.a-deletion-is-kept]

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** A run of replicas with the model beside it: what they hold, their hashes, and each answer are compared. */
 public final class History {
@@ -33,6 +34,9 @@ public final class History {
     /** It stands for what an unknown replica holds, and no step puts it. */
     private static final Entry UNKNOWN = Entry.deleted(4);
 
+    private static final Bytes WRONG = Tree.sha256(Bytes.utf8("wrong"));
+
+    private final int task;
     private final RepairConfig config;
     private final Referee referee;
     private final boolean withRoots;
@@ -44,7 +48,8 @@ public final class History {
     /** For each replica that has changed since the model looked at it: whether a message has changed it last. */
     private final Map<String, Boolean> unseen = new LinkedHashMap<>();
 
-    private History(RepairConfig config, Referee referee, boolean withRoots) {
+    private History(int task, RepairConfig config, Referee referee, boolean withRoots) {
+        this.task = task;
         this.config = config;
         this.referee = referee;
         this.withRoots = withRoots;
@@ -68,7 +73,7 @@ public final class History {
         return new Trial(
                 List.of(steps, withRoots),
                 steps.size() + (large ? Trial.LARGE : 0),
-                referee -> new History(config, referee, withRoots).play(steps),
+                referee -> new History(task, config, referee, withRoots).play(steps),
                 () -> Replicas.begin(RepairConfig.defaults()).put("a", "ann", Entry.of(1, Bytes.of((byte) 1))));
     }
 
@@ -91,8 +96,8 @@ public final class History {
             case SYNC -> underWay.addAll(sync(step));
             case WHOLE_SYNC -> {
                 List<Letter> first = sync(step);
-                referee.begins(EXCHANGE);
-                replicas.deliverAll(name, step.peer(), first).forEach(this::arrived);
+                during(EXCHANGE, () -> replicas.deliverAll(name, step.peer(), first))
+                        .forEach(this::arrived);
             }
             case DELIVER, REPEAT, PART, LOSE -> {
                 if (!underWay.isEmpty()) {
@@ -100,6 +105,7 @@ public final class History {
                 }
             }
             case ASK -> ask(step);
+            case ASK_MANY -> askMany(step);
             case SHOW -> {
                 Set<String> bucket = Set.of(Tree.bucketOf(step.key(), config.depth()));
                 tell(step, new Buckets(bucket, Tree.in(bucket, config.depth(), held(step.peer()))), held(step.peer()));
@@ -143,16 +149,16 @@ public final class History {
         if (step.action() == Step.Action.DELIVER || step.action() == Step.Action.LOSE) {
             underWay.remove(letter);
         }
-        begins(letter.message());
-        switch (step.action()) {
-            case LOSE -> replicas.lose(letter);
-            case DELIVER -> underWay.addAll(replicas.deliver(letter));
-            case PART -> underWay.addAll(replicas.deliverCopy(letter.saying(part(letter.message(), step))));
-            default -> underWay.addAll(replicas.deliverCopy(letter));
+        if (step.action() == Step.Action.LOSE) {
+            replicas.lose(letter);
+            return;
         }
-        if (step.action() != Step.Action.LOSE) {
-            arrived(letter);
-        }
+        underWay.addAll(during(taskOf(letter.message()), () -> switch (step.action()) {
+            case DELIVER -> replicas.deliver(letter);
+            case PART -> replicas.deliverCopy(letter.saying(part(letter.message(), step)));
+            default -> replicas.deliverCopy(letter);
+        }));
+        arrived(letter);
     }
 
     /** Of Hashes, about half of the nodes. */
@@ -173,24 +179,45 @@ public final class History {
         if (last.isPresent() && step.content() != Step.Content.DELETED) {
             tell(step, new Hashes(Map.of(path, last.get().hash())), last.get().below());
         } else {
-            byte[] wrong = last.map(ExpectedHashes.Told::hash)
-                    .orElse(Tree.sha256(Bytes.utf8("wrong")))
-                    .toArray();
+            byte[] wrong = last.map(ExpectedHashes.Told::hash).orElse(WRONG).toArray();
             wrong[wrong.length - 1] ^= 1;
             tell(step, new Hashes(Map.of(path, Bytes.of(wrong))), Map.of(step.key(), UNKNOWN));
         }
     }
 
+    private void askMany(Step step) {
+        Map<String, Entry> unknown = new TreeMap<>(step.manyEntries());
+        unknown.replaceAll((key, entry) -> UNKNOWN);
+        for (int level = 1; level <= config.depth(); level++) {
+            Map<String, Bytes> wrong = new TreeMap<>();
+            Tree.nodesThatDiffer(level, unknown, Map.of()).forEach(path -> wrong.put(path, WRONG));
+            tell(step, new Hashes(wrong), unknown);
+        }
+    }
+
     private void tell(Step step, RepairMessage message, Map<String, Entry> heldBySender) {
-        begins(message);
-        underWay.addAll(replicas.tell(step.peer(), step.replica(), message, heldBySender));
+        underWay.addAll(
+                during(taskOf(message), () -> replicas.tell(step.peer(), step.replica(), message, heldBySender)));
         arrived(step.replica(), message);
     }
 
-    private void begins(RepairMessage message) {
+    private int taskOf(RepairMessage message) {
         boolean aboveBuckets = message instanceof Hashes some
                 && some.hashes().keySet().stream().allMatch(path -> path.length() < config.depth());
-        referee.begins(aboveBuckets ? DESCENT : EXCHANGE);
+        return aboveBuckets ? DESCENT : EXCHANGE;
+    }
+
+    /** The starter has one TODO for all messages. If it is left for those of the exchange, the descent is not to blame. */
+    private List<Letter> during(int playing, Supplier<List<Letter>> delivery) {
+        referee.begins(playing);
+        try {
+            return delivery.get();
+        } catch (UnsupportedOperationException unwritten) {
+            if (task == DESCENT && playing == EXCHANGE) {
+                referee.stop(EXCHANGE, new RuleBroken("S3", "an exchange", "none"));
+            }
+            throw unwritten;
+        }
     }
 
     private void arrived(Letter letter) {

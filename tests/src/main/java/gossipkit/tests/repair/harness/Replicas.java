@@ -74,8 +74,7 @@ public final class Replicas implements Run {
 
     /** Writes many. */
     public void putAll(String name, Map<String, Entry> entries) {
-        log.called(name, "put " + Words.of(new TreeMap<>(entries)));
-        entries.forEach(replica(name)::put);
+        write(name, entries);
         // Two replicas that hold nothing would agree on everything.
         boolean anyValue =
                 entries.values().stream().anyMatch(entry -> entry.value().isPresent());
@@ -83,6 +82,12 @@ public final class Replicas implements Run {
             throw new AssertionError("entries() of " + name + " is empty after put");
         }
         holdsSomething |= anyValue;
+    }
+
+    /** Puts them in their order, and does not look at what comes of it. */
+    void write(String name, Map<String, Entry> entries) {
+        log.called(name, "put " + Words.of(new TreeMap<>(entries)));
+        entries.forEach(replica(name)::put);
     }
 
     /** What a replica holds now. */
@@ -137,6 +142,18 @@ public final class Replicas implements Run {
      * @throws RuleBroken if the rules of this run demand another one
      */
     public List<Letter> deliver(Letter letter) {
+        Arrival arrival = arrive(letter);
+        show(letter.to(), () -> Tree.merged(arrival.before(), letter.entries()));
+        new ExpectedAnswer(config, referee, letter, arrival.before()).demand(arrival.after(), arrival.answer());
+        arrival.answer().forEach(listener);
+        return arrival.answer();
+    }
+
+    /** What a replica held before a message and after it, and what it answered. */
+    record Arrival(Map<String, Entry> before, Map<String, Entry> after, List<Letter> answer) {}
+
+    /** A message arrives, and no rule is asked. */
+    Arrival arrive(Letter letter) {
         String name = letter.to();
         log.arrives(letter.number(), letter.at());
         Map<String, Entry> before = entries(name);
@@ -144,11 +161,7 @@ public final class Replicas implements Run {
                 returned("handleMessage(...)", replica(name).handleMessage(address(letter.from()), letter.message()));
         Map<String, Entry> after = entries(name);
         Words.changes(log.now(), name, before, after).forEach(log::add);
-        List<Letter> answer = sent(name, actions, after);
-        show(name, () -> Tree.merged(before, letter.entries()));
-        new ExpectedAnswer(config, referee, letter, before).demand(after, answer);
-        answer.forEach(listener);
-        return answer;
+        return new Arrival(before, after, sent(name, actions, after));
     }
 
     /** A message that the check has written arrives, as if it came from a replica. */

@@ -34,6 +34,9 @@ public record Step(Action action, String replica, String peer, String key, int n
     /** At depth 1, three of them lie in one bucket; at depth 2, the last two still do. */
     private static final List<String> KEYS = List.of("ann", "ida", "bob", "eve", "leo");
 
+    /** One in so many awkward runs has depth 2, where a root takes 16 times the work of depth 1. */
+    private static final int DEEP_EVERY = 9;
+
     private static final int NUMBER_MAX = 3;
     private static final List<Long> VERSIONS = Stream.concat(
                     Awkward.NUMBERS.stream(), Stream.of(Long.MAX_VALUE - 1, Long.MAX_VALUE))
@@ -73,7 +76,9 @@ public record Step(Action action, String replica, String peer, String key, int n
         /** From the start, the number is the depth. */
         DEPTH,
         /** From the start, the number is maxBranches. */
-        BRANCHES
+        BRANCHES,
+        /** The peer holds the keys of PUT_MANY in other versions, and tells the hashes of their nodes, level by level. */
+        ASK_MANY
     }
 
     /** What can be put. */
@@ -179,8 +184,9 @@ public record Step(Action action, String replica, String peer, String key, int n
         int lowest = draw.oneIn(3) ? 0 : draw.below(NUMBER_MAX + VERSIONS.size() - 1);
         List<String> favourites = draw.mix(keys);
         List<Content> contents = draw.mix(List.of(Content.values()).subList(0, Content.HUGE.ordinal()));
-        List<Step> steps = settings(draw.of(1, 1, 2), draw.of(1, 2, 3, 16, Integer.MAX_VALUE));
-        steps.addAll(draw.steps(draw.between(25, 40), () -> {
+        boolean deep = draw.number() % DEEP_EVERY == DEEP_EVERY - 1;
+        List<Step> steps = settings(deep ? 2 : 1, draw.of(1, 2, 3, 16, Integer.MAX_VALUE));
+        steps.addAll(draw.steps(deep ? draw.between(15, 25) : draw.between(25, 40), () -> {
             int replica = draw.below(replicas.size());
             return new Step(
                     draw.of(mix),
@@ -193,29 +199,62 @@ public record Step(Action action, String replica, String peer, String key, int n
         return steps;
     }
 
-    /** The deepest tree, a deep one, many nodes that differ, or many values and deletions in one bucket. */
+    /**
+     * One thing is large in each. A correct class may hash all keys anew for each bucket, so a run has many buckets or
+     * many keys, and never both.
+     */
     private static List<Step> large(Draw draw) {
-        List<Step> steps;
-        if (draw.number() == 0) {
-            steps = settings(History.DEEPEST, 1);
-            for (int version = 1; version <= 2; version++) {
-                steps.add(new Step(Action.PUT, "a", "b", "ann", version, Content.ONE));
-                IntStream.rangeClosed(1, History.DEEPEST)
-                        .forEach(level -> steps.add(new Step(Action.ASK, "a", "b", "ann", level, Content.ONE)));
-            }
-            steps.add(new Step(Action.SHOW, "a", "b", "ann", 0, Content.ONE));
-            return steps;
+        return switch (draw.number()) {
+            case 0 -> deepestTree();
+            case 1 -> deepTree();
+            case 2 -> manyBranches();
+            default -> fullBucket();
+        };
+    }
+
+    private static List<Step> deepestTree() {
+        List<Step> steps = settings(History.DEEPEST, 1);
+        for (int version = 1; version <= 2; version++) {
+            steps.add(new Step(Action.PUT, "a", "b", "ann", version, Content.ONE));
+            steps.addAll(asking("ann", History.DEEPEST));
         }
-        steps = draw.number() == 1 ? settings(3, 2) : draw.number() == 2 ? settings(2, 66) : settings(1, 1);
-        int count = List.of(3, 130, 300).get(draw.number() - 1);
-        String keys = draw.number() == 3 ? "" : "k";
-        steps.add(new Step(Action.PUT_MANY, "a", "a", keys, count, Content.ONE));
+        steps.add(new Step(Action.SHOW, "a", "b", "ann", 0, Content.ONE));
+        return steps;
+    }
+
+    private static List<Step> deepTree() {
+        List<Step> steps = settings(3, 2);
+        steps.add(new Step(Action.PUT, "a", "a", "k0", 1, Content.ONE));
         steps.add(new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE));
-        if (draw.number() == 1) {
-            steps.add(new Step(Action.PUT, "b", "b", "k".repeat(Awkward.HUGE), 1, Content.HUGE));
-        }
-        steps.add(new Step(Action.PUT_MANY, "b", "b", keys, count * 9 / 10, Content.DELETED));
-        steps.add(new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE));
+        steps.add(new Step(Action.PUT, "a", "a", "k0", 1, Content.DELETED));
+        steps.addAll(asking("k0", 3));
+        return steps;
+    }
+
+    /** For the nodes on the way to the key that have at most 256 buckets below them. */
+    private static List<Step> asking(String key, int depth) {
+        return IntStream.rangeClosed(depth - 2, depth)
+                .mapToObj(level -> new Step(Action.ASK, "a", "b", key, level, Content.ONE))
+                .toList();
+    }
+
+    private static List<Step> manyBranches() {
+        List<Step> steps = settings(2, 66);
+        steps.add(new Step(Action.PUT_MANY, "a", "a", "k", 8, Content.ONE));
+        steps.add(new Step(Action.PUT_MANY, "b", "b", "k", 5, Content.DELETED));
+        steps.add(new Step(Action.ASK_MANY, "a", "b", "k", 130, Content.ONE));
+        // Two answers are under way: 256 hashes, and 66 buckets. Three messages follow from them at most.
+        steps.addAll(Collections.nCopies(5, new Step(Action.DELIVER, "a", "b", "", 0, Content.ONE)));
+        return steps;
+    }
+
+    /** A huge entry, and then many values and deletions in one bucket. */
+    private static List<Step> fullBucket() {
+        List<Step> steps = settings(1, 1);
+        Step sync = new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE);
+        steps.addAll(List.of(new Step(Action.PUT, "b", "b", "k".repeat(Awkward.HUGE), 1, Content.HUGE), sync));
+        steps.addAll(List.of(new Step(Action.PUT_MANY, "a", "a", "", 300, Content.ONE), sync));
+        steps.addAll(List.of(new Step(Action.PUT_MANY, "b", "b", "", 270, Content.DELETED), sync));
         return steps;
     }
 

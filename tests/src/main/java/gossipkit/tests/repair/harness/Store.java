@@ -1,0 +1,119 @@
+package gossipkit.tests.repair.harness;
+
+import gossipkit.net.Bytes;
+import gossipkit.repair.Entry;
+import gossipkit.repair.RepairConfig;
+import gossipkit.tests.Measurement;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Replicas as their users see them: what was written, what can be read, and what a sync costs. No rule is asked. */
+public final class Store {
+
+    /** A correct sync has at most 7 messages. One that does not end loses all after these. */
+    private static final int LETTERS_MAX = 12;
+
+    /** Enough for a class that repairs only one bucket in a sync. */
+    private static final int ROUNDS_MAX = 20;
+
+    private final Replicas replicas;
+    private final List<String> names;
+    private Map<String, Entry> newest = Map.of();
+
+    /** Replicas of those names that hold nothing. */
+    public Store(RepairConfig config, String... names) {
+        this.replicas = Replicas.begin(config);
+        this.names = List.of(names);
+    }
+
+    /** A user writes those entries at one replica, in their order. */
+    public void write(String name, Map<String, Entry> entries) {
+        replicas.write(name, entries);
+        newest = Tree.merged(newest, entries);
+    }
+
+    /** A replica gets by hand what the syncs have not brought it. */
+    public void complete(String name) {
+        Map<String, Entry> missing = new TreeMap<>(newest);
+        missing.entrySet().removeAll(replicas.entries(name).entrySet());
+        if (!missing.isEmpty()) {
+            replicas.write(name, missing);
+        }
+    }
+
+    /**
+     * A sync that nothing disturbs.
+     *
+     * @return how many entries have travelled
+     */
+    public int sync(String from, String to) {
+        return syncLosing(from, to, LETTERS_MAX);
+    }
+
+    /** The same, but the network loses the message with that number, and all after it. The first has the number 0. */
+    public int syncLosing(String from, String to, int lost) {
+        Queue<Letter> letters = new ArrayDeque<>(replicas.sync(from, to));
+        int entries = 0;
+        for (int number = 0; !letters.isEmpty(); number++) {
+            Letter letter = letters.remove();
+            if (number < lost && names.contains(letter.to())) {
+                entries += letter.entries().size();
+                letters.addAll(replicas.arrive(letter).answer());
+            } else {
+                replicas.lose(letter);
+            }
+        }
+        return entries;
+    }
+
+    /** Repeats a round of syncs until all replicas are up to date, or until a round changes nothing. */
+    public void settle(Runnable round) {
+        List<Map<String, Entry>> held = held();
+        for (int done = 0; done < ROUNDS_MAX && !held.stream().allMatch(newest::equals); done++) {
+            List<Map<String, Entry>> before = held;
+            round.run();
+            held = held();
+            if (held.equals(before)) {
+                return;
+            }
+        }
+    }
+
+    private List<Map<String, Entry>> held() {
+        return names.stream().map(replicas::entries).toList();
+    }
+
+    /**
+     * Counts the keys for which a reader at some replica does not get the newest value, or gets a deleted one.
+     *
+     * @param what these keys, in words
+     */
+    public Measurement outdatedKeys(String what) {
+        Set<String> outdated = new TreeSet<>();
+        String shown = null;
+        for (String name : names) {
+            Map<String, Entry> held = replicas.entries(name);
+            for (String key : newest.keySet()) {
+                if (!read(held, key).equals(read(newest, key))) {
+                    outdated.add(key);
+                    shown = Objects.requireNonNullElse(shown, name);
+                }
+            }
+        }
+        if (shown != null) {
+            replicas.show(shown, () -> newest);
+        }
+        return Measurement.of(what, outdated.size());
+    }
+
+    private static Optional<Bytes> read(Map<String, Entry> entries, String key) {
+        return Optional.ofNullable(entries.get(key)).flatMap(Entry::value);
+    }
+}
