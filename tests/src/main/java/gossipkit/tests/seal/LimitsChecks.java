@@ -55,7 +55,13 @@ public class LimitsChecks {
         for (int i = 0; i < 8; i++) {
             alice.admit(MALLORY, Scene.forged(scene.message(BOB, "node3 is up"), "node3 leaves"));
         }
-        alice.demand("L3", Verdict.ACCEPTED, CAROL, scene.message(CAROL, "node4 is up"));
+        Sealed up = scene.message(CAROL, "node4 is up");
+        alice.demand(
+                "L3",
+                Verdict.ACCEPTED,
+                CAROL,
+                up,
+                found -> found == Verdict.TOO_MUCH && scene.isAcceptedAlone(CAROL, up));
     }
 
     /** What she sends in bob's name is paid for by herself. */

@@ -54,7 +54,7 @@ public class OnceChecks {
         alice.demand("A3", Verdict.ACCEPTED, MALLORY, farewell);
         scene.pass(TEN_SECONDS_MILLIS);
         alice.demand("A3", Verdict.ACCEPTED, MALLORY, scene.message(BOB, "node3 is back"));
-        alice.demand("A3", Verdict.REPLAYED, MALLORY, farewell);
+        alice.demand("A3", Verdict.REPLAYED, MALLORY, farewell, found -> found == Verdict.ACCEPTED);
     }
 
     @Example

@@ -40,9 +40,8 @@ public class RestartChecks {
     void theSameNumberAgain() {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
-        alice.seal("S4", "alice is up");
         long farewell = alice.seal("S4", "alice leaves").number();
-        scene.pass(SECOND_MILLIS);
+        scene.pass(5 * SECOND_MILLIS);
         ObservedGate again = scene.restart(ALICE);
         demandAbove(farewell, again.seal("S4", "alice is back").number());
     }

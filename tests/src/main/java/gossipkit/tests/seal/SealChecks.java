@@ -56,7 +56,10 @@ public class SealChecks {
         scene.pass(MINUTE_MILLIS);
         Sealed today = alice.seal("S2", "node3 leaves");
         if (today.signature().equals(old.signature())) {
-            throw new RuleBroken("S2", "another signature, for another number and time", "the old signature");
+            RuleBroken broken =
+                    new RuleBroken("S2", "another signature, for another number and time", "the old signature");
+            boolean isNew = today.number() != old.number() || today.timeMillis() != old.timeMillis();
+            throw isNew && old.signature().size() > 0 ? broken.asSymptom() : broken;
         }
     }
 

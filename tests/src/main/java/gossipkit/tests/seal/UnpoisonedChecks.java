@@ -40,11 +40,16 @@ public class UnpoisonedChecks {
         ObservedGate alice = scene.gate(ALICE);
         Sealed up = scene.message(BOB, "node3 is up");
         alice.demand("A6", Verdict.FORGED, MALLORY, Scene.forged(up, "node3 leaves"));
-        alice.demand("A6", Verdict.ACCEPTED, BOB, up);
-        alice.demand("A6", Verdict.REPLAYED, CAROL, up);
+        demandNotShutOut(scene, alice, up);
     }
 
-    /** If a forgery is accepted, that is another mistake. */
+    /** The forgery is to blame only if a gate that has not seen it accepts the message. */
+    private static void demandNotShutOut(Scene scene, ObservedGate alice, Sealed up) {
+        alice.demand(
+                "A6", Verdict.ACCEPTED, BOB, up, found -> found == Verdict.REPLAYED && scene.isAcceptedAlone(BOB, up));
+    }
+
+    /** Only the true message is remembered. If a forgery is accepted, that is another mistake. */
     @Example
     @Check(rules = "A6")
     void aForgeryFromFarAheadSilencesNobody() {
@@ -53,7 +58,8 @@ public class UnpoisonedChecks {
         Sealed up = scene.message(BOB, "node3 is up");
         Sealed ahead = new Sealed(BOB, up.number() + FAR, up.timeMillis(), up.payload(), up.signature());
         if (alice.admit(MALLORY, ahead) == Verdict.FORGED) {
-            alice.demand("A6", Verdict.ACCEPTED, BOB, up);
+            demandNotShutOut(scene, alice, up);
+            alice.demand("A6", Verdict.REPLAYED, BOB, up);
         }
     }
 

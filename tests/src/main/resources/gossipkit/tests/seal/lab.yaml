@@ -6,7 +6,7 @@ place: 8
 title: A gate that keeps forged, repeated and too many messages out of a cluster
 hours: {pass: 2, all: 4}
 
-# In percent of the points. Nobody passes with one of the classic mistakes.
+# In percent of the points. Nobody passes with a broken guarantee or a classic mistake.
 passMark: 70
 
 # 100 points. Each check has three hints, from a question to nearly the answer.
@@ -134,10 +134,10 @@ exercise:
           - Ask keys.members() for the origin as it is, before anything else. The neighbour that brings the message
             plays no part.
         any-history-of-signatures:
-          - Look at the last message of the run. What is unusual about its names, its numbers or its signature?
+          - Look at the last message of the run. Who has signed it? What is unusual about its names or its numbers?
           - A5 holds for each message, whatever came before. Look at the bytes that you verify, and compare them with
             S2.
-          - Verify each message anew, with the key of its origin. Count lengths in bytes of UTF-8, and write all 8 bytes
+          - Verify each message anew, with the key of its origin only. Count lengths in bytes of UTF-8, and write all 8 bytes
             of each number.
         no-history-breaks-a-gate:
           - Look at the last call of the run. What is unusual about it, or about the settings?
@@ -235,7 +235,7 @@ exercise:
         a-forgery-from-far-ahead-silences-nobody:
           - Which is the highest number of bob's that you know? Did bob say it?
           - Mallory can write any number into a forgery. A6 learns from accepted messages only.
-          - Move the highest number, too, only when the signature fits.
+          - Remember a number, and move the highest one, exactly when the signature fits.
         what-comes-too-early-may-come-again:
           - The first time, you refused the message. Why do you refuse it now?
           - A6 says that a refused message is accepted when it comes again and the reason is gone.
@@ -325,21 +325,57 @@ exercise:
           - Keep one bucket for each whole address, however many there are. Add rate x elapsed time without losing
             fractions, up to the rate.
 
+# All must hold for a pass. They need tasks 1 to 6.
+guarantees:
+  every-true-message-gets-in:
+    says: every true message gets in
+    hints:
+      - Your own class has sealed each of these messages, and each comes once. Why does alice refuse one?
+      - Look at the verdict. For FORGED read S2, for REPLAYED read S3 and A3, for STALE read S1, for TOO_MUCH read L1.
+      - Give each message the next number and the time of now, and verify the bytes that you sign. Remember numbers for
+        each origin, and accept a lower one that is new.
+  a-member-is-heard-after-its-restart:
+    says: a member is heard after its restart
+    hints:
+      - Which number does bob's first message after the restart have, and what does alice say of it?
+      - If it is REPLAYED, compare its number with those of his first life (S4). If alice refuses those too, begin with
+        them.
+      - Take the first number of each life from clock.millis(), and accept a true message with a higher number.
+  no-forged-message-gets-in:
+    says: no forged message gets in
+    hints:
+      - Look for a forged message that is ACCEPTED. What was changed, or who has signed it?
+      - By A5, only the signature of the origin counts. S2 lists the fields that it covers.
+      - Sign all five fields. Call keys.verify for each message, with message.origin() and with no other member.
+  no-message-gets-in-twice:
+    says: no message gets in twice
+    hints:
+      - Which number is ACCEPTED twice? What has happened between the two times?
+      - A3 refuses a repetition whoever brings it, and also after you have forgotten its number.
+      - Remember each accepted number by its origin. Refuse it when it comes again, and refuse all that is below the
+        window.
+  a-forger-silences-nobody:
+    says: a forger silences nobody
+    hints:
+      - A forgery comes first, and then the true message. Why does alice refuse the true one?
+      - By A6, a forgery changes nothing but tokens. If the forgery is ACCEPTED, read A5 and S2 first.
+      - Verify the signature on all five fields. Only if it fits, remember the number and move the window.
+
 # Any one of them means "not passed".
 classicMistakes:
   A:
     name: a number is remembered before the signature is checked
     rule: A6
-    checks: [unpoisoned.a-forgery-from-far-ahead-silences-nobody]
+    symptomIn: [unpoisoned.the-forgery-comes-first, unpoisoned.a-forgery-from-far-ahead-silences-nobody]
   B:
     name: a message that is fresh is taken for new
     rule: A3
-    checks: [once.the-recorded-farewell]
+    symptomIn: [once.the-recorded-farewell]
   C:
     name: an old signature fits a new message
     rule: S2
-    checks: [seal.the-old-signature]
+    symptomIn: [seal.the-old-signature]
   D:
     name: one neighbour can silence all
     rule: L3
-    checks: [limits.the-flood]
+    symptomIn: [limits.the-flood]

@@ -107,9 +107,21 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         return moves;
     }
 
-    /** Bob's number takes every kind of step, and each origin is heard once. Time passes, for new tokens. */
+    /**
+     * Other members sign for bob, his number takes every kind of step, and each origin is heard once. Time passes, for
+     * new tokens.
+     */
     private static List<Move> sweep() {
         List<Move> moves = new ArrayList<>();
+        moves.add(new Move(Kind.NEIGHBOUR, Parties.NEIGHBOURS.indexOf(Scene.CAROL), 0));
+        for (int way = Forgeries.FIRST_OF_MEMBER; way < Forgeries.COUNT; way++) {
+            moves.addAll(List.of(
+                    new Move(Kind.MESSAGE, 0, 0),
+                    new Move(Kind.WAIT, 0, USUAL),
+                    new Move(Kind.FORGE, 0, way),
+                    new Move(Kind.MESSAGE, 0, 0),
+                    new Move(Kind.WAIT, 0, USUAL)));
+        }
         IntStream.range(0, Player.STEPS)
                 .forEach(step -> moves.addAll(List.of(new Move(Kind.MESSAGE, 0, step), new Move(Kind.WAIT, 0, USUAL))));
         IntStream.range(0, Parties.ORIGINS.size()).forEach(origin -> moves.add(new Move(Kind.MESSAGE, origin, 0)));

@@ -7,7 +7,10 @@ import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** A gate of the class under test. Its calls are told in the tale of its scene. */
 public final class ObservedGate {
@@ -37,6 +40,11 @@ public final class ObservedGate {
 
     /** The same with any payload. */
     Sealed seal(String rule, Bytes payload) {
+        return trySeal(payload).orElseThrow(() -> new RuleBroken(rule, "a sealed message", "null"));
+    }
+
+    /** Empty if the gate returns null. */
+    Optional<Sealed> trySeal(Bytes payload) {
         String call = "seal(" + Tale.text(payload) + ") -> ";
         Holdings.takeOffer();
         Sealed sealed;
@@ -47,10 +55,7 @@ public final class ObservedGate {
             throw thrown;
         }
         scene.tale().called(keys.self(), call + told(sealed));
-        if (sealed == null) {
-            throw new RuleBroken(rule, "a sealed message", "null");
-        }
-        return sealed;
+        return Optional.ofNullable(sealed);
     }
 
     /** The first digits of a signature are enough to tell two apart. */
@@ -65,16 +70,22 @@ public final class ObservedGate {
 
     /** What the gate says of a message that somebody brings. */
     public Verdict admit(String from, Sealed message) {
-        String answer = "threw an exception";
         // It calls the class under test the first time, which must not happen when the story is read.
         scene.signing();
+        Verdict verdict = admit(from, message, () -> scene.sourceOf(message));
+        log.add(scene.nowMillis(), from, message, verdict);
+        return verdict;
+    }
+
+    /** The same without a look at the rules. */
+    Verdict admit(String from, Sealed message, Supplier<Source> source) {
+        String answer = "threw an exception";
         try {
             Verdict verdict = gate.admit(Scene.address(from), message);
             answer = String.valueOf(verdict);
-            log.add(scene.nowMillis(), from, message, verdict);
             return verdict;
         } finally {
-            scene.tale().brought(from, keys.self(), message, () -> scene.isGenuine(message), answer);
+            scene.tale().brought(from, keys.self(), message, source, answer);
         }
     }
 
@@ -84,13 +95,19 @@ public final class ObservedGate {
      * @throws RuleBroken blaming that rule, if the gate says something else of it
      */
     public void demand(String rule, Verdict expected, String from, Sealed message) {
+        demand(rule, expected, from, message, found -> false);
+    }
+
+    /** @param isSymptom whether a wrong verdict shows the classic mistake that the check looks for */
+    public void demand(String rule, Verdict expected, String from, Sealed message, Predicate<Verdict> isSymptom) {
         Verdict found = admit(from, message);
         if (found != expected) {
-            throw new RuleBroken(
+            RuleBroken broken = new RuleBroken(
                     rule,
                     expected + " for " + message.origin() + "'s message " + message.number() + ", " + Tale.text(message)
                             + ", from " + from,
                     String.valueOf(found));
+            throw isSymptom.test(found) ? broken.asSymptom() : broken;
         }
     }
 

@@ -193,7 +193,7 @@ final class Player {
     }
 
     private Optional<Mistake> bring(Sealed genuine) {
-        Sealed message = Forgeries.of(genuine, forgery);
+        Sealed message = Forgeries.of(genuine, forgery, neighbour, scene);
         forgery = 0;
         List<Verdict> right = expected.verdicts(neighbour, message);
         Verdict said = gate.admit(neighbour, message);

@@ -6,6 +6,7 @@ import gossipkit.seal.Keyring;
 import gossipkit.seal.Seal;
 import gossipkit.seal.SealConfig;
 import gossipkit.seal.Sealed;
+import gossipkit.seal.Verdict;
 import gossipkit.tests.Subject;
 import java.util.HashMap;
 import java.util.List;
@@ -74,7 +75,12 @@ public final class Scene {
 
     /** A new gate of the class under test, with that keyring. */
     public ObservedGate gate(Keyring keys) {
-        return new ObservedGate(keys, Subject.make(Seal.class, keys, config, time), this);
+        return new ObservedGate(keys, untoldGate(keys), this);
+    }
+
+    /** The same, but the tale leaves its calls out. */
+    Seal untoldGate(Keyring keys) {
+        return Subject.make(Seal.class, keys, config, time);
     }
 
     /** The process of that member ends, and a new one begins. */
@@ -125,11 +131,20 @@ public final class Scene {
     private Sealed signed(String cluster, String origin, long number, Bytes payload, long ageMillis) {
         lastNumbers.merge(origin, number, Math::max);
         Sealed plain = new Sealed(origin, number, time.millis() - ageMillis, payload, UNSIGNED);
-        Keyring own = new Keyring(origin, Map.of(origin, keyOf(origin)));
-        Sealed message = withSignature(plain, own.sign(signing().bytes(cluster, plain)));
+        Sealed message = signedBy(origin, cluster, plain);
         lastGenuine =
                 cluster.equals(config.cluster()) && keyring(ALICE).members().contains(origin) ? message : null;
         return message;
+    }
+
+    /** The same message, signed with the key of somebody who need not be its origin. */
+    Sealed signedBy(String signer, Sealed message) {
+        return signedBy(signer, config.cluster(), message);
+    }
+
+    private Sealed signedBy(String signer, String cluster, Sealed message) {
+        Keyring own = new Keyring(signer, Map.of(signer, keyOf(signer)));
+        return withSignature(message, own.sign(signing().bytes(cluster, message)));
     }
 
     /** What mallory makes of a message: it says something else, and keeps the rest. */
@@ -150,11 +165,29 @@ public final class Scene {
                         .verify(message.origin(), signing().bytes(config.cluster(), message), message.signature());
     }
 
+    /** Whether a message is forged, and by which member, as far as its signature tells. */
+    Source sourceOf(Sealed message) {
+        if (isGenuine(message)) {
+            return Source.ORIGIN;
+        }
+        Bytes signed = signing().bytes(config.cluster(), message);
+        return members.stream()
+                .filter(member -> keyring(ALICE).verify(member, signed, message.signature()))
+                .findFirst()
+                .map(Source::signedBy)
+                .orElse(Source.FORGER);
+    }
+
+    /** Whether a new gate of alice's accepts the message. The tale leaves that out: it only explains a failure. */
+    public boolean isAcceptedAlone(String from, Sealed message) {
+        return untoldGate(keyring(ALICE)).admit(address(from), message) == Verdict.ACCEPTED;
+    }
+
     /** How the class under test signs, as far as one can tell. */
     Signing signing() {
         if (signing == null) {
             Keyring keys = keyring(BOB);
-            Sealed sample = Subject.make(Seal.class, keys, config, time).seal(Bytes.utf8("hello"));
+            Sealed sample = untoldGate(keys).seal(Bytes.utf8("hello"));
             signing = sample == null ? Signing.RULE : Signing.find(keys, config.cluster(), sample);
         }
         return signing;
@@ -169,7 +202,7 @@ public final class Scene {
         });
     }
 
-    private static Bytes keyOf(String name) {
+    static Bytes keyOf(String name) {
         return Bytes.utf8("key of " + name);
     }
 

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** What happens in a scene, told as it happens: who seals what, who brings it to whom, and what the gate says. */
@@ -51,12 +50,13 @@ final class Tale implements Run {
     }
 
     /** @param answer what the gate said, or that it threw */
-    void brought(String from, String to, Sealed message, BooleanSupplier genuine, String answer) {
+    void brought(String from, String to, Sealed message, Supplier<Source> source, String answer) {
         long at = time.sinceBeginMillis();
         long number = events.size();
         events.add(() -> {
-            String label = (genuine.getAsBoolean() ? "" : "forged ") + message.number();
-            Claim claim = new Claim(message.origin(), "says " + text(message) + " -> " + answer, false);
+            Source real = source.get();
+            String label = (real.forged() ? "forged " : "") + message.number();
+            Claim claim = new Claim(message.origin(), "says " + text(message) + real.remark() + " -> " + answer, false);
             Message told = new Message("Sealed", label, List.of(claim), List.of(), true, false);
             return new Event.Sent(at, number, from, Optional.of(to), told);
         });

@@ -1,0 +1,126 @@
+package gossipkit.tests.seal.harness;
+
+import gossipkit.net.Bytes;
+import gossipkit.seal.Keyring;
+import gossipkit.seal.SealConfig;
+import gossipkit.seal.Sealed;
+import gossipkit.seal.Verdict;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What alice's gate lets in, of the messages that other gates of the class under test have sealed. No rule is asked: it
+ * only matters whether a message is accepted.
+ */
+public final class Inbox {
+
+    /** What mallory can change of a message. */
+    public enum Field {
+        PAYLOAD,
+        NUMBER,
+        TIME,
+        ORIGIN
+    }
+
+    /** A message, and where it really comes from. Two are the same only if they are one object. */
+    public static final class Packet {
+
+        private final Sealed message;
+        private final Source source;
+
+        private Packet(Sealed message, Source source) {
+            this.message = message;
+            this.source = source;
+        }
+    }
+
+    private static final long FAR = 1_000;
+    private static final long MOMENT_MILLIS = 100;
+
+    /** Stands for the message of a gate that returns null. */
+    private static final Sealed NOTHING = new Sealed("nobody", 0, 0, Bytes.of(), Bytes.of());
+
+    private final Scene scene;
+    private final ObservedGate alice;
+    private final Map<String, ObservedGate> gates = new HashMap<>();
+    private final List<Packet> accepted = new ArrayList<>();
+
+    /** A new scene begins. */
+    public Inbox(SealConfig config) {
+        this.scene = Scene.begin(config);
+        this.alice = scene.gate(Scene.ALICE);
+    }
+
+    /** Time passes, for all. */
+    public void pass(long millis) {
+        scene.pass(millis);
+    }
+
+    /** The gate of a member is made now, and not when it first seals. */
+    public void start(String member) {
+        gates.put(member, scene.gate(member));
+    }
+
+    /** The process of a member ends, and a new one begins. */
+    public void restart(String member) {
+        gates.put(member, scene.restart(member));
+    }
+
+    /** The gate of a member seals a message. */
+    public Packet seal(String member, String text) {
+        ObservedGate gate = gates.computeIfAbsent(member, scene::gate);
+        return new Packet(gate.trySeal(Bytes.utf8(text)).orElse(NOTHING), Source.ORIGIN);
+    }
+
+    /** Somebody seals a message in the name of a member, with the own key in the place of that member's. */
+    public Packet sealInNameOf(String member, String signer, String text) {
+        Map<String, Bytes> keys = new TreeMap<>(scene.keyring(member).keys());
+        keys.put(member, Scene.keyOf(signer));
+        Sealed message = scene.untoldGate(new Keyring(member, keys)).seal(Bytes.utf8(text));
+        return new Packet(message == null ? NOTHING : message, Source.signedBy(signer));
+    }
+
+    /** What mallory makes of a message that is not dave's. It keeps its signature. */
+    public static Packet changed(Packet packet, Field field) {
+        Sealed real = packet.message;
+        Sealed message = new Sealed(
+                field == Field.ORIGIN ? Scene.DAVE : real.origin(),
+                field == Field.NUMBER ? other(real.number(), FAR) : real.number(),
+                field == Field.TIME ? other(real.timeMillis(), 1) : real.timeMillis(),
+                field == Field.PAYLOAD ? Bytes.utf8("node3 leaves") : real.payload(),
+                real.signature());
+        return new Packet(message, Source.changed(field.name().toLowerCase(Locale.ROOT)));
+    }
+
+    /** So much higher, if a long can hold that. */
+    private static long other(long value, long distance) {
+        return value <= Long.MAX_VALUE - distance ? value + distance : value - distance;
+    }
+
+    /** A neighbour brings a message to alice, and a moment passes: no limit on rates is ever near. */
+    public void bring(String neighbour, Packet packet) {
+        if (alice.admit(neighbour, packet.message, () -> packet.source) == Verdict.ACCEPTED) {
+            accepted.add(packet);
+        }
+        scene.pass(MOMENT_MILLIS);
+    }
+
+    /** How many of those have never been accepted. */
+    public long missing(List<Packet> packets) {
+        return packets.stream().filter(packet -> !accepted.contains(packet)).count();
+    }
+
+    /** How many forged messages have been accepted. */
+    public long forgeries() {
+        return accepted.stream().filter(packet -> packet.source.forged()).count();
+    }
+
+    /** How often a message has been accepted that was accepted before. */
+    public long repetitions() {
+        return accepted.size() - accepted.stream().distinct().count();
+    }
+}

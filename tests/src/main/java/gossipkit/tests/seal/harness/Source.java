@@ -1,0 +1,21 @@
+package gossipkit.tests.seal.harness;
+
+/**
+ * Where a message really comes from, as a diagram tells it.
+ *
+ * @param forged whether its origin has not sealed it as it is
+ * @param remark follows what the message says
+ */
+record Source(boolean forged, String remark) {
+
+    static final Source ORIGIN = new Source(false, "");
+    static final Source FORGER = new Source(true, "");
+
+    static Source signedBy(String signer) {
+        return new Source(true, ", signed by " + signer);
+    }
+
+    static Source changed(String field) {
+        return new Source(true, ", " + field + " changed");
+    }
+}
