@@ -938,8 +938,8 @@ guarantees:
       - A member that pauses is suspected. How long does it have to refute, and who hears the refutation?
       - Follow the suspicion (T1, T2) to the suspect (T6), and its refutation (S1) to all others (M1, G2). What does the
         old timer do then (T3)?
-      - Wait the whole time of T2. The suspect answers with a higher incarnation, and everybody passes that claim on. A
-        timer makes a member DEAD only if it is still SUSPECT at that incarnation.
+      - Wait the whole time of T2. The suspect raises its incarnation, and everybody passes that on. A timer makes a
+        member DEAD only if it is still SUSPECT at that incarnation.
   a-restarted-member-comes-back:
     says: a member that restarts is taken back
     hints:
