@@ -11,9 +11,11 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +82,33 @@ class GradebookKitTest {
                 .doesNotContain("Turing");
         KitRun.of("compare", folder.resolve("new"), folder.resolve("new")).ending(0);
         assertThat(KitRun.of("compare", folder, folder).ending(2)).contains("no grades.csv");
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void withoutTheLabAndWithASecretSeedMoodleGetsLateMarksAndTheLearnersReports() throws Exception {
+        handIn("solution:versions", "class/Ada Byron_21_assignsubmission_file/%s.java");
+        write("class/Kurt_22_assignsubmission_file/VersionedRegister.java", "class VersionedRegister { \"\\\"\" }");
+        Path worksheet = write("sheet.csv", """
+        Identifier,Full name,Status,Grade,Maximum grade,Feedback comments
+        Participant 21,Ada Byron,Submitted for grading - 5 hours late,,20,
+        Participant 22,Kurt,Draft (not submitted),,20,
+        """);
+        // Only its owner can read a temporary file.
+        Path seed = Files.createTempFile(folder, "seed", ".txt");
+        Files.writeString(seed, KitRun.of("hidden-seed").ending(0));
+        Path out = folder.resolve("class-grades");
+
+        assertThat(KitRun.of("batch", folder.resolve("class"), "--no-mutants", "--jobs=1", "--unsafe", "--roster", worksheet, "--late-from-roster", "--hidden-seed", seed)
+                        .ending(0))
+                .contains("graded as the lab versions", "check Kurt: this is a draft", "(2 reports)");
+        assertThat(out.resolve("moodle/marks.csv")).content().contains(",18.00,", "&#92;").doesNotContain("\\");
+        try (ZipFile zip = new ZipFile(out.resolve("moodle/feedback.zip").toFile())) {
+            assertThat(zip.getInputStream(zip.getEntry("Participant_21_assignsubmission_file/report.html")))
+                    .hasBinaryContent(Files.readAllBytes(out.resolve("reports/Ada Byron_21/report.html")));
+        }
+        assertThat(KitRun.of("batch", folder.resolve("class"), "--lab=rumour").ending(2))
+                .contains("use --lab versions");
     }
 
     private String batch(String out, Object... options) {

@@ -25,8 +25,12 @@ final class KitComment {
     /** Each adjustment ends with its points, unless the comment was cut. */
     private static final String ADJUSTED = "(?:; " + TEXT + "{300,}\\.\\.\\.|; " + TEXT + "*: [-+]\\d+\\.\\d)";
 
+    /** What prevents a pass, apart from the points. */
+    private static final String OBSTACLE = "makes (?:a classic mistake|classic mistakes): " + TEXT + "*\\(\\w\\)"
+            + "|(?:breaks|has not shown) the guarantee \"" + TEXT + "*?\"(?: and \\d+ more)?";
+
     private static final String OF_CLASS = "(?<below>not )?passed: (?<score>" + SCORE + ") of 100"
-            + "(?:, but it makes (?:a classic mistake|classic mistakes): " + TEXT + "*\\(\\w\\))?"
+            + "(?:, (?:but|and) it (?:" + OBSTACLE + "))?"
             + "|final mark: (?<final>" + SCORE + ") of 100, (?<finallyBelow>not )?passed" + ADJUSTED;
 
     private static final String OF_TESTS = "score (?<tests>" + SCORE + ") of 100: \\d+ of \\d+ mutants killed by \\d+"

@@ -26,7 +26,7 @@ public record Mark(Points score, Points points, boolean passed, String remark) {
         return new Mark(
                 report.score(),
                 feedback.points(report.score()),
-                feedback.adjustments().isEmpty() ? report.passed() : feedback.passes(report),
+                feedback.passes(report),
                 remark.replaceAll("\\s+", " "));
     }
 

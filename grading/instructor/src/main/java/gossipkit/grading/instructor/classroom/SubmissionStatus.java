@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.instructor.classroom.table.Words;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -54,7 +55,7 @@ record SubmissionStatus(State state, Optional<String> lateness) {
         State state = State.of(cell);
         // Moodle calls a reopened attempt late from the moment when the instructor reopened it.
         Optional<String> lateness = BETWEEN_PARTS
-                .splitAsStream(cell)
+                .splitAsStream(Normalizer.normalize(cell, Normalizer.Form.NFC))
                 .map(String::strip)
                 .filter(part -> state != State.REOPENED && LATE.matcher(part).matches())
                 .findFirst();

@@ -54,6 +54,9 @@ class MoodleUploadTest {
             value = {
                 "not graded: it does not compile: A.java:3: Set<Dot> is no Map<A,B> ^|#",
                 "not graded: it does not compile: x<y ^   Use Set<Dot> & retry   |<p>#</p><p>Use Set&lt;Dot> &amp; retry</p>",
+                "not passed: 0.0 of 100, and it makes a classic mistake: no bound (E)|#",
+                "not passed: 0.0 of 100, but it breaks the guarantee \"all, or none\" and 2 more   Hm|<p>#</p><p>Hm</p>",
+                "not passed: 0.0 of 100, but it has not shown the guarantee \"all agree\"|#",
                 "Hello   not graded: the tests do not compile: a<b|<p>Hello</p><p>#</p>",
                 "score 0.0 of 100: 0 of 9 mutants killed by 2 tests, 2 of them wrong|#",
                 "score 10.0 of 100: 1 of 9 mutants killed by 1 test; 1 day late: -10.0   Oh|<p>#</p><p>Oh</p>",
@@ -92,6 +95,7 @@ class MoodleUploadTest {
                 "Submitted for grading - 45 secs late -  - |1",
                 "Submitted for grading - 1 year 2 days late|367",
                 "Zur Bewertung abgegeben - 4 Tage 1 Stunde zu spät -  - |5",
+                "Zur Bewertung abgegeben - 6 Tage zu spa\u0308t|6",
                 "Remis pour évaluation - En retard de 2 jours - Noté|2",
                 "Enviado para calificar - 1 día 2 horas después -  - |2",
                 "Submitted for grading - Extension granted until: Friday, 8 May 2026, 9:00 AM -  - |0",
