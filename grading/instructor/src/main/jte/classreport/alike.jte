@@ -1,6 +1,8 @@
 @import gossipkit.grading.instructor.classroom.AlikeSources
+@import gossipkit.grading.instructor.classroom.ClassPage
 
-@param java.util.List<AlikeSources> alike
+@param ClassPage page
+!{var alike = page.report().alike();}
 
 <section class="card stack" aria-labelledby="alike">
 <h2 id="alike">Similar sources</h2>
@@ -15,7 +17,7 @@
 <li class="quoted"><strong>like ${name}</strong></li>
 @endfor
 @for(var name : group.submissions())
-<li class="quoted">${name}</li>
+<li class="quoted">${page.name(name)}</li>
 @endfor
 </ul></li>
 @endfor

@@ -1,12 +1,17 @@
-@import gossipkit.grading.instructor.classroom.ClassPage
+@import gossipkit.grading.instructor.classroom.Gradebook.Problem
+@import java.util.List
 
-@param ClassPage page
+@param String id
+@param String title
+@param List<Problem> all
 
-<section class="card stack" aria-labelledby="attention">
-<h2 id="attention">Look at these first: ${page.report().attention().size()} without a grade</h2>
+@if(!all.isEmpty())
+<section class="card stack" aria-labelledby="${id}">
+<h2 id="${id}">${title} (${all.size()})</h2>
 <dl class="attention">
-@for(var one : page.report().attention())
+@for(var one : all)
 <div><dt class="quoted">${one.name()}</dt><dd class="quoted">${one.reason()}</dd></div>
 @endfor
 </dl>
 </section>
+@endif

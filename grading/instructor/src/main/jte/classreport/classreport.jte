@@ -6,12 +6,11 @@
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
 <p class="eyebrow">Gossip Kit ${page.report().setting().kit()} · ${page.report().setting().seedText()}</p>
-<h1>Class report</h1>
+<h1>Class report: lab ${page.report().setting().lab().id()}</h1>
 </header>
 <main class="stack">
-@if(!page.report().attention().isEmpty())
-@template.classreport.attention(page = page)
-@endif
+@template.classreport.attention(id = "attention", title = "Look at these first: no mark is written", all = page.report().marks().problems())
+@template.classreport.attention(id = "zeros", title = "The mark is 0", all = page.report().marks().zeros())
 @template.classreport.scores(page = page)
 @template.classreport.shared(page = page)
 @template.classreport.items(page = page)
@@ -20,7 +19,7 @@
 @endif
 @template.classreport.rules(page = page)
 @template.classreport.mutants(page = page)
-@template.classreport.alike(alike = page.report().alike())
+@template.classreport.alike(page = page)
 @template.classreport.submissions(page = page)
 </main>
 <footer class="page-foot">

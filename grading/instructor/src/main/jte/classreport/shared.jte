@@ -13,7 +13,7 @@
 <li>@template.piece.fold(id = "shared-" + one.check(), open = one == page.report().shared().get(0) || !one.comment().isEmpty(), summary = @`<span><strong>${one.title()}</strong> <span class="mono soft">${one.check()}</span></span>`, content = @`
 <div class="example stack">
 <p class="quoted said">${one.message()}</p>
-<p class="soft quoted">${String.join(", ", one.submissions())}</p>
+<p class="soft quoted">${page.names(one.submissions())}</p>
 <label>Your comment<textarea rows="2" data-check="${one.check()}">${one.comment()}</textarea></label>
 </div>
 `)</li>

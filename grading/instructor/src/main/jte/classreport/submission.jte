@@ -1,19 +1,23 @@
 @import gossipkit.grading.instructor.classroom.ClassPage
 @import gossipkit.grading.instructor.classroom.ClassReport.Row
 
+@param ClassPage page
 @param Row row
 @param boolean withBonus
-!{var entry = row.entry();}
+!{var entry = row.entry(); String name = page.name(entry.name()); String marks = page.marks(entry);}
 
 <tr>
 <th scope="row" class="quoted">
 @if(ClassPage.link(entry).isPresent())
-<a href="${ClassPage.link(entry).get()}">${entry.name()}</a>
+<a href="${ClassPage.link(entry).get()}">${name}</a>
 @else
-${entry.name()}
+${name}
+@endif
+@if(!name.equals(entry.name()))
+<p class="soft file">${entry.name()}</p>
 @endif
 </th>
-<td class="number right" data-value="${ClassPage.tenths(entry)}">${entry.scoreText()}</td>
+<td class="number right" data-value="${ClassPage.tenths(entry)}">${entry.scoreText()}@if(!marks.isEmpty())<p class="soft">${marks}</p>@endif</td>
 @if(withBonus)
 <td class="number right bonus" data-value="${ClassPage.bonusTenths(entry)}">${entry.bonusText()}</td>
 @endif

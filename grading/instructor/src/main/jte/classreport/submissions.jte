@@ -19,7 +19,7 @@
 </tr></thead>
 <tbody>
 @for(var row : page.report().rows())
-@template.classreport.submission(row = row, withBonus = page.report().bonusTried() > 0)
+@template.classreport.submission(page = page, row = row, withBonus = page.report().bonusTried() > 0)
 @endfor
 </tbody>
 </table>

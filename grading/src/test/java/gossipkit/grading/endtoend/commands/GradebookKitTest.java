@@ -99,10 +99,23 @@ class GradebookKitTest {
         Files.writeString(seed, KitRun.of("hidden-seed").ending(0));
         Path out = folder.resolve("class-grades");
 
-        assertThat(KitRun.of("batch", folder.resolve("class"), "--no-mutants", "--jobs=1", "--unsafe", "--roster", worksheet, "--late-from-roster", "--hidden-seed", seed)
+        assertThat(KitRun.of(
+                                "batch",
+                                folder.resolve("class"),
+                                "--no-mutants",
+                                "--jobs=1",
+                                "--unsafe",
+                                "--roster",
+                                worksheet,
+                                "--late-from-roster",
+                                "--hidden-seed",
+                                seed)
                         .ending(0))
                 .contains("graded as the lab versions", "check Kurt: this is a draft", "(2 reports)");
-        assertThat(out.resolve("moodle/marks.csv")).content().contains(",18.00,", "&#92;").doesNotContain("\\");
+        assertThat(out.resolve("moodle/marks.csv"))
+                .content()
+                .contains(",18.00,", "&#92;")
+                .doesNotContain("\\");
         try (ZipFile zip = new ZipFile(out.resolve("moodle/feedback.zip").toFile())) {
             assertThat(zip.getInputStream(zip.getEntry("Participant_21_assignsubmission_file/report.html")))
                     .hasBinaryContent(Files.readAllBytes(out.resolve("reports/Ada Byron_21/report.html")));

@@ -12,6 +12,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What the template of {@code class.html} shows.
@@ -29,10 +30,37 @@ public record ClassPage(ClassReport report) {
 
     /** What the layout needs to know. */
     public Page page() {
-        return Page.of("Class report: " + report.scores().passed() + " of "
-                        + report.scores().count() + " passed")
+        return Page.of("Class report on " + report.setting().lab() + ": "
+                        + report.scores().passed() + " of " + report.scores().count() + " passed")
                 .withStyle(Asset.text("sortable.css") + Asset.text("classreport.css"))
                 .withScript(Asset.text("sortable.js") + Asset.text("comments.js"));
+    }
+
+    /** The roster's names of the authors of a submission; its own name if they are not known. */
+    public String name(String submission) {
+        List<MarkSheet.Author> authors = report.marks().authorsOf(submission);
+        return authors.isEmpty()
+                ? submission
+                : authors.stream().map(MarkSheet.Author::name).collect(Collectors.joining(" + "));
+    }
+
+    /** The same for several submissions. */
+    public String names(List<String> submissions) {
+        return submissions.stream().map(this::name).collect(Collectors.joining(", "));
+    }
+
+    /** What the gradebook has for the authors of a submission; empty if that is the score. */
+    public String marks(Entry entry) {
+        List<String> marks = report.marks().authorsOf(entry.name()).stream()
+                .map(author -> author.mark().map(Points::toString).orElse(""))
+                .distinct()
+                .toList();
+        if (marks.isEmpty() || marks.equals(List.of(entry.scoreText()))) {
+            return "";
+        }
+        return marks.stream()
+                .map(mark -> mark.isEmpty() ? "mark not written" : "mark " + mark)
+                .collect(Collectors.joining(", "));
     }
 
     /** The rules that most fail at. */

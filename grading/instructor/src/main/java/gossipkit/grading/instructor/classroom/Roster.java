@@ -129,7 +129,8 @@ public final class Roster {
         List<Submission> downloads =
                 submissions.stream().filter(one -> one.learnerId().isPresent()).toList();
         if (is(RosterFormat.MOODLE)
-                && downloads.stream().anyMatch(one -> withId(one.learnerId().orElseThrow()).isEmpty())
+                && downloads.stream()
+                        .anyMatch(one -> withId(one.learnerId().orElseThrow()).isEmpty())
                 && downloads.stream().map(authorship::of).noneMatch(Match::isSure)) {
             throw new UsageError(file + " seems to be the worksheet of another assignment: no submission of the"
                     + " download, such as " + Entry.printable(downloads.get(0).name()) + ", fits a row of it."

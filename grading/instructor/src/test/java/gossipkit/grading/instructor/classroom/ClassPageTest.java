@@ -125,7 +125,7 @@ class ClassPageTest {
 
         assertThat(browser.all("h2"))
                 .extracting(WebElement::getText)
-                .startsWith("Look at these first: 1 without a grade", "Scores", "Shared mistakes");
+                .startsWith("The mark is 0 (1)", "Scores", "Shared mistakes");
         assertThat(browser.find(".attention").getText()).isEqualTo("dan\nit does not compile: nothing in dan");
     }
 

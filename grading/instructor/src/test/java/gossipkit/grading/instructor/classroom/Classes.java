@@ -103,11 +103,19 @@ final class Classes {
     }
 
     ClassReport report(KnownMistakes mistakes) {
+        return report(mistakes, MarkSheet.of(gathering.entries()));
+    }
+
+    ClassReport report(MarkSheet marks) {
+        return report(MISTAKES, marks);
+    }
+
+    private ClassReport report(KnownMistakes mistakes, MarkSheet marks) {
         return ClassReport.of(
                 gathering,
                 mistakes,
                 new Setting(Swim.LAB, "1.0.0", OptionalLong.of(7), "process", anonymous),
-                MarkSheet.of(gathering.entries()),
+                marks,
                 Comments.NONE);
     }
 

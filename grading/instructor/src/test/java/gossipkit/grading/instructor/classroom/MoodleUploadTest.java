@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.diagram.Diagrams;
+import gossipkit.grading.core.fixtures.Messages;
+import gossipkit.grading.core.result.Outcome;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -212,6 +215,19 @@ class MoodleUploadTest {
         Learner learner = new Learner("明 李", true, "7", List.of(), 0);
         assertThat(learner.answersTo("\ufffd+\ufffd \ufffd\ufffd")).isTrue();
         assertThat(learner.answersTo("Jo\ufffd")).isFalse();
+    }
+
+    @Test
+    void theClassPageHasTheLabAndTheGradebooksNamesAndMarks() throws IOException {
+        TestCourse course = course(TestCourse.PLAIN).handIn("3071", "307").late("307,9");
+        course.graded();
+        ClassReport plain = new Classes()
+                .with("307", Classes.graded(Outcome.FAILED, check -> Messages.found("x"), Diagrams.saying("x")), "")
+                .report(course.book().sheet());
+
+        assertThat(ClassPage.of(plain))
+                .contains("Class report: lab swim", "no mark is written (1)", "The mark is 0 (1)")
+                .contains(">Max Noether</a>", "mark 0.0");
     }
 
     private TestCourse emmy(String status, String grade, String changeable, String comment) throws IOException {
