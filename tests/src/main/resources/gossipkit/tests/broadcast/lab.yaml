@@ -323,6 +323,39 @@ exercise:
           - "F1 and F3 follow from the other rules: take each message on that link, and find the rule that it broke."
           - Find the last line about this member that a rule does not explain. Often a Graft or a Prune is missing there.
 
+# Whole runs judge them. Nobody passes who breaks one.
+guarantees:
+  every-message-is-delivered-once:
+    says: every member delivers every message once
+    hints:
+      - Which member misses a message, or delivers it again? What did it do with the copies and ids that reached it?
+      - Each broadcast needs an id of its own (B1). A new message is remembered, delivered and passed on (B3). Where the
+        tree has a gap, A1 and G2 fill it.
+      - Draw the number with random.nextLong(). Deliver exactly when the id is new, also your own. Announce it to each
+        lazy peer, and ask for what is announced and does not come.
+  a-crash-loses-no-message:
+    says: if members crash, the others still deliver every message
+    hints:
+      - Follow the member that misses a message. Was it told the id? Did it ask? Was it answered?
+      - Every member announces every new message (B3, A1, A2). Every holder is noted (G1), asked in its turn (G2), and
+        answers (G4).
+      - Send all ids that wait, also to a peer that is eager by now. Keep all holders of each id in an IHave, and after
+        each Graft start a timer for the next holder.
+  the-tree-is-mended:
+    says: after a crash, the tree is mended, and messages are fast again
+    hints:
+      - Follow the last message. Which member sends it to nobody, although a peer needs it?
+      - A Graft makes its link eager at both ends (G2, G4). Only a duplicate may make a link lazy (B4).
+      - When a Graft arrives, move its sender to the eager peers. Send each new message to all eager peers except the
+        one that it came from.
+  a-broadcast-is-cheap:
+    says: once the tree has formed, a broadcast costs about one payload for each member
+    hints:
+      - Look at the last broadcast of the run. Which of its messages tell the receiver nothing new?
+      - A duplicate takes its link out of the tree (B4, B5). A lazy peer gets each id once, and no payload (B3, A1).
+      - Answer a duplicate with Prune, and a Prune with nothing. Send payloads to eager peers only. Empty the waiting
+        ids when you announce them.
+
 # Any one of them means "not passed".
 classicMistakes:
   A:

@@ -295,6 +295,37 @@ exercise:
           - Tell rumours apart by their whole id, and peers by their whole address. Compare instants as they are, and
             read each limit from the settings.
 
+# Whole runs judge them. Nobody passes who breaks one.
+guarantees:
+  everybody-hears:
+    says: every running member hears every rumour
+    hints:
+      - Who has not delivered the rumour as it was published? Has a message with it ever reached that member?
+      - A member that all Pushes miss has to ask (Q1), and is told cold rumours too (Q2). What arrives is delivered as
+        it came (H1).
+      - Deliver each new rumour, also your own. Ask a random peer in one of pullEvery ticks, even if you hold nothing.
+        Answer with what the Pull does not name, and apply maxRumours last.
+  nobody-hears-twice:
+    says: no member hears a rumour twice
+    hints:
+      - Find the second delivery. Why did the member take this copy for news?
+      - What is held is not delivered again (H2), and a cold rumour is still held (C2).
+      - Remember each rumour that you deliver by its id, also your own. Do not remove it when it cools.
+  the-group-falls-quiet:
+    says: when all have heard a rumour, it is no longer sent
+    hints:
+      - Look at the end of the run. Is the rumour sent in a tick, or as the answer to a message?
+      - Ticks stop when Knowns arrive (K1) and are counted (C1). Answers stop when each Pull names all that is held (Q1,
+        Q2).
+      - Name cold rumours too in your Knowns and Pulls. Tell only what is hot, never make a cold rumour hot again, and
+        leave out of an answer what the Pull names.
+  the-load-does-not-grow:
+    says: a tick sends no more messages in a large group than in a small one
+    hints:
+      - What would one tick send in a group of a thousand?
+      - A push tick tells fanout peers (P1), and a pull tick asks one (Q1), however many there are.
+      - Stop drawing peers when you have settings.fanout() of them for a Push, or one for a Pull.
+
 # Any one of them means "not passed".
 classicMistakes:
   A:

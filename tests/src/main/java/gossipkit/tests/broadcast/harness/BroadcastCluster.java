@@ -77,11 +77,7 @@ public final class BroadcastCluster {
         Subject.began(new BroadcastWords(cluster).run());
         links = new Links(cluster);
         graph.links().forEach(links::add);
-        for (int i = 0; i < Math.min(graph.members(), graph.slowMillis().size()); i++) {
-            if (graph.slowMillis().get(i) > 0) {
-                cluster.slow(i + 1, Duration.ofMillis(graph.slowMillis().get(i)));
-            }
-        }
+        graph.slowDown(cluster);
     }
 
     /** A member says something new. */

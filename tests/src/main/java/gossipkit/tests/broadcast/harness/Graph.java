@@ -1,5 +1,7 @@
 package gossipkit.tests.broadcast.harness;
 
+import java.time.Duration;
+import gossipkit.sim.Cluster;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -67,6 +69,15 @@ public record Graph(List<Integer> parents, List<Link> more, List<Integer> slowMi
     /** How many members there are. */
     public int members() {
         return parents.size() + 1;
+    }
+
+    /** Makes the slow members of that cluster slow. */
+    void slowDown(Cluster<?> cluster) {
+        for (int i = 0; i < Math.min(members(), slowMillis.size()); i++) {
+            if (slowMillis.get(i) > 0) {
+                cluster.slow(i + 1, Duration.ofMillis(slowMillis.get(i)));
+            }
+        }
     }
 
     /** All links, each once. */

@@ -1,0 +1,151 @@
+package gossipkit.tests.broadcast.harness;
+
+import gossipkit.broadcast.BroadcastProtocol;
+import gossipkit.broadcast.BroadcastSettings;
+import gossipkit.net.Bytes;
+import gossipkit.sim.BudgetExhausted;
+import gossipkit.sim.Cluster;
+import gossipkit.sim.SimulationSettings;
+import gossipkit.tests.Measurement;
+import gossipkit.tests.Subject;
+import gossipkit.tests.broadcast.harness.Traffic.Cost;
+import gossipkit.tests.protocol.Roles;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** A cluster for the guarantees. It demands nothing, and only counts what is delivered and sent. */
+public final class ObservedCluster {
+
+    private static final Duration LATENCY = Duration.ofMillis(5);
+
+    /** Several times what a correct class needs, also with timers that do nothing. */
+    private static final long EVENTS_MAX = 20_000;
+
+    private final Graph graph;
+    private final Cluster<BroadcastProtocol> cluster;
+    private final Traffic traffic = new Traffic();
+    private final List<Bytes> said = new ArrayList<>();
+    private boolean flooded;
+
+    private ObservedCluster(Graph graph) {
+        this.graph = graph;
+        SimulationSettings network = SimulationSettings.of(graph.members(), Subject.seedFor("observed cluster"))
+                .withLatency(LATENCY, LATENCY)
+                .withEventBudget(EVENTS_MAX);
+        cluster = BroadcastAdapter.group(
+                        BroadcastSettings.defaults(), network, Roles.honest(), UnaryOperator.identity())
+                .watch(traffic::count)
+                .cluster();
+        Subject.began(new BroadcastWords(cluster).run());
+    }
+
+    /** Links the members, and plays the script. A flood of messages ends it early. */
+    public static ObservedCluster after(Graph graph, Consumer<ObservedCluster> script) {
+        ObservedCluster observed = new ObservedCluster(graph);
+        try {
+            graph.links().forEach(link -> BroadcastAdapter.link(observed.cluster, link.one(), link.other()));
+            graph.slowDown(observed.cluster);
+            script.accept(observed);
+        } catch (BudgetExhausted flood) {
+            observed.flooded = true;
+        }
+        return observed;
+    }
+
+    /** A member says something new, and that much time passes. */
+    public void broadcast(int node, Duration then) {
+        broadcast(node, Bytes.of((byte) (said.size() + 1)), then);
+    }
+
+    /** A member says once more what was said last, and that much time passes. */
+    public void repeat(int node, Duration then) {
+        broadcast(node, said.get(said.size() - 1), then);
+    }
+
+    private void broadcast(int node, Bytes payload, Duration then) {
+        said.add(payload);
+        traffic.countAnew();
+        BroadcastAdapter.broadcast(cluster, node, payload);
+        pass(then);
+    }
+
+    /** Time passes. */
+    public void pass(Duration howLong) {
+        cluster.runFor(howLong);
+    }
+
+    /** A member dies, and nobody is told. */
+    public void crash(int node) {
+        cluster.crash(node);
+    }
+
+    /** A new process takes the place of a member, and is told of its peers. */
+    public void restart(int node) {
+        cluster.restart(node);
+        for (Link link : graph.links()) {
+            if (link.one() == node || link.other() == node) {
+                BroadcastAdapter.up(cluster, node, link.one() == node ? link.other() : link.one());
+            }
+        }
+    }
+
+    /** How many deliveries the living members lack, and how many they have made too often. */
+    public Measurement wrongDeliveries(String when) {
+        return measure("missing or repeated deliveries, " + when, Math::abs);
+    }
+
+    /** How many deliveries the living members lack. */
+    public Measurement missingDeliveries(String when) {
+        return measure("missing deliveries, " + when, lack -> Math.max(0, lack));
+    }
+
+    private Measurement measure(String what, IntUnaryOperator wrong) {
+        return measurement(
+                what,
+                living().stream()
+                        .flatMap(member -> said.stream()
+                                .distinct()
+                                .map(payload ->
+                                        Collections.frequency(said, payload) - traffic.deliveries(member, payload)))
+                        .mapToInt(wrong::applyAsInt)
+                        .sum());
+    }
+
+    /** How many living members have not delivered the last message yet. */
+    public Measurement membersWaiting(String what) {
+        Bytes last = said.get(said.size() - 1);
+        return measurement(
+                what,
+                living().stream()
+                        .filter(member -> traffic.deliveries(member, last) == 0)
+                        .count());
+    }
+
+    /** How many payloads were sent since the last broadcast began. */
+    public Measurement payloads(String when) {
+        return measurement("payloads sent for " + when, traffic.cost().gossips());
+    }
+
+    /** How many ids and Prunes were sent since the last broadcast began. */
+    public Measurement overhead(String when) {
+        Cost cost = traffic.cost();
+        return measurement("ids and Prunes sent for " + when, cost.announcedIds() + cost.grafts() + cost.prunes());
+    }
+
+    private List<String> living() {
+        return IntStream.rangeClosed(1, cluster.size())
+                .filter(cluster::isRunning)
+                .mapToObj(cluster::name)
+                .toList();
+    }
+
+    private Measurement measurement(String what, long value) {
+        return Measurement.of(what + (flooded ? " (the run was stopped early: it does not come to rest)" : ""), value);
+    }
+}

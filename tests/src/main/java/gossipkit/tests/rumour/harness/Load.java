@@ -1,0 +1,50 @@
+package gossipkit.tests.rumour.harness;
+
+import gossipkit.net.Address;
+import gossipkit.rumour.RumourSettings;
+import gossipkit.tests.protocol.Nodes;
+import java.util.List;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+
+/**
+ * The most messages that a member with news sends in one of its first ticks, in a small group and in a large one.
+ *
+ * @param amongFew with {@link #FEW} peers
+ * @param amongMany with {@link #MANY} peers
+ */
+public record Load(int amongFew, int amongMany) {
+
+    /** The peers in the small group. More than the usual fanout. */
+    public static final int FEW = 5;
+
+    /** The peers in the large group. */
+    public static final int MANY = 40;
+
+    /** For a correct class, and for one that is off by one, the growth is 0. */
+    public static final int GROWTH_MAX = 4;
+
+    /** With the usual settings, one of them is a pull tick. */
+    private static final int TICKS = 3;
+
+    /** @param count the messages that count, of those of one tick */
+    public static Load of(RumourSettings settings, ToIntFunction<Actions> count) {
+        return new Load(among(FEW, settings, count), among(MANY, settings, count));
+    }
+
+    private static int among(int size, RumourSettings settings, ToIntFunction<Actions> count) {
+        List<Address> peers =
+                IntStream.rangeClosed(1, size).mapToObj(Nodes::address).toList();
+        Member ann = Member.start(settings);
+        ann.publish(Values.CAKE);
+        return IntStream.range(0, TICKS)
+                .map(tick -> count.applyAsInt(ann.tick(peers)))
+                .max()
+                .orElseThrow();
+    }
+
+    /** How many more it sends in the large group. */
+    public int growth() {
+        return amongMany - amongFew;
+    }
+}
