@@ -2,6 +2,7 @@ package gossipkit.tests.broadcast;
 
 import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.broadcast.harness.Messages.PRUNE;
 import static gossipkit.tests.broadcast.harness.Messages.gossip;
 import static gossipkit.tests.broadcast.harness.Messages.graft;
@@ -13,6 +14,7 @@ import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.net.Address;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.broadcast.harness.Actions;
 import gossipkit.tests.broadcast.harness.History;
@@ -38,6 +40,9 @@ public class RepairChecks {
     private static final Duration NEXT_WAIT = BroadcastSettings.defaults().retryTimeout();
     private static final Duration MOMENT = Duration.ofMillis(1);
 
+    /** Tells a class that asks the next holder late from one that never does. */
+    private static final Duration LONG_WAIT = Duration.ofMinutes(1);
+
     @Example
     @Check(rules = {"G1", "G2"})
     void whatDoesNotComeIsAskedForAndDelivered() {
@@ -52,10 +57,18 @@ public class RepairChecks {
     @Example
     @Check(rules = {"G1", "G2"})
     void theTreeGetsTimeToBringAMessage() {
+        Member withLazyPeer = new Member(2, 3);
+        withLazyPeer.hear(3, PRUNE);
+        demandPatience(withLazyPeer);
         Member member = new Member(2, 3);
-        Actions atOnce = member.hear(3, iHave(gossip(1)));
-        demand("G1", atOnce.sent(Graft.class).isEmpty(), "no Graft yet", "a Graft at once");
+        demandPatience(member);
         member.demandActions("G2", Actions.NONE.send(graft(gossip(1)), 3), member.pass(FIRST_WAIT));
+    }
+
+    /** Classic mistake B. */
+    private static void demandPatience(Member member) {
+        Actions atOnce = member.hear(3, iHave(gossip(1)));
+        demandNoSymptom("G1", !atOnce.sent(Graft.class).isEmpty(), "no Graft yet", "a Graft at once");
     }
 
     private static Set<Address> asked(Actions found) {
@@ -71,7 +84,15 @@ public class RepairChecks {
         asked.addAll(asked(member.hear(3, iHave(gossip(1)))));
         asked.addAll(asked(member.pass(FIRST_WAIT.multipliedBy(4))));
         demand("G1", !asked.isEmpty(), "a Graft when the first wait is over", "none");
-        demand("G2", asked.size() == 2, "a Graft to node2 and one to node3", "only one of them is ever asked");
+        if (asked.size() != 2) {
+            String expected = "a Graft to node2 and one to node3";
+            asked.addAll(asked(member.pass(LONG_WAIT)));
+            demandNoSymptom("G2", asked.size() == 1, expected, "only one of them is ever asked");
+            throw new RuleBroken(
+                    "G2",
+                    expected + ", one retryTimeout apart",
+                    "Grafts to " + member.words().of(asked) + ", too late or too many");
+        }
     }
 
     @Example

@@ -2,9 +2,11 @@ package gossipkit.tests.broadcast;
 
 import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.broadcast.harness.Messages.PRUNE;
 import static gossipkit.tests.broadcast.harness.Messages.gossip;
 
+import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastMessage.Prune;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.tests.Check;
@@ -47,8 +49,18 @@ public class TreeChecks {
         demand("B2", first.delivered().size() == 1, "m1 delivered", "nothing");
         Actions second = member.hear(3, gossip(1));
         boolean isLazy = member.protocol().lazyPeers().contains(Member.address(3));
-        boolean isTold = !second.sent(Prune.class).isEmpty();
-        demand("B4", isTold || !isLazy, "Prune to node3, which is lazy now", "node3 is not told");
+        boolean isTold = second.receivers(Prune.class).contains(Member.address(3));
+        demandNoSymptom(
+                "B4",
+                !isTold && (isLazy || hasStoppedSending(member, first)),
+                "Prune to node3, which is lazy now",
+                "node3 is not told");
+    }
+
+    /** Shows that node3 is lazy even if lazyPeers() is wrong. */
+    private static boolean hasStoppedSending(Member member, Actions first) {
+        return first.receivers(Gossip.class).contains(Member.address(3))
+                && !member.hear(2, gossip(2)).receivers(Gossip.class).contains(Member.address(3));
     }
 
     @Example

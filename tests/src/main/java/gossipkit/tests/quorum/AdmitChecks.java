@@ -31,6 +31,7 @@ public class AdmitChecks {
     @Example
     @Check(rules = {"A2", "A4"})
     void aForgedCertificateCastsNoVote() {
+        Symptoms.demandVoteIsIgnored("A2", vote -> vote.showing(Credential.FORGED), "its certificate is forged");
         Scene.of(echo(2), echo(3), echo(4).showing(Credential.FORGED)).demandLastMove(Aspect.READY, "A2", "A4");
         Scene.of(ready(2), ready(4).showing(Credential.FORGED)).demandLastMove(Aspect.READY, "A2", "A4");
         Scene.of(propose(4).showing(Credential.FORGED)).demandLastMove(Aspect.ECHO, "A2", "A4");
@@ -39,6 +40,7 @@ public class AdmitChecks {
     @Example
     @Check(rules = {"A1", "A4"})
     void aStrangerCastsNoVote() {
+        Symptoms.demandVoteIsIgnored("A1", vote -> vote.from(Move.MALLORY), "its sender is no member");
         Scene.of(echo(2), echo(3), echo(Move.MALLORY)).demandLastMove(Aspect.READY, "A1", "A4");
         Scene.of(ready(2), ready(Move.MALLORY)).demandLastMove(Aspect.READY, "A1", "A4");
     }

@@ -36,6 +36,7 @@ public class DeliverChecks {
     @Example
     @Check(rules = {"Q2", "V2"})
     void twoReadiesOfFourAreJoined() {
+        Symptoms.demandReadiesAreJoined();
         Scene.of(propose(2), ready(2), ready(3)).demandLastMove(Aspect.READY, "Q2", "V2");
     }
 
@@ -48,6 +49,7 @@ public class DeliverChecks {
     @Example
     @Check(rules = {"V1", "V2"})
     void twoReadiesOfOneMemberAreOneVote() {
+        Symptoms.demandCopiesDoNotCount(ready(4));
         Scene.of(ready(4), ready(4)).demandLastMove(Aspect.READY, "V1", "V2");
     }
 

@@ -32,10 +32,11 @@ public class ReadyChecks {
         Scene.of(propose(2), echo(1), echo(2), echo(3).saying(Payloads.Y)).demandAll(Aspect.READY, "Q1", "V2");
     }
 
-    /** Here 2f + 1 is 5, which no other likely mistake gives. Q1 needs 8. */
+    /** Here 2f + 1 is 5, and Q1 needs 8. */
     @Example
     @Check(rules = {"Q1", "V2"})
     void fiveOfThirteenEchoesAreTooFew() {
+        Symptoms.demandThresholdDependsOnSize();
         Scene.of(group(13, 2), setting(Type.EACH_SENDER, 5), echo(2)).demandLastMove(Aspect.READY, "Q1", "V2");
     }
 
@@ -53,6 +54,7 @@ public class ReadyChecks {
     @Example
     @Check(rules = {"V1", "V2"})
     void threeEchoesOfOneMemberAreOneVote() {
+        Symptoms.demandCopiesDoNotCount(echo(4));
         Scene.of(echo(4), echo(4), echo(4)).demandLastMove(Aspect.READY, "V1", "V2");
     }
 

@@ -2,6 +2,7 @@ package gossipkit.tests.rumour;
 
 import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.rumour.harness.Demands.demandFair;
 import static gossipkit.tests.rumour.harness.Demands.demandNo;
 import static gossipkit.tests.rumour.harness.Demands.demandSent;
@@ -56,11 +57,21 @@ public class PullChecks {
     @Example
     @Check(rules = {"Q1", "Q2"})
     void whoAsksGetsNothingTwice() {
+        demandPullIsRead();
         Member ann = Member.start(PULL_ONLY);
         ann.publish(CAKE);
         demandSent("Q1", ann.tick(List.of(BOB)), BOB, new Pull(Set.of("cake")));
         Actions actions = ann.isAsked(BOB, CAKE);
         demand("Q2", !actions.tell(CAKE), "no cake for bob, who has it", actions);
+    }
+
+    /** Classic mistake D. A class that sends only what the Pull names makes another mistake. */
+    private static void demandPullIsRead() {
+        Member ann = Member.start();
+        ann.hears(CAT, CAKE);
+        ann.hears(CAT, SOUP);
+        Actions answer = ann.isAsked(BOB, CAKE);
+        demandNoSymptom("Q2", answer.tell(CAKE) && answer.tell(SOUP), "only soup for bob, who has the cake", answer);
     }
 
     @Example

@@ -361,16 +361,16 @@ classicMistakes:
   A:
     name: a link is cut at one end only
     rule: B4
-    checks: [tree.who-sends-a-duplicate-is-told]
+    symptomIn: [tree.who-sends-a-duplicate-is-told]
   B:
     name: every announcement is answered at once
     rule: G1
-    checks: [repair.the-tree-gets-time-to-bring-a-message]
+    symptomIn: [repair.the-tree-gets-time-to-bring-a-message]
   C:
     name: only the first holder is asked
     rule: G2
-    checks: [repair.if-one-holder-is-silent-the-next-is-asked]
+    symptomIn: [repair.if-one-holder-is-silent-the-next-is-asked]
   D:
     name: numbers begin again after a restart
     rule: B1
-    checks: [delivery.a-restarted-member-takes-new-numbers]
+    symptomIn: [delivery.a-restarted-member-takes-new-numbers]

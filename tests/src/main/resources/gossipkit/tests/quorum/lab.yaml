@@ -389,20 +389,20 @@ classicMistakes:
   A:
     name: 2f + 1 Echoes are enough, whatever n is
     rule: Q1
-    checks: [ready.five-of-thirteen-echoes-are-too-few]
+    symptomIn: [ready.five-of-thirteen-echoes-are-too-few]
   B:
     name: messages are counted, not members
     rule: V1
-    checks: [ready.three-echoes-of-one-member-are-one-vote, deliver.two-readies-of-one-member-are-one-vote]
+    symptomIn: [ready.three-echoes-of-one-member-are-one-vote, deliver.two-readies-of-one-member-are-one-vote]
   C:
     name: f + 1 Readies are not joined
     rule: Q2
-    checks: [deliver.two-readies-of-four-are-joined]
+    symptomIn: [deliver.two-readies-of-four-are-joined]
   D:
     name: strangers vote
     rule: A1
-    checks: [admit.a-stranger-casts-no-vote]
+    symptomIn: [admit.a-stranger-casts-no-vote]
   E:
     name: signatures are not verified
     rule: A2
-    checks: [admit.a-forged-certificate-casts-no-vote]
+    symptomIn: [admit.a-forged-certificate-casts-no-vote]

@@ -331,16 +331,16 @@ classicMistakes:
   A:
     name: never stops telling
     rule: C1
-    checks: [cool.the-telling-ends]
+    symptomIn: [cool.the-telling-ends]
   B:
     name: forgets what has cooled, so that it comes back as news
     rule: C2
-    checks: [cool.what-is-cold-does-not-come-back-as-news]
+    symptomIn: [cool.what-is-cold-does-not-come-back-as-news]
   C:
-    name: tells more peers than fanout
+    name: the more peers there are, the more it tells
     rule: P1
-    checks: [push.no-tick-tells-more-than-fanout]
+    symptomIn: [push.no-tick-tells-more-than-fanout]
   D:
     name: answers a Pull with everything
     rule: Q2
-    checks: [pull.who-asks-gets-nothing-twice]
+    symptomIn: [pull.who-asks-gets-nothing-twice]

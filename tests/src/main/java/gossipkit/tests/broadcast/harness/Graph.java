@@ -1,7 +1,7 @@
 package gossipkit.tests.broadcast.harness;
 
-import java.time.Duration;
 import gossipkit.sim.Cluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

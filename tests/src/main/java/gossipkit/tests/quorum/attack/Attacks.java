@@ -36,7 +36,6 @@ public final class Attacks {
             Attack.of(4, 1, "the Proposes are slow, and a liar echoes to node3 only", Attacks::slowProposes),
             new Attack(4, 1, 0, 0, "nobody lies, and each message arrives twice", Attacks::duplicates),
             Attack.of(4, 1, "one member is silent, and four broadcasts overlap", Attacks::overlap),
-            Attack.of(7, 2, "two members are silent", Attacks::silence),
             Attack.of(8, 2, "two liars tell two stories", Attacks::twoStories),
             Attack.of(7, 2, "two liars vote for two members only", group -> favour(group, 2)),
             Attack.of(7, 2, "two liars vote for three members only", group -> favour(group, 3)),

@@ -61,7 +61,7 @@ public final class Scene {
     }
 
     /**
-     * For a classic mistake: fails only if the last move is the first that goes wrong in that aspect.
+     * Fails only if the last move is the first that goes wrong in that aspect.
      *
      * @param otherRule is blamed instead if the class does nothing at all
      */

@@ -63,7 +63,8 @@ public final class Spread {
 
     /** One rumour among three members, without faults. What goes wrong here is easy to follow. */
     public static Spread calm() {
-        Spread spread = new Spread("3 members and 1 rumour", 3, RumourSettings.defaults().withCoolAfter(2), 0);
+        Spread spread = new Spread(
+                "3 members and 1 rumour", 3, RumourSettings.defaults().withCoolAfter(2), 0);
         return spread.play(() -> spread.publish(1, CAKE));
     }
 
@@ -128,14 +129,16 @@ public final class Spread {
 
     /** How often a running member has not delivered a rumour as it was published. */
     public Measurement missingDeliveries() {
-        return measure("missing deliveries", missing().stream().map(Delivery::rumour).toList());
+        return measure(
+                "missing deliveries", missing().stream().map(Delivery::rumour).toList());
     }
 
     /** How often a member has delivered a rumour again. */
     public Measurement repeatedDeliveries() {
         List<Delivery> repeated = new ArrayList<>(deliveries);
         deliveries.stream().distinct().forEach(repeated::remove);
-        return measure("repeated deliveries", repeated.stream().map(Delivery::rumour).toList());
+        return measure(
+                "repeated deliveries", repeated.stream().map(Delivery::rumour).toList());
     }
 
     /** How many rumours were still sent at the end. */
@@ -153,7 +156,8 @@ public final class Spread {
     }
 
     private List<Rumour> lastCopies() {
-        long since = cluster.nowMillis() - RumourAdapter.TICK.multipliedBy(SILENCE_SECONDS).toMillis();
+        long since = cluster.nowMillis()
+                - RumourAdapter.TICK.multipliedBy(SILENCE_SECONDS).toMillis();
         return copies.stream()
                 .filter(copy -> copy.atMillis() > since)
                 .map(Copy::rumour)
