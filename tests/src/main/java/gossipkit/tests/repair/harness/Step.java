@@ -228,6 +228,7 @@ public record Step(Action action, String replica, String peer, String key, int n
         steps.add(new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE));
         steps.add(new Step(Action.PUT, "a", "a", "k0", 1, Content.DELETED));
         steps.addAll(asking("k0", 3));
+        steps.add(new Step(Action.ASK_MANY, "a", "b", "k", 6, Content.ONE));
         return steps;
     }
 
