@@ -28,7 +28,7 @@ import net.jqwik.api.Example;
 public class Guarantees {
 
     private static final SealConfig CONFIG = SealConfig.defaults();
-    private static final List<String> NEIGHBOURS = List.of(BOB, CAROL, DAVE);
+    private static final List<String> NEIGHBOURS = List.of(BOB, CAROL);
     private static final int SECOND_MILLIS = 1_000;
     private static final int HOUR_MILLIS = 3_600_000;
 
@@ -88,7 +88,7 @@ public class Guarantees {
         Collections.shuffle(signers, random);
         for (String signer : signers) {
             inbox.pass(SECOND_MILLIS);
-            inbox.bring(signer.equals(ALICE) ? MALLORY : signer, inbox.sealInNameOf(BOB, signer, "node3 leaves"));
+            inbox.bring(signer.equals(CAROL) ? CAROL : MALLORY, inbox.sealInNameOf(BOB, signer, "bye"));
         }
         inbox.bring(MALLORY, Inbox.changed(inbox.seal(CAROL, "node2 is up"), Field.NUMBER));
         Measurement.of("forged messages that alice accepts, of 8", inbox.forgeries())
@@ -105,7 +105,7 @@ public class Guarantees {
         Packet back = inbox.seal(BOB, "node3 is back");
         inbox.bring(BOB, back);
         inbox.bring(CAROL, farewell);
-        inbox.bring(DAVE, farewell);
+        inbox.bring(BOB, farewell);
         inbox.pass(SECOND_MILLIS * (2 + random.nextInt(9)));
         inbox.bring(MALLORY, back);
         inbox.bring(BOB, inbox.seal(BOB, "node4 is up"));

@@ -4,7 +4,7 @@ package gossipkit.tests.seal.harness;
  * Where a message really comes from, as a diagram tells it.
  *
  * @param forged whether its origin has not sealed it as it is
- * @param remark follows what the message says
+ * @param remark follows the verdict, which a narrow diagram must not cut off
  */
 record Source(boolean forged, String remark) {
 

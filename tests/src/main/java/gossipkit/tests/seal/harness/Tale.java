@@ -56,7 +56,7 @@ final class Tale implements Run {
         events.add(() -> {
             Source real = source.get();
             String label = (real.forged() ? "forged " : "") + message.number();
-            Claim claim = new Claim(message.origin(), "says " + text(message) + real.remark() + " -> " + answer, false);
+            Claim claim = new Claim(message.origin(), "says " + text(message) + " -> " + answer + real.remark(), false);
             Message told = new Message("Sealed", label, List.of(claim), List.of(), true, false);
             return new Event.Sent(at, number, from, Optional.of(to), told);
         });
