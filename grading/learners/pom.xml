@@ -91,6 +91,9 @@
                 <fileset>
                   <directory>${project.build.directory}/libraries</directory>
                 </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/test-libraries</directory>
+                </fileset>
               </filesets>
             </configuration>
           </execution>
@@ -113,6 +116,20 @@
               <useRepositoryLayout>true</useRepositoryLayout>
               <includeScope>runtime</includeScope>
               <excludeGroupIds>gossipkit</excludeGroupIds>
+            </configuration>
+          </execution>
+          <!-- For grade-tests in a handout. The packages for platforms do without them, since their size is limited. -->
+          <execution>
+            <?m2e ignore?>
+            <id>test-libraries</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/test-libraries</outputDirectory>
+              <useRepositoryLayout>true</useRepositoryLayout>
+              <includeArtifactIds>junit-jupiter-api,junit-jupiter-params,junit-jupiter-engine,assertj-core,byte-buddy</includeArtifactIds>
             </configuration>
           </execution>
         </executions>

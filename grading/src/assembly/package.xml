@@ -86,6 +86,15 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/learners/target/test-libraries</directory>
+      <outputDirectory>grading/learners/test-libraries</outputDirectory>
+      <includes>
+        <include>**/*.jar</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
   </fileSets>
 
   <dependencySets>

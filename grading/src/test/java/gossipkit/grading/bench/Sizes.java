@@ -12,5 +12,8 @@ final class Sizes {
     /** The submissions of the large batch whose memory is measured. */
     static final int LARGE_BATCH = Integer.getInteger("bench.largeBatch", 400);
 
+    /** The submissions of a batch of tests. */
+    static final int TEST_SUBMISSIONS = Integer.getInteger("bench.testSubmissions", 20);
+
     private Sizes() {}
 }

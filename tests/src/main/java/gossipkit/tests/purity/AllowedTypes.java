@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,10 +35,17 @@ final class AllowedTypes {
                 "allowed-in-protocols.txt");
     }
 
-    /** In tests of such implementations. */
-    static AllowedTypes inTests(String vocabulary, String classUnderTest) {
+    /**
+     * In tests of such implementations.
+     *
+     * @param more the names of further types
+     */
+    static AllowedTypes inTests(String vocabulary, List<String> more) {
         return new AllowedTypes(
-                Stream.of(vocabulary + ".*", classUnderTest), "allowed-types.txt", "allowed-in-tests.txt");
+                Stream.concat(Stream.of(vocabulary + ".*"), more.stream()),
+                "allowed-types.txt",
+                "allowed-in-protocols.txt",
+                "allowed-in-tests.txt");
     }
 
     /** @param name a binary name, without array brackets */
@@ -48,7 +56,8 @@ final class AllowedTypes {
     private boolean isListed(String name) {
         int nested = name.indexOf('$');
         String outermost = nested < 0 ? name : name.substring(0, nested);
-        return allowed.matcher(outermost).matches();
+        // A facade of jqwik leads into its engine, and a subclass could replace it for all later runs.
+        return allowed.matcher(outermost).matches() && !(name.startsWith("net.jqwik.") && name.endsWith("Facade"));
     }
 
     /** Those of other modules may do more than hold a message: {@code SQLException} writes to a log. */

@@ -93,6 +93,21 @@ public enum Category {
         return instead;
     }
 
+    /** Why a learner's test must not do it, and what to write instead; without a full stop. */
+    String inTests() {
+        return switch (this) {
+            case THREADS -> "a graded test must not use threads. Make the calls one after another";
+            case FILES, SERIALIZATION -> "a graded test must not use files. Put the data into the test itself";
+            case REFLECTION -> "a graded test must not inspect classes. Call constructors and methods directly";
+            case WALL_CLOCK -> "a graded test must not read the real time. Use an Instant that you choose";
+            case RANDOMNESS ->
+                "a graded test must do the same in each run. Use new Random(42), or a parameter with @ForAll";
+            case STATIC_STATE -> "this would affect other tests. Remove this call";
+            case LOGGING, GARBAGE_COLLECTION -> because + ". " + instead;
+            default -> "a graded test must not use this. Remove it, or see exercise/docs/TESTS.md for what works";
+        };
+    }
+
     /** Where a type that is not allowed belongs. */
     static Category ofType(String name) {
         return TYPES.stream()

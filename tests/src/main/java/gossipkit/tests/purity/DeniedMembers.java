@@ -90,7 +90,7 @@ final class DeniedMembers {
             // Its memory is not counted with that of objects.
             rule("java.nio.ByteBuffer", "allocateDirect", ANY, Category.NATIVE));
 
-    /** Of the types that only implementations may use. */
+    /** Of the types in {@code allowed-in-protocols.txt}. */
     private static final List<Rule> MORE_IN_PROTOCOLS = List.of(
             rule(
                     "java.util.concurrent.(locks..*|BlockingQueue|Semaphore)",
@@ -127,24 +127,18 @@ final class DeniedMembers {
                     ANY,
                     Category.LOGGING));
 
-    /** What looks into objects, tells where something was thrown, reads files, or uses a clock. */
+    /** What reads files or the real clock, makes objects of any class, or lets one run leave something for the next. */
     private static final List<Rule> MORE_IN_TESTS = List.of(
-            // Tests run without the grader's stand-ins.
-            rule("java.lang.System", SYSTEM_STAND_INS, ANY, Category.OTHER),
-            rule("java.lang.(Boolean|Integer|Long)", "get(Boolean|Integer|Long)", ANY, Category.OTHER),
-            rule("java.io.PrintStream", allBut("print|println|printf|format|append|flush"), ANY, Category.FILES),
-            rule("java.lang.Throwable", "(get|print)StackTrace", ANY, Category.REFLECTION),
+            rule("java.lang.reflect.Method", allBut("getName|toString|equals|hashCode"), ANY, Category.REFLECTION),
+            // A locale interns its parts.
+            rule("java.util.Locale.*", CONSTRUCTOR + "|of|forLanguageTag|lookup.*", ANY, Category.STATIC_STATE),
+            rule("java.util.random.RandomGeneratorFactory", "all", ANY, Category.RANDOMNESS),
             rule(
-                    "org.assertj.core.api.*",
-                    "(?i).*(recursive|fieldbyfield|fields?|propert(y|ies)|stacktrace).*",
-                    ANY,
-                    Category.REFLECTION),
-            rule(
-                    "org.assertj.core.api.*",
-                    "(?i)(flat)?extracting.*|filteredOn.*",
-                    DeniedMembers::namesAMember,
-                    Category.REFLECTION),
-            rule("org.assertj.core.api.((Abstract)?Class|Recursive.*)Assert", ".*", ANY, Category.REFLECTION),
+                    "java.util.random.RandomGeneratorFactory",
+                    "create",
+                    Predicate.not(List.of("long")::equals),
+                    Category.RANDOMNESS),
+            rule("org.assertj.core.api.*", "(set|use|register)[A-Z].*", ANY, Category.STATIC_STATE),
             rule(
                     "org.assertj.core.api.*",
                     "isCloseToUtcNow|isCurrentYearMonth|isInTheFuture|isInThePast|isToday",
@@ -152,15 +146,15 @@ final class DeniedMembers {
                     Category.WALL_CLOCK),
             // A parser of XML reads the files that a text names.
             rule("org.assertj.core.api.*", "(?i).*(contentOf|linesOf|xml).*", ANY, Category.FILES),
-            rule("org.junit.jupiter.api.Assertions", "assertTimeout.*", ANY, Category.WALL_CLOCK),
-            rule("net.jqwik.api.*", "forType|traverse", ANY, Category.REFLECTION),
-            rule("net.jqwik.api.*", "sample(Stream)?", ANY, Category.RANDOMNESS));
+            rule("net.jqwik.api.*", "forType|traverse|newInstance", ANY, Category.REFLECTION),
+            rule("net.jqwik.api.*", "sample(Stream)?|setSeed", ANY, Category.RANDOMNESS));
 
     /** For an implementation. */
     static final DeniedMembers IN_PROTOCOLS = new DeniedMembers(MORE_IN_PROTOCOLS);
 
     /** For tests of implementations. */
-    static final DeniedMembers IN_TESTS = new DeniedMembers(MORE_IN_TESTS);
+    static final DeniedMembers IN_TESTS = new DeniedMembers(
+            Stream.concat(MORE_IN_PROTOCOLS.stream(), MORE_IN_TESTS.stream()).toList());
 
     private final List<Rule> rules;
 
@@ -202,6 +196,10 @@ final class DeniedMembers {
 
     /** Why a field is forbidden, if it is. */
     static Optional<Category> field(String owner, String name) {
+        // This field of AssertJ is static and not final, and any subclass can name it.
+        if (name.equals("throwUnsupportedExceptionOnEquals")) {
+            return Optional.of(Category.STATIC_STATE);
+        }
         return switch (owner + "." + name) {
             case "java/lang/System.in" -> Optional.of(Category.FILES);
             case "java/util/logging/Logger.global" -> Optional.of(Category.LOGGING);

@@ -36,17 +36,6 @@ public final class ForbiddenApi {
     }
 
     /**
-     * What is forbidden to tests that somebody else runs: all that could tell one implementation from another by
-     * anything but what it does, and all that could make a test come out otherwise when it is run again.
-     *
-     * @param vocabulary the package of what the implementations speak of
-     * @param classUnderTest its full name
-     */
-    public static ForbiddenApi forTests(String vocabulary, String classUnderTest) {
-        return new ForbiddenApi(AllowedTypes.inTests(vocabulary, classUnderTest), DeniedMembers.IN_TESTS);
-    }
-
-    /**
      * The forbidden uses in those classes, in the order of files and lines.
      *
      * @param classes class files by binary name; all of them, for they may use each other

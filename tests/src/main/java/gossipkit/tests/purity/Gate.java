@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Type;
@@ -18,7 +20,8 @@ import org.objectweb.asm.tree.ClassNode;
 public final class Gate {
 
     private final AllowedTypes allowed;
-    private final List<Class<?>> constructor;
+    private final DeniedMembers denied;
+    private final Function<Category, String> advice;
     private final Type trap;
 
     /**
@@ -29,9 +32,39 @@ public final class Gate {
      * @param trap an error with a method {@code public static Error reached(String reason)}; a trap throws the result
      */
     public Gate(String vocabulary, List<Class<?>> constructor, Class<? extends Error> trap) {
-        this.allowed = AllowedTypes.inProtocols(vocabulary, trap.getName());
-        this.constructor = List.copyOf(constructor);
+        this(
+                AllowedTypes.inProtocols(vocabulary, trap.getName()),
+                DeniedMembers.IN_PROTOCOLS,
+                category -> category.because() + ". " + category.instead(constructor),
+                trap);
+    }
+
+    private Gate(
+            AllowedTypes allowed,
+            DeniedMembers denied,
+            Function<Category, String> advice,
+            Class<? extends Error> trap) {
+        this.allowed = allowed;
+        this.denied = denied;
+        this.advice = advice;
         this.trap = Type.getType(trap);
+    }
+
+    /**
+     * Makes the gate for learners' tests. It refuses what could tell implementations apart by anything but their
+     * answers, and what could make a test end differently when it runs again.
+     *
+     * @param more the names of further types that they may use: the class under test, for one
+     */
+    public static Gate forTests(String vocabulary, List<String> more, Class<? extends Error> trap) {
+        List<String> types =
+                Stream.concat(more.stream(), Stream.of(trap.getName())).toList();
+        return new Gate(AllowedTypes.inTests(vocabulary, types), DeniedMembers.IN_TESTS, Category::inTests, trap);
+    }
+
+    /** Whether that internal name or descriptor, of a class from {@link #rewrite}, names a forbidden type. */
+    public static boolean namesForbiddenType(String name) {
+        return name.contains(Placeholders.PACKAGE);
     }
 
     /**
@@ -40,13 +73,12 @@ public final class Gate {
      * @param classes class files by binary name
      */
     public List<Violation> violations(Map<String, byte[]> classes) {
-        return new ForbiddenApi(allowed, DeniedMembers.IN_PROTOCOLS).violations(classes);
+        return new ForbiddenApi(allowed, denied).violations(classes);
     }
 
     /** What was done, why it is forbidden, and what to do instead. */
     public String reason(Violation violation) {
-        Category category = violation.category();
-        return violation.use() + ": " + category.because() + ". " + category.instead(constructor) + ".";
+        return violation.use() + ": " + advice.apply(violation.category()) + ".";
     }
 
     /**
@@ -74,7 +106,7 @@ public final class Gate {
         classes.forEach((name, bytes) -> {
             ClassNode type = new ClassNode();
             new ClassReader(bytes).accept(type, ClassReader.EXPAND_FRAMES);
-            ForbiddenUses uses = new ForbiddenUses(own, type, allowed, DeniedMembers.IN_PROTOCOLS);
+            ForbiddenUses uses = new ForbiddenUses(own, type, allowed, denied);
             new Traps(own, uses, trap, this::reason).addTo(type);
             ClassWriter writer = new ClassWriter(0);
             type.accept(placeholders.usedIn(writer));

@@ -18,7 +18,7 @@ import org.objectweb.asm.commons.Remapper;
 final class Placeholders extends Remapper {
 
     /** No source file can declare this package. */
-    private static final String PACKAGE = "not-allowed/";
+    static final String PACKAGE = "not-allowed/";
 
     private static final String OBJECT = Type.getInternalName(Object.class);
 

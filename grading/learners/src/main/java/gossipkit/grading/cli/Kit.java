@@ -7,9 +7,11 @@ import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.PrintWriter;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.ListResourceBundle;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.function.BooleanSupplier;
@@ -112,14 +114,22 @@ public final class Kit implements Runnable {
                 new QuizCommand(equipment),
                 new WatchCommand(equipment),
                 new ReplayCommand(equipment),
-                new SurvivorsCommand(equipment.kit()),
+                new SurvivorsCommand(equipment),
+                new TestsAtHomeCommand(equipment),
                 new NodeCommand(equipment),
                 new SimulateCommand(equipment),
                 new UpgradeCommand(equipment),
                 new DoctorCommand(equipment),
                 new CompletionCommand(equipment),
                 new ArchiveCommand(equipment));
-        return Stream.concat(ofLearners, MoreCommands.all(equipment)).toList();
+        // An instructor's command takes the place of the learners' one with the same name.
+        Map<String, Object> byName = new LinkedHashMap<>();
+        Stream.concat(ofLearners, MoreCommands.all(equipment)).forEach(command -> byName.put(nameOf(command), command));
+        return List.copyOf(byName.values());
+    }
+
+    private static String nameOf(Object command) {
+        return command.getClass().getAnnotation(Command.class).name();
     }
 
     private static CommandLine with(List<Object> commands) {
@@ -158,11 +168,7 @@ public final class Kit implements Runnable {
         List<Object> all = commands(equipment);
         // Reading the options of all commands takes half a second.
         List<Object> named = all.stream()
-                .filter(command -> arguments.length > 0
-                        && command.getClass()
-                                .getAnnotation(Command.class)
-                                .name()
-                                .equals(arguments[0]))
+                .filter(command -> arguments.length > 0 && nameOf(command).equals(arguments[0]))
                 .toList();
         return commandLine(named.isEmpty() ? all : named, equipment.kit());
     }

@@ -34,6 +34,7 @@ final class SurvivorsCommand implements Callable<Integer> {
     private static final String REPORTS = "exercise/target/pit-reports/";
     private static final String RUN_PIT = "run mvn -Pmutation verify";
 
+    private final Equipment equipment;
     private final KitFolder kit;
 
     @Spec
@@ -42,8 +43,9 @@ final class SurvivorsCommand implements Callable<Integer> {
     @Parameters(paramLabel = "LAB", arity = "0..1", description = "Only this lab (default: each that your tests run).")
     private String named;
 
-    SurvivorsCommand(KitFolder kit) {
-        this.kit = kit;
+    SurvivorsCommand(Equipment equipment) {
+        this.equipment = equipment;
+        this.kit = equipment.kit();
     }
 
     @Override
@@ -62,6 +64,7 @@ final class SurvivorsCommand implements Callable<Integer> {
         }
         tested.forEach(lab -> requireCurrent(lab, results));
         show(tested, results);
+        tested.forEach(this::warn);
         return ExitStatus.OK.code();
     }
 
@@ -75,6 +78,19 @@ final class SurvivorsCommand implements Callable<Integer> {
         }
         out.println("The whole source with all changes: " + REPORTS + "index.html");
         out.flush();
+    }
+
+    /** PIT runs tests that would not be graded, so its results may promise too much. */
+    private void warn(Lab lab) {
+        if (Files.isDirectory(kit.ownTests(lab))) {
+            PrintWriter out = spec.commandLine().getOut();
+            try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "tests")) {
+                String warnings = TestsAtHome.warnings(equipment, lab, progress, Terminal.paint(spec));
+                progress.close();
+                out.print(warnings.isEmpty() ? "" : "\nUnder your instructor's rules, in " + lab + ":\n" + warnings);
+            }
+            out.flush();
+        }
     }
 
     private static List<PitFile.Entry> mutations(PitFile results, Lab lab) {

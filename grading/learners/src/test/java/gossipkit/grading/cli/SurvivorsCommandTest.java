@@ -3,13 +3,18 @@ package gossipkit.grading.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Subjects;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +81,10 @@ class SurvivorsCommandTest {
 
     private String survivors(String... arguments) {
         StringWriter said = new StringWriter();
-        new CommandLine(new SurvivorsCommand(new KitFolder(kit)))
+        Subjects subjects = new Subjects(new KitFolder(kit));
+        Equipment equipment = new Equipment(
+                subjects, subjects, IsolatedSubjects::start, CheckCatalogue::of, SuiteSettings.explaining(), List::of);
+        new CommandLine(new SurvivorsCommand(equipment))
                 .setOut(new PrintWriter(said))
                 .setExecutionExceptionHandler((error, command, parsed) -> {
                     said.append(error.getMessage());

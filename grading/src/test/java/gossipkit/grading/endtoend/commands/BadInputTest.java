@@ -114,7 +114,7 @@ class BadInputTest {
     void testsThatCannotBeGraded() throws IOException {
         assertTestsUngradable("NOT_FOUND", "not graded: no Java file in ");
         write("ATest.java", "package gossipkit.exercise.swim; class ATest { int a = \"\"; }");
-        assertTestsUngradable("NOT_COMPILED", "ATest.java:1: incompatible types");
+        assertTestsUngradable("NOT_COMPILED", "ATest.java:1: does not compile: incompatible types");
         write("ATest.java", "package gossipkit.exercise.swim; class ATest { void a() { System.exit(0); } }");
         assertTestsUngradable("FORBIDDEN", "ATest.java:1: calls System.exit(...)");
         write("ATest.java", "package gossipkit.exercise.swim; class ATest { void a() {} }");

@@ -168,7 +168,8 @@ class BuiltHandoutTest {
     void helpListsOnlyWhatWorksThere() throws Exception {
         assertThat(run("grading/kit", "-h").out())
                 .contains("  grade  ", "  labs  ", "  watch  ", "  replay  ", "  simulate  ", "  quiz  ")
-                .doesNotContain("grade-tests", "mutant", "verify", "batch", "handout", "package");
+                .contains(" grade-tests ")
+                .doesNotContain("mutant", "verify", "batch", "handout", "package");
     }
 
     @Test
@@ -188,16 +189,7 @@ class BuiltHandoutTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "grade solution",
-                "grade mutant:x",
-                "mutants",
-                "report --out x",
-                "verify",
-                "grade-tests .",
-                "handout x"
-            })
+    @ValueSource(strings = {"grade solution", "grade mutant:x", "mutants", "report --out x", "verify", "handout x"})
     void aCommandThatNeedsMoreSaysSoInALine(String command) throws Exception {
         Ran ran = run(Stream.concat(Stream.of("grading/kit"), Stream.of(command.split(" ")))
                 .toArray(String[]::new));

@@ -35,7 +35,8 @@ class LimitsTest {
                 .contains("| tests | " + Limits.TESTS + " |")
                 .contains("| one test | " + number(Limits.CALLS_OF_TEST) + " calls, and "
                         + Limits.COMPUTING_OF_TEST.toSeconds() + " s of CPU time")
-                .contains("| all tests on one implementation | " + Limits.COMPUTING_OF_TESTS.toSeconds() + " s of");
+                .contains("| one run of a test | " + Limits.COMPUTING_OF_RUN.toSeconds() + " s of")
+                .contains("| all runs of all tests | " + Limits.COMPUTING_OF_TESTS.toMinutes() + " minutes of");
     }
 
     private static String number(long limit) {

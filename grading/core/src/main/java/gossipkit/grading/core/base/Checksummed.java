@@ -20,7 +20,7 @@ public final class Checksummed {
     }
 
     /** The result in a line that was stored under that name, unless the line is damaged or edited. */
-    public static <T extends Record> Optional<T> read(String name, String line, Class<T> kind) {
+    public static <T> Optional<T> read(String name, String line, Class<T> kind) {
         String fields = line.substring(Math.min(HEAD_CHARS, line.length())).stripTrailing();
         if (!line.startsWith(head(name, fields))) {
             return Optional.empty();

@@ -28,7 +28,7 @@ public final class WireText {
     }
 
     /** The other way round. */
-    public static <T extends Record> T read(String line, Class<T> kind) throws JsonProcessingException {
+    public static <T> T read(String line, Class<T> kind) throws JsonProcessingException {
         return MAPPER.readValue(line, kind);
     }
 }

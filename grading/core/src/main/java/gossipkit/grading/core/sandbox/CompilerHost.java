@@ -12,6 +12,7 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Frames;
+import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.Protocol;
 import java.io.EOFException;
 import java.io.IOException;
@@ -97,6 +98,7 @@ final class CompilerHost {
 
     private void write(CompiledTests compiled) {
         answer.u8(COMPILED);
+        Lists.write(answer, compiled.leftOut(), (frame, one) -> one.write(frame));
         write(compiled.classes());
     }
 

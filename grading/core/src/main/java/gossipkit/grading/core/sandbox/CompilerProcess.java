@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.CompiledBonus;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
+import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.OwnTestsCompiler;
 import gossipkit.grading.core.submission.StandIn;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -13,6 +14,7 @@ import gossipkit.grading.remote.client.Pipe;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.Protocol;
 import gossipkit.grading.remote.host.TooMuch;
 import java.io.IOException;
@@ -60,11 +62,13 @@ final class CompilerProcess implements AutoCloseable {
     /**
      * The class files of tests.
      *
-     * @throws Ungradable if they do not compile, use something forbidden, or are too much for the compiler
+     * @throws Ungradable if they cannot be checked, or are too much for the compiler
      */
     CompiledTests compileTests(SubjectSources sources) throws Ungradable {
-        CompiledTests compiled =
-                exchange(CompilerHost.TESTS, sources, answer -> new CompiledTests(sources.name(), classes(answer)));
+        CompiledTests compiled = exchange(
+                CompilerHost.TESTS,
+                sources,
+                answer -> new CompiledTests(sources.name(), Lists.read(answer, LeftOut::read), classes(answer)));
         OwnTestsCompiler.requireAllowed(compiled, sources.lab());
         return compiled;
     }

@@ -14,9 +14,7 @@ import gossipkit.grading.remote.host.Observations;
 import gossipkit.grading.remote.host.Protocol;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /** A process with the submission in it. */
@@ -24,9 +22,8 @@ final class HostProcess implements Pipe, AutoCloseable {
 
     private static final String LOADING = "loading the classes";
 
-    private CompiledSubject subject;
-    private Part part;
-    private final long startedNanos = System.nanoTime();
+    private final CompiledSubject subject;
+    private final Part part;
     private final Budget budget;
     private final ChildProcess child;
     private final Encoder request = new Encoder(Protocol.FRAME_BYTES_MAX);
@@ -43,11 +40,6 @@ final class HostProcess implements Pipe, AutoCloseable {
      * @throws gossipkit.grading.core.base.GraderFault if it cannot be started
      */
     HostProcess(Hosts hosts, CompiledSubject subject, Part part, Budget budget) {
-        this(hosts, subject, part, budget, OptionalLong.empty());
-    }
-
-    /** @param secret what a disguised host needs; empty for any other */
-    HostProcess(Hosts hosts, CompiledSubject subject, Part part, Budget budget, OptionalLong secret) {
         this.part = part;
         this.subject = subject;
         this.budget = budget;
@@ -55,36 +47,18 @@ final class HostProcess implements Pipe, AutoCloseable {
         child.awaitHello("the host of submissions");
         child.employ(budget.computingLeft());
         try {
-            load(secret);
+            load();
         } catch (IOException broken) {
             // Another JVM took these classes: whatever is wrong with them, the first call will tell.
             lost(LOADING, Stuck.UNKNOWN);
         }
     }
 
-    /**
-     * Gives a disguised host another implementation in place of the one before, whose members are forgotten.
-     *
-     * @throws HostGone if it does not take it
-     */
-    void loadInstead(CompiledSubject other, long secret) {
-        subject = other;
-        part = other.lab().exercise();
-        try {
-            load(OptionalLong.of(secret));
-        } catch (IOException broken) {
-            throw lost(LOADING, Stuck.UNKNOWN);
-        }
-    }
-
-    private void load(OptionalLong secret) throws IOException {
+    private void load() throws IOException {
         request.clear();
         request.u8(Protocol.LOAD);
         part.contract().write(request);
         request.text(subject.className(part));
-        // Members that a test makes share their static fields, as they do on the learner's machine.
-        request.bool(secret.isEmpty());
-        secret.ifPresent(request::i64);
         subject.classes().forEach((name, bytes) -> {
             request.text(name);
             request.blob(bytes);
@@ -126,11 +100,6 @@ final class HostProcess implements Pipe, AutoCloseable {
     void abandon() {
         gone = new HostGone(Reason.CRASHED, "the run was stopped");
         close();
-    }
-
-    /** How long ago it was taken. */
-    Duration age() {
-        return Duration.ofNanos(System.nanoTime() - startedNanos);
     }
 
     boolean isGone() {

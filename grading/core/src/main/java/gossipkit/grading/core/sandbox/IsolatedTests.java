@@ -2,25 +2,13 @@ package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.TemporaryFolder;
-import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.remote.testrunner.TestHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
-import java.util.Queue;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
-/**
- * Compiles and runs untrusted tests, each time in a process of its own, in the best box of this
- * machine. What they run against is in another. Several threads may run tests at once.
- */
+/** Compiles untrusted tests, and runs those of each learner in a process of their own, in the best box of this machine. */
 public final class IsolatedTests implements AutoCloseable {
 
     private static final String JARS = "jars";
@@ -28,14 +16,6 @@ public final class IsolatedTests implements AutoCloseable {
     private final TemporaryFolder folder;
     private final Box box;
     private final CompilerProcess compiler;
-    private final Queue<Queue<HostProcess>> allSpare = new ConcurrentLinkedQueue<>();
-
-    /** Of each thread its own: a box ends a process when the thread ends that has started it. */
-    private final ThreadLocal<Queue<HostProcess>> spare = ThreadLocal.withInitial(() -> {
-        Queue<HostProcess> ofThread = new ConcurrentLinkedQueue<>();
-        allSpare.add(ofThread);
-        return ofThread;
-    });
 
     private IsolatedTests(TemporaryFolder folder) {
         this.folder = folder;
@@ -64,7 +44,7 @@ public final class IsolatedTests implements AutoCloseable {
 
     /** The same for a report. */
     public Isolation isolation() {
-        return Isolation.process(box.level(), "the tests ran in separate processes " + box.text());
+        return Isolation.process(box.level(), "the tests ran in a separate process " + box.text());
     }
 
     /**
@@ -76,44 +56,14 @@ public final class IsolatedTests implements AutoCloseable {
         return compiler.compileTests(sources);
     }
 
-    /**
-     * The names of all tests.
-     *
-     * @throws Ungradable if they cannot be loaded
-     */
-    public SortedSet<String> names(CompiledTests tests) throws Ungradable {
-        try (TestProcess process = new TestProcess(Jvm.testHost(box, jars()), tests, 1)) {
-            return process.load(0);
-        }
-    }
-
-    /**
-     * Runs tests on one implementation.
-     *
-     * @param implementation the one thing that tests can call; they see it in disguise
-     * @param names which tests
-     * @return for each secret of the round, a result for each name
-     */
-    public List<SortedMap<String, TestResult>> run(
-            CompiledTests tests, CompiledSubject implementation, Collection<String> names, TestRound round) {
-        List<String> host = Jvm.disguisedHost(box, jars().resolve(TestHostJars.KIT));
-        List<String> testHost = new ArrayList<>(Jvm.testHost(box, jars()));
-        if (round.otherOrder()) {
-            testHost.add(TestHost.OTHER_ORDER);
-        }
-        try (TestRuns runs = new TestRuns(
-                () -> new TestProcess(testHost, tests, round.secrets().size()),
-                secret -> new ImplementationProcess(host, spare.get(), implementation, secret))) {
-            return round.secrets().stream()
-                    .map(secret -> runs.run(names, round.seed(), secret))
-                    .toList();
-        }
+    /** A new process, for the tests of one learner. A box ends it when the thread ends that has started it. */
+    public TestProcess newProcess() {
+        return new TestProcess(Jvm.testHost(box, jars()));
     }
 
     @Override
     public void close() {
         compiler.close();
-        allSpare.forEach(ofThread -> ofThread.forEach(HostProcess::close));
         folder.close();
     }
 }

@@ -3,7 +3,6 @@ package gossipkit.grading.core.sandbox;
 import gossipkit.grading.core.base.ClassArchives;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.remote.disguise.DisguisedHost;
 import gossipkit.grading.remote.host.Host;
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.host.Probe;
@@ -63,11 +62,6 @@ final class Jvm {
      */
     static List<String> host(Box box, Path files) {
         return boxed(box, SUBMISSION, files, Host.class);
-    }
-
-    /** As {@link #host}, for the implementations that learners' tests run on. */
-    static List<String> disguisedHost(Box box, Path files) {
-        return boxed(box, SUBMISSION, files, DisguisedHost.class);
     }
 
     /**

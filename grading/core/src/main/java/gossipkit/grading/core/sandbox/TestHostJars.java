@@ -6,10 +6,10 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.OwnTestsCompiler;
 import gossipkit.grading.core.submission.TestLibraries;
 import gossipkit.grading.remote.client.RemoteObject;
-import gossipkit.grading.remote.disguise.DisguisedHost;
 import gossipkit.grading.remote.testrunner.SeedHook;
 import gossipkit.sim.Simulation;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,8 +21,7 @@ import net.jqwik.api.lifecycle.LifecycleHook;
 /** All that a process with somebody's tests in it gets to see: libraries, the vocabulary, the simulator, the host. */
 final class TestHostJars {
 
-    /** The jar with the kit's own classes; a host of implementations needs no other. */
-    static final String KIT = "kit.jar";
+    private static final String KIT = "kit.jar";
 
     private TestHostJars() {}
 
@@ -36,8 +35,12 @@ final class TestHostJars {
         try {
             writeKit(folder.resolve(KIT));
             for (Path library : TestLibraries.toRunWith()) {
-                Files.copy(library, folder.resolve(library.getFileName()));
+                // As a stream, so that the copy can be changed even if the original is read-only.
+                try (InputStream bytes = Files.newInputStream(library)) {
+                    Files.copy(bytes, folder.resolve(library.getFileName()));
+                }
             }
+            LibraryPatches.applyIn(folder);
         } catch (IOException e) {
             throw new GraderFault("the host of tests cannot be prepared: " + e.getMessage(), e);
         }
@@ -50,7 +53,6 @@ final class TestHostJars {
             HostJar.add(jar, Simulation.class);
             HostJar.add(jar, RemoteObject.class);
             HostJar.add(jar, SeedHook.class);
-            HostJar.add(jar, DisguisedHost.class);
             for (Lab lab : Labs.all()) {
                 HostJar.add(jar, OwnTestsCompiler.classUnderTest(lab), StandInClass.of(lab));
             }

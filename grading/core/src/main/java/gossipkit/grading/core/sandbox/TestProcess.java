@@ -1,124 +1,157 @@
 package gossipkit.grading.core.sandbox;
 
-import gossipkit.grading.core.base.AwakeClock;
-import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.CompiledTests;
-import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.Protocol;
-import gossipkit.grading.remote.host.TooMuch;
+import gossipkit.grading.remote.testrunner.TestMethod;
 import gossipkit.grading.remote.testrunner.TestProtocol;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.TreeSet;
+import java.util.Optional;
 
 /**
- * A process with somebody's tests in it. It is given no implementation: what tests call is in another process, and only
- * the grader knows which one it is.
+ * A warm process with one learner's tests in it. It has no implementation: the grader answers its calls, and only the
+ * grader knows by which one. If a test ends the process, or must be stopped, the next run gets a new process.
  */
-final class TestProcess implements AutoCloseable {
+public final class TestProcess implements AutoCloseable {
 
-    /** Nobody gets there who does not sleep between calls, which no test can without a trick. */
-    private static final long ASLEEP_NANOS = Duration.ofMinutes(10).toNanos();
+    /** The libraries cache the classes of earlier runs, which would fill the memory. */
+    private static final int RUNS_MAX = 1_000;
 
-    /** Which of the limits is met first may depend on the machine: a report tells them in the same words. */
-    private static final String STOPPED = String.format(
-            Locale.ROOT,
-            "was stopped: one test may take %d s and %,d calls, all tests together %d s of computing",
-            Limits.COMPUTING_OF_TEST.toSeconds(),
-            Limits.CALLS_OF_TEST,
-            Limits.COMPUTING_OF_TESTS.toSeconds());
+    /** No limit: each answer has one, and the caller watches {@link #computed}. */
+    private static final Duration LIFE = Duration.ofDays(1);
 
-    private final ChildProcess child;
-    private final CompiledTests tests;
+    private final List<String> command;
     private final Encoder request = new Encoder(Protocol.FRAME_BYTES_MAX);
+    private CompiledTests tests;
+    private long seed;
+    private ChildProcess child;
+    private boolean loaded;
+    private int runs;
+    private Duration computed = Duration.ZERO;
 
-    /**
-     * Starts it.
-     *
-     * @param runs how often all tests are to be run
-     * @throws gossipkit.grading.core.base.GraderFault if it cannot be started
-     */
-    TestProcess(List<String> command, CompiledTests tests, int runs) {
-        this.tests = tests;
-        child = new ChildProcess(command, Limits.COMPUTING_OF_TEST, Limits.COMPUTING_OF_TESTS.multipliedBy(runs));
-        child.awaitHello("the host of tests");
+    /** Answers the calls of one run. */
+    @FunctionalInterface
+    public interface Answers {
+
+        /**
+         * The result of a call; empty if the test is to stop.
+         *
+         * @throws IOException if it is no call
+         */
+        Optional<byte[]> to(byte[] call) throws IOException;
+    }
+
+    /** Starts it, so that it is ready when the tests are compiled. */
+    TestProcess(List<String> command) {
+        this.command = List.copyOf(command);
+        start();
+    }
+
+    private void start() {
+        child = new ChildProcess(command, Limits.COMPUTING_OF_TEST, LIFE);
+        loaded = false;
+        runs = 0;
     }
 
     /**
-     * Gives it the tests.
+     * Gives it its tests; call this once, before anything else.
      *
-     * @param seed rules what properties are tried with
-     * @return the names of the tests that it finds
-     * @throws Ungradable if it finds none
+     * @param randomSeed of all random numbers that the tests draw
      */
-    TreeSet<String> load(long seed) throws Ungradable {
+    public void load(CompiledTests compiled, long randomSeed) {
+        tests = compiled;
+        seed = randomSeed;
+    }
+
+    private void prepare(int kind) {
+        if (runs >= RUNS_MAX) {
+            close();
+        }
+        if (child == null) {
+            start();
+        }
+        if (!loaded) {
+            child.awaitHello("the host of tests");
+            loaded = true;
+            sendTests();
+        }
+        runs++;
+        request.clear();
+        request.u8(kind);
+    }
+
+    private void sendTests() {
         request.clear();
         request.u8(TestProtocol.LOAD);
         request.i64(seed);
+        tests.classes().forEach((name, bytes) -> {
+            request.text(name);
+            request.blob(bytes);
+        });
         try {
-            tests.classes().forEach((name, bytes) -> {
-                request.text(name);
-                request.blob(bytes);
-            });
-            return names(exchange());
-        } catch (TooMuch e) {
-            throw unusable("they are too large");
+            exchange();
         } catch (IOException gone) {
-            throw unusable("their process " + howItEnded() + " while it looked for tests");
+            throw new GraderFault("the host of tests did not take the tests", gone);
         }
     }
 
-    private TreeSet<String> names(Decoder answer) throws IOException, Ungradable {
-        if (answer.u8() != TestProtocol.TESTS) {
-            throw unusable(answer.text());
+    /** The test methods of a class. If it cannot be searched, one method without a name says why. */
+    public List<TestMethod> find(String className) {
+        prepare(TestProtocol.FIND);
+        request.text(className);
+        try {
+            return Lists.read(exchange(), TestMethod::read);
+        } catch (IOException gone) {
+            String problem = "while JUnit looked for its tests, the class " + end().message();
+            return List.of(new TestMethod("", className, className, "", "", false, problem));
         }
-        TreeSet<String> names = new TreeSet<>();
-        while (answer.hasMore()) {
-            names.add(answer.text());
-        }
-        return names;
-    }
-
-    private Ungradable unusable(String why) {
-        return new Ungradable(Verdict.NOT_FOUND, tests.name(), "the tests cannot be loaded: " + why);
     }
 
     /**
-     * Runs one test; after one that crashed or timed out, neither process is of use.
+     * Runs one test.
      *
-     * @param implementation what it is to meet
+     * @param earlier the tests to run before it, with the same classes
+     * @param otherOrder whether sets and maps show their elements in the other one of two orders
      */
-    TestResult run(String name, ImplementationProcess implementation) {
-        request.clear();
-        request.u8(TestProtocol.RUN);
-        request.text(name);
-        AwakeClock clock = new AwakeClock(System::nanoTime, Limits.COMPUTING_OF_TEST);
+    public TestResult run(TestMethod test, List<TestMethod> earlier, boolean otherOrder, Answers answers) {
+        prepare(TestProtocol.RUN);
+        request.bool(otherOrder);
+        request.text(test.id());
+        Lists.write(request, earlier, (frame, one) -> frame.text(one.id()));
         try {
             Decoder answer = exchange();
             int kind = answer.u8();
-            for (int calls = 1; kind == TestProtocol.CALL; calls++) {
-                if (calls > Limits.CALLS_OF_TEST || clock.nanos() > ASLEEP_NANOS) {
-                    return new TestResult(Outcome.TIMED_OUT, "the test " + STOPPED);
-                }
+            boolean goesOn = true;
+            while (kind == TestProtocol.CALL && goesOn) {
+                Optional<byte[]> result = answers.to(answer.takeRest());
+                goesOn = result.isPresent();
                 request.clear();
-                implementation.answer(answer, request);
+                request.bool(goesOn);
+                result.ifPresent(request::raw);
                 answer = exchange();
                 kind = answer.u8();
             }
-            return new TestResult(outcome(kind), answer.text());
-        } catch (HostGone gone) {
             return new TestResult(
-                    gone.reason() == HostGone.Reason.TIMED_OUT ? Outcome.TIMED_OUT : Outcome.CRASHED,
-                    "a call of the test did not return");
+                    outcome(kind), kind == TestProtocol.TRAPPED, answer.text(), answer.text(), answer.i32());
         } catch (IOException gone) {
-            return new TestResult(wasStopped() ? Outcome.TIMED_OUT : Outcome.CRASHED, "the test " + howItEnded());
+            TestResult end = end();
+            return new TestResult(end.outcome(), "the test " + end.message());
         }
+    }
+
+    /** The CPU time of all its processes so far; it is up to a second behind. */
+    public Duration computed() {
+        if (child != null) {
+            computed = computed.plusNanos(child.takeComputedNanos());
+        }
+        return computed;
     }
 
     private Decoder exchange() throws IOException {
@@ -132,24 +165,39 @@ final class TestProcess implements AutoCloseable {
         return switch (kind) {
             case TestProtocol.PASSED -> Outcome.PASSED;
             case TestProtocol.FAILED -> Outcome.FAILED;
-            case TestProtocol.NOT_RUN -> Outcome.NOT_RUN;
+            case TestProtocol.NOT_RUN, TestProtocol.TRAPPED -> Outcome.NOT_RUN;
             default -> throw new IOException("no kind of outcome");
         };
     }
 
-    private String howItEnded() {
-        if (wasStopped()) {
-            return STOPPED;
+    /** Clears away a process that is of no more use, and says why it is not. */
+    private TestResult end() {
+        try {
+            if (child.wasTooSlow()) {
+                return new TestResult(
+                        Outcome.TIMED_OUT,
+                        "was stopped after " + Limits.COMPUTING_OF_TEST.toSeconds() + " s without a call or a result");
+            }
+            if (child.wasKilledFromOutside()) {
+                throw new GraderFault("the process of the tests was killed from outside: is there enough memory?");
+            }
+            return new TestResult(Outcome.CRASHED, child.ranOutOfMemory() ? "ran out of memory" : "ended its process");
+        } finally {
+            close();
         }
-        return child.ranOutOfMemory() ? "ran out of memory" : "ended its process";
-    }
-
-    private boolean wasStopped() {
-        return child.wasTooSlow() || child.wasTooCostly();
     }
 
     @Override
     public void close() {
-        child.close();
+        if (child == null) {
+            return;
+        }
+        if (loaded) {
+            child.close();
+        } else {
+            child.closeUnused();
+        }
+        computed();
+        child = null;
     }
 }

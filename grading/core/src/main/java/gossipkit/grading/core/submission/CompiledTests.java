@@ -1,19 +1,22 @@
 package gossipkit.grading.core.submission;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Somebody's own tests as javac made them; nothing of them has run.
+ * Somebody's own tests, with traps in place of what is forbidden or does not compile; nothing of them has run.
  *
  * @param name the last part of their path
+ * @param leftOut the files and members that are not among the classes at all
  * @param classes the class files, by binary name
  */
-public record CompiledTests(String name, SortedMap<String, byte[]> classes) {
+public record CompiledTests(String name, List<LeftOut> leftOut, SortedMap<String, byte[]> classes) {
 
-    /** Copies the map. */
+    /** Copies the collections. */
     public CompiledTests {
+        leftOut = List.copyOf(leftOut);
         classes = Collections.unmodifiableSortedMap(new TreeMap<>(classes));
     }
 }

@@ -34,6 +34,7 @@ final class CompilerMessages implements DiagnosticListener<JavaFileObject> {
 
     private final String available;
     private final List<String> errors = new ArrayList<>();
+    private final List<Located> located = new ArrayList<>();
 
     /** The place of the first error with each cause. */
     private final Map<String, String> causes = new LinkedHashMap<>();
@@ -48,6 +49,11 @@ final class CompilerMessages implements DiagnosticListener<JavaFileObject> {
         if (diagnostic.getKind() == Diagnostic.Kind.ERROR) {
             errors.add(place(diagnostic) + sentence(diagnostic) + excerpt(diagnostic));
             String message = diagnostic.getMessage(Locale.ENGLISH);
+            if (diagnostic.getSource() instanceof SourceText source) {
+                String text = NewerJava.causeOf(message, lineOf(diagnostic)).orElse(sentence(diagnostic));
+                located.add(
+                        new Located(source, (int) diagnostic.getPosition(), (int) diagnostic.getLineNumber(), text));
+            }
             NewerJava.causeOf(message, lineOf(diagnostic))
                     .or(() -> missingPackage(message))
                     .ifPresent(cause -> causes.putIfAbsent(cause, place(diagnostic)));
@@ -76,6 +82,13 @@ final class CompilerMessages implements DiagnosticListener<JavaFileObject> {
                 .findFirst()
                 .map(line -> line.substring(0, Math.min(line.length(), 10 * LINE_MAX)))
                 .orElse("");
+    }
+
+    /** An error in a source, at that character and line. */
+    record Located(SourceText source, int position, int line, String text) {}
+
+    List<Located> located() {
+        return located;
     }
 
     boolean isEmpty() {

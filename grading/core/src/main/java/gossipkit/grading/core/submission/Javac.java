@@ -57,22 +57,27 @@ final class Javac {
      * @throws Ungradable if the sources do not compile or pass the inspection, or there is no compiler here
      */
     SortedMap<String, byte[]> compile(SubjectSources sources, World world, Inspection inspection) throws Ungradable {
+        return compile(sources, world, inspection, new CompilerMessages(available));
+    }
+
+    /** @param messages gets the errors */
+    SortedMap<String, byte[]> compile(
+            SubjectSources sources, World world, Inspection inspection, CompilerMessages messages) throws Ungradable {
         if (compiler == null) {
             throw new Ungradable(
                     Verdict.GRADER_ERROR,
                     sources.name(),
                     "this Java has no compiler: run the grader with a JDK (17 or newer) instead of a JRE");
         }
-        CompilerMessages messages = new CompilerMessages(available);
         try (StandardJavaFileManager files =
                 compiler.getStandardFileManager(messages, Locale.ENGLISH, StandardCharsets.UTF_8)) {
-            return compile(sources, world.around(files), inspection, messages);
+            return compileIn(sources, world.around(files), inspection, messages);
         } catch (IOException | StackOverflowError | OutOfMemoryError | RuntimeException e) {
             throw new Ungradable(Verdict.NOT_COMPILED, sources.name(), surrender(e));
         }
     }
 
-    private SortedMap<String, byte[]> compile(
+    private SortedMap<String, byte[]> compileIn(
             SubjectSources sources, MemoryFiles files, Inspection inspection, CompilerMessages messages)
             throws IOException, Ungradable {
         List<SourceText> texts = sources.files().entrySet().stream()

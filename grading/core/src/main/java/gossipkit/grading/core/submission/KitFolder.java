@@ -120,6 +120,11 @@ public record KitFolder(Path root) {
         return root.resolve(isInstalled() ? "grading/learners/libraries" : "grading/learners/target/libraries");
     }
 
+    /** The same for the further libraries that learners' own tests run with. */
+    public Path learnersTestLibraries() {
+        return learnersLibraries().resolveSibling("test-libraries");
+    }
+
     /** Where learners keep their own tests of that lab. */
     public Path ownTests(Lab lab) {
         return root.resolve("exercise/src/test/java/gossipkit/exercise/" + lab);

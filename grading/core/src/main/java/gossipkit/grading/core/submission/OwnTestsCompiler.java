@@ -1,14 +1,16 @@
 package gossipkit.grading.core.submission;
 
-import com.sun.source.tree.CompilationUnitTree;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.remote.testrunner.RepeatableJdk;
+import gossipkit.grading.remote.testrunner.Trap;
 import gossipkit.net.Address;
 import gossipkit.sim.Cluster;
-import gossipkit.tests.purity.ForbiddenApi;
+import gossipkit.tests.purity.Gate;
 import gossipkit.tests.purity.Violation;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -18,19 +20,27 @@ import javax.tools.ToolProvider;
 /**
  * Compiles tests against the JDK, the libraries that tests are written with, the vocabulary, the simulator, and a
  * class of their lab of which nothing but its constructor and interface can be seen. Which one they will meet is decided
- * later.
+ * later. What does not compile, or is forbidden, costs only the tests that reach it.
  */
 public final class OwnTestsCompiler {
 
-    private static final String PACKAGES = "gossipkit.exercise";
+    private static final String AVAILABLE = "the JDK, JUnit 5, jqwik, AssertJ and the kit's types";
 
     /** What tests of any lab may use of the kit, beside the lab's vocabulary. */
     private static final List<String> SHARED = List.of(Address.class.getPackageName(), Cluster.class.getPackageName());
 
+    /** The package of the real class is hidden from tests. */
+    private static final String TRAP = "package " + Trap.class.getPackageName()
+            + "; public final class Trap { public static Error reached(String reason) { throw null; } }";
+
+    /** One cut can cause the next error. After so many attempts, a file with an error is left out whole. */
+    private static final int ATTEMPTS_BY_MEMBER = 6;
+
     private static final int VIOLATIONS_SHOWN = 10;
 
-    private final Javac javac = new Javac(
-            ToolProvider.getSystemJavaCompiler(), "the JDK, JUnit 5, jqwik, AssertJ and the kit's types", "-g");
+    /** Each run loads the tests anew, and would link each concatenation by {@code invokedynamic} again. */
+    private final Javac javac =
+            new Javac(ToolProvider.getSystemJavaCompiler(), AVAILABLE, "-g", "-XDstringConcat=inline");
 
     /** The full name of the class under test, whatever implementation it is of. */
     public static String classUnderTest(Lab lab) {
@@ -40,60 +50,53 @@ public final class OwnTestsCompiler {
     /**
      * The tests' class files.
      *
-     * @throws Ungradable if they do not compile, lie in the wrong package, or use what could tell implementations apart
-     *     by anything else than what they do
+     * @throws Ungradable if the compiler gives up on them, or forbidden code in them cannot be replaced with traps
      */
     public CompiledTests compile(SubjectSources sources) throws Ungradable {
-        CompiledTests tests = compileAnything(sources);
-        requireAllowed(tests, sources.lab());
-        return tests;
+        CompiledTests compiled = compileAnything(sources);
+        SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
+        classes.replaceAll((name, bytes) -> RepeatableTests.of(bytes));
+        CompiledTests gated = new CompiledTests(
+                compiled.name(), compiled.leftOut(), gate(sources.lab()).rewrite(classes));
+        requireAllowed(gated, sources.lab());
+        return gated;
     }
 
-    /** As {@link #compile}, but for what is forbidden. */
+    /** As {@link #compile}, but what is forbidden stays. */
     CompiledTests compileAnything(SubjectSources sources) throws Ungradable {
+        TestSources tests = new TestSources(sources);
+        for (int attempt = 1; ; attempt++) {
+            CompilerMessages messages = new CompilerMessages(AVAILABLE);
+            try {
+                return new CompiledTests(sources.name(), tests.leftOut(), compile(sources, tests.files(), messages));
+            } catch (Ungradable why) {
+                if (!tests.cut(messages.located(), attempt > ATTEMPTS_BY_MEMBER)) {
+                    throw why;
+                }
+            }
+        }
+    }
+
+    private SortedMap<String, byte[]> compile(
+            SubjectSources sources, Map<String, String> tests, CompilerMessages messages) throws Ungradable {
         Lab lab = sources.lab();
-        requireNoProtocol(sources);
-        TreeMap<String, String> files = new TreeMap<>(sources.files());
-        files.put(lab.exercise().file(), StandIn.source(lab));
+        TreeMap<String, String> files = new TreeMap<>(tests);
+        // No path of a learner has an empty folder name.
+        files.put("kit//" + lab.exercise().file(), StandIn.source(lab));
+        files.put("kit//Trap.java", TRAP);
         SortedMap<String, byte[]> classes = new TreeMap<>(javac.compile(
                 new SubjectSources(sources.name(), lab, files),
                 libraries -> world(libraries, lab),
-                units -> requirePackage(sources, units)));
+                units -> {},
+                messages));
         classes.remove(classUnderTest(lab));
-        return new CompiledTests(sources.name(), classes);
+        classes.remove(Trap.class.getName());
+        return classes;
     }
 
-    private static void requireNoProtocol(SubjectSources sources) throws Ungradable {
-        for (String path : sources.files().keySet()) {
-            if (("/" + path).endsWith("/" + sources.lab().exercise().file())) {
-                throw new Ungradable(
-                        Verdict.NOT_FOUND,
-                        sources.name(),
-                        path + " is the class under test: name a folder with the tests alone");
-            }
-        }
-    }
-
-    /** No name of theirs can then be that of a library's class: what was compiled is what will be run. */
-    private static void requirePackage(SubjectSources sources, Iterable<? extends CompilationUnitTree> units)
-            throws Ungradable {
-        for (CompilationUnitTree unit : units) {
-            String found = String.valueOf(unit.getPackageName());
-            if (!found.equals(PACKAGES) && !found.startsWith(PACKAGES + ".")) {
-                String path = unit.getSourceFile().getName().substring(1);
-                throw new Ungradable(
-                        Verdict.NOT_FOUND,
-                        sources.name(),
-                        path + " is not in the package " + SubjectPackage.ofLearners(sources.lab())
-                                + ", nor in another below " + PACKAGES);
-            }
-        }
-    }
-
-    /** @throws Ungradable if the tests use what tests may not */
+    /** @throws Ungradable if the tests have forbidden code that is not behind a trap */
     public static void requireAllowed(CompiledTests tests, Lab lab) throws Ungradable {
-        List<Violation> violations =
-                ForbiddenApi.forTests(lab.vocabulary(), classUnderTest(lab)).violations(tests.classes());
+        List<Violation> violations = gate(lab).violations(tests.classes());
         if (!violations.isEmpty()) {
             int more = violations.size() - VIOLATIONS_SHOWN;
             throw new Ungradable(
@@ -106,6 +109,10 @@ public final class OwnTestsCompiler {
                             + (more > 0 ? "\n... and " + more + " more" : "")
                             + "\nexercise/docs/TESTS.md lists what tests may use");
         }
+    }
+
+    private static Gate gate(Lab lab) {
+        return Gate.forTests(lab.vocabulary(), List.of(classUnderTest(lab), RepeatableJdk.class.getName()), Trap.class);
     }
 
     private static MemoryFiles world(StandardJavaFileManager files, Lab lab) throws IOException {

@@ -19,16 +19,7 @@ final class SubjectCompiler {
 
     /** @param compiler null where Java comes without one */
     SubjectCompiler(JavaCompiler compiler) {
-        this(new Javac(compiler, AVAILABLE, "-g", "-parameters"));
-    }
-
-    private SubjectCompiler(Javac javac) {
-        this.javac = javac;
-    }
-
-    /** One whose class files tell nothing of their sources: no lines, no names of variables. */
-    static SubjectCompiler withoutLines() {
-        return new SubjectCompiler(new Javac(ToolProvider.getSystemJavaCompiler(), AVAILABLE, "-g:none"));
+        this.javac = new Javac(compiler, AVAILABLE, "-g", "-parameters");
     }
 
     /**

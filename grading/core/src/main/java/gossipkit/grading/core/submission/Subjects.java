@@ -19,7 +19,6 @@ public final class Subjects implements SubjectLoader {
     private static final int VIOLATIONS_SHOWN = 10;
 
     private final SubjectCompiler compiler = new SubjectCompiler();
-    private final SubjectCompiler withoutLines = SubjectCompiler.withoutLines();
     private KitFolder kit;
     private KnownMutants mutants;
 
@@ -151,15 +150,6 @@ public final class Subjects implements SubjectLoader {
      */
     public Bonus loadBonus(CompiledSubject compiled) throws Ungradable {
         return Bonus.of(new SubjectClass(compiled, compiled.lab().bonus().orElseThrow()).load());
-    }
-
-    /**
-     * Compiles sources of the kit's own, of which class files are to tell as little as can be; the base alone.
-     *
-     * @throws Ungradable as {@link #compile}, but for what is forbidden
-     */
-    public CompiledSubject compileWithoutLines(SubjectSources sources) throws Ungradable {
-        return withoutLines.compile(sources.base());
     }
 
     private static Gate gate(Lab lab) {

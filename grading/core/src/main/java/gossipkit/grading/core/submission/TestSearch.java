@@ -8,12 +8,15 @@ import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
@@ -22,7 +25,10 @@ import java.util.regex.Pattern;
  */
 final class TestSearch {
 
-    private static final Pattern USES_TEST_LIBRARY = Pattern.compile("\\b(org\\.junit|net\\.jqwik)\\.");
+    private static final Pattern USES_TEST_LIBRARY =
+            Pattern.compile("\\b(org\\.junit|junit\\.framework|net\\.jqwik)\\.");
+
+    private static final Pattern INHERITS = Pattern.compile("\\b(extends|implements)\\b");
 
     /** The test classes of the tasks, which come with the kit, call this package. */
     private static final String OF_TASKS = "gossipkit.grading.junit.";
@@ -127,12 +133,32 @@ final class TestSearch {
                 .orElse(SourceTree.isJava(file.path()) ? file.path() : file.path() + ".java");
     }
 
+    /** The files that use a library for tests, and those that may inherit tests from one of these. */
+    private static Set<String> tests(SortedMap<String, String> texts, TypeIndex<String> types) {
+        Set<String> tests = new TreeSet<>(texts.keySet());
+        tests.removeIf(path -> !USES_TEST_LIBRARY.matcher(texts.get(path)).find());
+        Map<String, Set<String>> parents = new TreeMap<>();
+        texts.forEach((path, text) -> {
+            if (!tests.contains(path) && INHERITS.matcher(text).find()) {
+                Set<String> used = parents.computeIfAbsent(path, first -> new TreeSet<>());
+                types.usedBy(Outline.of(text).packageName(), new References(text))
+                        .forEach(type -> used.addAll(types.declaring(type)));
+            }
+        });
+        boolean grown = true;
+        while (grown) {
+            grown = tests.addAll(parents.keySet().stream()
+                    .filter(path -> !Collections.disjoint(parents.get(path), tests))
+                    .toList());
+        }
+        return tests;
+    }
+
     /** If no file uses a library for tests, all are kept: the compiler or the search for tests will say why. */
     private static SortedMap<String, String> testsAndHelpers(SortedMap<String, String> texts) {
         TypeIndex<String> types = new TypeIndex<>();
         texts.forEach((path, text) -> types.add(path, Outline.of(text)));
-        Deque<String> next = new ArrayDeque<>(texts.keySet());
-        next.removeIf(path -> !USES_TEST_LIBRARY.matcher(texts.get(path)).find());
+        Deque<String> next = new ArrayDeque<>(tests(texts, types));
         SortedMap<String, String> needed = new TreeMap<>();
         while (!next.isEmpty()) {
             String path = next.remove();

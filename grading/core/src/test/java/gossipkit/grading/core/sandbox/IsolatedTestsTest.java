@@ -5,18 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.owntests.Implementation;
+import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.TestBench;
+import gossipkit.grading.core.owntests.UngatedTests;
 import gossipkit.grading.core.result.Outcome;
-import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
-import gossipkit.grading.core.submission.Ungated;
+import gossipkit.grading.core.submission.TrustedCompiler;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -29,13 +33,15 @@ class IsolatedTestsTest {
     private static final Path TEMPLATE = Checkout.path("grading/src/test/resources/own-tests/ATest.java");
 
     private static IsolatedTests isolated;
-    private static CompiledSubject reference;
+    private static TestBench bench;
 
     @BeforeAll
     static void start() throws Ungradable {
         isolated = IsolatedTests.start();
-        Subjects subjects = new Subjects();
-        reference = subjects.compileWithoutLines(subjects.find("solution"));
+        SubjectSources sources = new Subjects().find("solution");
+        Implementation reference = new Implementation(
+                new TrustedCompiler().compile(List.of(sources)).get(0));
+        bench = new TestBench(sources, List.of(reference), reference, List.of());
     }
 
     @AfterAll
@@ -48,9 +54,12 @@ class IsolatedTestsTest {
     /** What comes of tests on the reference, whatever they use. */
     private static Map<String, TestResult> ungated(String methods) throws IOException, Ungradable {
         String source = Files.readString(TEMPLATE).replace("// HERE", methods);
-        CompiledTests tests = Ungated.compileTests(Swim.sources("own", Map.of("ATest.java", source)));
-        return isolated.run(tests, reference, isolated.names(tests), new TestRound(1, List.of(1L), false))
-                .get(0);
+        return UngatedTests.run(Swim.sources("own", Map.of("ATest.java", source)), bench, isolated).tests().stream()
+                .collect(Collectors.toMap(
+                        OwnTest::name,
+                        test -> test.fault()
+                                .map(fault -> new TestResult(fault.outcome(), fault.message()))
+                                .orElse(new TestResult(Outcome.PASSED, ""))));
     }
 
     @Test
@@ -62,14 +71,14 @@ class IsolatedTestsTest {
         assertThat(results.get("ATest.loops"))
                 .isEqualTo(new TestResult(
                         Outcome.TIMED_OUT,
-                        "the test was stopped: one test may take 10 s and 100,000 calls, all tests together"
-                                + " 20 s of computing"));
+                        "the test was stopped: it may take 100,000 calls, 20 s of CPU time and 128 MB, and each call"
+                                + " must return"));
         assertThat(results.get("ATest.refutes").outcome()).isEqualTo(Outcome.PASSED);
     }
 
     @Test
-    void membersThatNoTestCanReachAnyMoreAreForgottenByTheOtherProcessToo() throws Exception {
-        // All of them at once would not fit into its memory.
+    void membersThatNoTestCanReachAnyMoreAreForgottenByTheGraderToo() throws Exception {
+        // All of them at once would be more than a run may hold.
         assertThat(ungated("""
                 @Test void many() {
                     for (int i = 0; i < 3_000; i++) {
@@ -77,6 +86,20 @@ class IsolatedTestsTest {
                     }
                 }
                 """).get("ATest.many").outcome()).isEqualTo(Outcome.PASSED);
+    }
+
+    @Test
+    void aTestCannotFillTheMemoryOfTheGrader() throws Exception {
+        assertThat(ungated("""
+                @Test void hoards() {
+                    List<Object> kept = new ArrayList<>();
+                    while (kept.size() < 5_000) {
+                        MembershipProtocol member = member();
+                        member.updateMetadata("key", "x".repeat(200_000));
+                        kept.add(member);
+                    }
+                }
+                """).get("ATest.hoards").outcome()).isEqualTo(Outcome.TIMED_OUT);
     }
 
     @Test
@@ -98,14 +121,15 @@ class IsolatedTestsTest {
 
     @Test
     void aForgedOutcomeIsTakenForTheTestsOwn() throws Exception {
-        assertThat(forged("0, 0, 0, 7, 1, 0, 0, 0, 0, 1, 'x'")).isEqualTo(new TestResult(Outcome.FAILED, "x"));
-        assertThat(forged("0, 0, 0, 6, 0, 0, 0, 0, 0, 0")).isEqualTo(new TestResult(Outcome.PASSED, ""));
+        assertThat(forged("0, 0, 0, 16, 1, 0, 0, 0, 0, 1, 'x', 0, 0, 0, 0, 0, 0, 0, 0, 0"))
+                .isEqualTo(new TestResult(Outcome.FAILED, "x"));
     }
 
     @Test
     void whatIsNoFrameOrNoCallEndsTheTestAndNotTheGrader() throws Exception {
         assertThat(forged("127, 0, 0, 0").outcome()).isEqualTo(Outcome.CRASHED);
         assertThat(forged("0, 0, 0, 2, 3, 99").outcome()).isEqualTo(Outcome.CRASHED);
+        assertThat(forged("0, 0, 0, 6, 3, 4, 0, 0, 0, 1").outcome()).isEqualTo(Outcome.CRASHED);
     }
 
     /** What comes of a test that writes those bytes where its outcome is written, and ends its process. */
@@ -129,7 +153,7 @@ class IsolatedTestsTest {
         assertThat(ungated("""
                 @Test void reads() { assertThat(java.nio.file.Path.of("%s")).doesNotExist(); }
                 @Test void writes() {
-                    for (String folder : List.of("/tmp", ".", System.getProperty("user.home"))) {
+                    for (String folder : List.of("/tmp", ".", "/root")) {
                         Assertions.assertThrows(java.io.IOException.class,
                                 () -> java.nio.file.Files.write(java.nio.file.Path.of(folder, "file"), new byte[1]));
                     }

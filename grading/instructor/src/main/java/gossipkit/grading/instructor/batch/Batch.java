@@ -4,24 +4,20 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.engine.Grader;
-import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
-import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.classroom.ClassReport;
 import gossipkit.grading.instructor.classroom.ClassReport.Setting;
 import gossipkit.grading.instructor.classroom.Gathering;
 import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** One {@code kit batch}, from the folder to {@code grades.csv} and the class report. */
+/** One {@code kit batch} of classes, from the folder to {@code grades.csv} and the class report. */
 public final class Batch {
 
     private final BatchOrder order;
@@ -67,51 +63,16 @@ public final class Batch {
         course.known()
                 .forEach(known ->
                         gathering.compareWith(known.name(), known.files().values()));
-        OutputFolder out = new OutputFolder(order.out());
-        try (GradeStore store = new GradeStore(order, notices)) {
-            int total = submissions.all().size();
-            ReportWriter reports = new ReportWriter(
-                    order, grader, store, gathering, gradebook, course.comments(), total, listener, notices);
-            List<Job> jobs = new ArrayList<>();
-            for (Job job : jobs(submissions.all(), gathering, reports)) {
-                store.find(job).ifPresentOrElse(graded -> reports.write(job, graded), () -> jobs.add(job));
-            }
-            store.tellIfOutdated(jobs);
-            reports.workBegins();
-            if (!jobs.isEmpty()) {
-                graders.grade(jobs, reports);
-            }
+        ReportWriter reports = new ReportWriter(order, grader, gathering, gradebook, course.comments());
+        try (Pipeline pipeline = new Pipeline(order, reports, listener, notices)) {
+            int gradedNow = pipeline.run(JobKind.classes(order.lab()), submissions.all(), graders);
+            OutputFolder out = pipeline.out();
             out.write("grades.csv", GradesCsv.of(order.lab(), reports.grades()));
             gradebook.write(out);
             classFiles.apply(classReport(gathering, gradebook)).forEach(out::write);
-            List<String> written = reports.grades().stream().map(Grade::folder).toList();
-            StaleReports.setAside(order.out(), written, notices);
-            StaleReports.setAside(
-                    order.out().resolve(BatchOrder.PRIVATE), order.seed().hidden() ? written : List.of(), notices);
-            return new BatchResult(reports.grades(), jobs.size(), submissions, gradebook);
+            pipeline.setAsideAllBut(reports.grades().stream().map(Grade::folder).toList());
+            return new BatchResult(reports.grades(), gradedNow, submissions, gradebook);
         }
-    }
-
-    /** One for all that are identical; a submission that cannot be read has its report already. */
-    private Collection<Job> jobs(List<Submission> submissions, Gathering gathering, ReportWriter reports) {
-        String suite = SuiteHash.ofKit();
-        Map<GradeKey, Job> jobs = new LinkedHashMap<>();
-        for (Submission submission : submissions) {
-            try {
-                SubjectSources sources = submission.read(order.lab());
-                reports.found(submission, sources.selection());
-                GradeKey key = new GradeKey(GradeKey.hash(sources), suite, order.seed(), order.isolation());
-                jobs.computeIfAbsent(key, first -> job(key, sources, gathering)).add(submission);
-            } catch (Ungradable why) {
-                reports.ungradable(submission, why);
-            }
-        }
-        return jobs.values();
-    }
-
-    private Job job(GradeKey key, SubjectSources sources, Gathering gathering) {
-        Collection<String> texts = sources.files().values();
-        return new Job(order.lab(), key, order.seed(), gathering.sources(key.sources(), texts));
     }
 
     /** What everybody was given. */

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The other end of a {@link Worker}: reads submissions, answers reports, and goes when the coordinator has gone. */
@@ -35,16 +36,23 @@ public final class BatchWorker {
     private final SubjectLoader loader;
     private final Isolation isolation;
     private final Function<Lab, Grader> graders;
+    private final BiFunction<GradeRequest, Seed, TestsGrade> tests;
 
     /**
      * @param loader loads submissions
      * @param isolation where they run
      * @param graders grades them, by the lab
+     * @param tests grades learners' own tests
      */
-    public BatchWorker(SubjectLoader loader, Isolation isolation, Function<Lab, Grader> graders) {
+    public BatchWorker(
+            SubjectLoader loader,
+            Isolation isolation,
+            Function<Lab, Grader> graders,
+            BiFunction<GradeRequest, Seed, TestsGrade> tests) {
         this.loader = loader;
         this.isolation = isolation;
         this.graders = graders;
+        this.tests = tests;
     }
 
     /** When this process ends, what it has started ends too, and its temporary files go: also without coordinator. */
@@ -64,7 +72,8 @@ public final class BatchWorker {
         while (true) {
             Seed seed = WireText.read(lines.take(), Seed.class);
             GradeRequest request = WireText.read(lines.take(), GradeRequest.class);
-            out.println(WireText.of(grade(request, seed.value())));
+            out.println(WireText.of(
+                    request.mutants().isPresent() ? tests.apply(request, seed) : grade(request, seed.value())));
             out.flush();
         }
     }

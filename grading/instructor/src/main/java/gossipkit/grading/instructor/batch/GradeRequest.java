@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -8,5 +9,6 @@ import java.util.SortedMap;
  * @param key decides it
  * @param lab the name of the lab
  * @param files the text of the submission's files, by file name
+ * @param mutants as in {@link JobKind}
  */
-public record GradeRequest(GradeKey key, String lab, SortedMap<String, String> files) {}
+public record GradeRequest(GradeKey key, String lab, SortedMap<String, String> files, Optional<String> mutants) {}

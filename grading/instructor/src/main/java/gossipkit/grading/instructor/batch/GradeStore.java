@@ -25,8 +25,9 @@ final class GradeStore implements AutoCloseable {
     }
 
     /** The grade that an earlier call has kept for that job, if it is there and intact. */
-    Optional<TimedReport> find(Job job) {
-        return kept.find(job.key().fileName(), TimedReport.class, job.names());
+    Optional<JobResult> find(Job job) {
+        return kept.find(job.key().fileName(), job.kind().resultType(), job.names())
+                .map(JobResult.class::cast);
     }
 
     /** Says so if these jobs have to be graded because the kit has changed since an earlier call. */
@@ -48,8 +49,8 @@ final class GradeStore implements AutoCloseable {
     }
 
     /** Keeps it for later calls. */
-    void keep(GradeKey key, TimedReport graded) {
-        kept.keep(key.fileName(), graded);
+    void keep(GradeKey key, JobResult graded) {
+        kept.keep(key.fileName(), graded.asRecord());
     }
 
     @Override

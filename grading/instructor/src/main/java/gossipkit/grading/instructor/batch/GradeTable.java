@@ -39,8 +39,8 @@ final class GradeTable {
     }
 
     /** Sets down a report. */
-    void graded(GradeKey key, TimedReport graded, String by) throws SQLException {
-        insert(key, Checksummed.write(key.fileName(), graded), null, by);
+    void graded(GradeKey key, JobResult graded, String by) throws SQLException {
+        insert(key, Checksummed.write(key.fileName(), graded.asRecord()), null, by);
     }
 
     /** Sets down that nobody could grade it. */
@@ -51,11 +51,11 @@ final class GradeTable {
     /**
      * Deletes the faults and the damaged reports of those jobs, so that they are graded again.
      *
-     * @param jobs of one suite, seed and isolation
+     * @param jobs of one kind, suite, seed and isolation
      */
     void forgetUnusable(Map<GradeKey, Job> jobs, Graders.Answers answers) throws SQLException {
         List<GradeKey> unusable = new ArrayList<>();
-        forEachRow(jobs.keySet(), row -> {
+        forEachRow(jobs, row -> {
             if (row.graded().isEmpty()) {
                 unusable.add(row.key());
                 if (row.fault().isEmpty()) {
@@ -76,10 +76,10 @@ final class GradeTable {
     /**
      * Passes on what has become of those jobs.
      *
-     * @param jobs of one suite, seed and isolation; loses those that are done
+     * @param jobs of one kind, suite, seed and isolation; loses those that are done
      */
     void collect(Map<GradeKey, Job> jobs, Graders.Answers answers) throws SQLException {
-        forEachRow(jobs.keySet(), row -> {
+        forEachRow(jobs, row -> {
             Job job = jobs.remove(row.key());
             if (row.graded().isPresent()) {
                 answers.graded(job, row.graded().get());
@@ -92,20 +92,22 @@ final class GradeTable {
     }
 
     /** A row has neither a grade nor a fault if its report is damaged. */
-    private record Row(GradeKey key, Optional<TimedReport> graded, Optional<String> fault) {}
+    private record Row(GradeKey key, Optional<JobResult> graded, Optional<String> fault) {}
 
-    private void forEachRow(Collection<GradeKey> keys, Consumer<Row> action) throws SQLException {
+    private void forEachRow(Map<GradeKey, Job> jobs, Consumer<Row> action) throws SQLException {
+        Collection<GradeKey> keys = jobs.keySet();
         if (keys.isEmpty()) {
             return;
         }
         GradeKey any = keys.iterator().next();
+        Class<? extends JobResult> type = jobs.get(any).kind().resultType();
         try (Connection connection = database.getConnection();
                 PreparedStatement find = about(connection, FIND, keys);
                 ResultSet rows = find.executeQuery()) {
             while (rows.next()) {
                 GradeKey key = new GradeKey(rows.getString(1), any.suite(), any.seed(), any.isolation());
-                Optional<TimedReport> graded = Optional.ofNullable(rows.getString(2))
-                        .flatMap(line -> Checksummed.read(key.fileName(), line, TimedReport.class));
+                Optional<JobResult> graded = Optional.ofNullable(rows.getString(2))
+                        .flatMap(line -> Checksummed.read(key.fileName(), line, type));
                 action.accept(new Row(key, graded, Optional.ofNullable(rows.getString(3))));
             }
         }

@@ -10,7 +10,7 @@ public interface Graders {
     /** Where their results go, from any thread. */
     interface Answers {
 
-        void graded(Job job, TimedReport report);
+        void graded(Job job, JobResult result);
 
         /** Nobody can grade that one. */
         void ungradable(Job job, Ungradable why);

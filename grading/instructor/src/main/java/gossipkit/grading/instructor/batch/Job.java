@@ -3,11 +3,9 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.classroom.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,23 +18,20 @@ public final class Job {
 
     private static final int NAMES_CHARS_MAX = 200;
 
-    private final Lab lab;
+    private final JobKind kind;
     private final GradeKey key;
     private final Seed seed;
-    private final Entry.Sources compared;
     private final List<Submission> submissions = new ArrayList<>();
     private final Map<String, Ungradable> lost = new HashMap<>();
 
     /**
      * @param key decides the grade
      * @param seed that of the key, with its number
-     * @param compared what the class report compares
      */
-    Job(Lab lab, GradeKey key, Seed seed, Entry.Sources compared) {
-        this.lab = lab;
+    Job(JobKind kind, GradeKey key, Seed seed) {
+        this.kind = kind;
         this.key = key;
         this.seed = seed;
-        this.compared = compared;
     }
 
     void add(Submission submission) {
@@ -52,8 +47,8 @@ public final class Job {
         return seed;
     }
 
-    Entry.Sources compared() {
-        return compared;
+    JobKind kind() {
+        return kind;
     }
 
     List<Submission> submissions() {
@@ -90,21 +85,21 @@ public final class Job {
         if (sources == null) {
             throw lost(submissions.get(0)).orElseThrow();
         }
-        return new GradeRequest(key, sources.lab().id(), sources.files());
+        return new GradeRequest(key, sources.lab().id(), sources.files(), kind.mutants());
     }
 
     /** It could be read when the batch began, so nothing that is wrong now is its author's mistake. */
     private SubjectSources readAgain(Submission submission) throws Ungradable {
         SubjectSources sources;
         try {
-            sources = submission.read(lab);
+            sources = kind.read(submission);
         } catch (Ungradable why) {
             throw new Ungradable(
                     Verdict.GRADER_ERROR,
                     submission.name(),
                     "the submission was removed or became unreadable while the batch was running");
         }
-        if (!GradeKey.hash(sources).equals(key.sources())) {
+        if (!kind.hash(sources).equals(key.sources())) {
             throw new Ungradable(
                     Verdict.GRADER_ERROR, submission.name(), "the submission changed while the batch was running");
         }

@@ -39,7 +39,7 @@ public final class KeptFolder {
      *
      * @param what was graded, for a notice
      */
-    public <T extends Record> Optional<T> find(String name, Class<T> kind, String what) {
+    public <T> Optional<T> find(String name, Class<T> kind, String what) {
         Path file = folder.resolve(name);
         try {
             Optional<T> kept = Files.size(file) > BYTES_MAX

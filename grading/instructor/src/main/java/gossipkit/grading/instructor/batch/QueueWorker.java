@@ -9,8 +9,6 @@ import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Seed;
-import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.Ungradable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +34,7 @@ public final class QueueWorker implements AutoCloseable {
     private final WorkerPool pool;
     private final String name = new SchedulerName.Hostname().getName() + ":"
             + ProcessHandle.current().pid();
-    private final Consumer<GradeReport> listener;
+    private final Consumer<JobResult> listener;
     private final Scheduler scheduler;
 
     /**
@@ -52,7 +50,7 @@ public final class QueueWorker implements AutoCloseable {
             GradeQueue queue,
             WorkerPool pool,
             Optional<Seed> hidden,
-            Consumer<GradeReport> listener,
+            Consumer<JobResult> listener,
             Consumer<String> notices) {
         this.retry = queue.retry(notices);
         this.grades = queue.grades();
@@ -92,14 +90,13 @@ public final class QueueWorker implements AutoCloseable {
 
     private void grade(GradeRequest wanted, Optional<Seed> hidden) {
         try {
-            TimedReport graded = pool.grade(wanted, hidden.orElse(wanted.key().seed()));
-            GradeReport report = graded.report();
-            if (report.verdict() == Verdict.GRADER_ERROR) {
-                throw new GraderFault(report.reason().orElseThrow());
+            JobResult graded = pool.grade(wanted, hidden.orElse(wanted.key().seed()));
+            if (graded.graderFault().isPresent()) {
+                throw new GraderFault(graded.graderFault().get());
             }
-            TimedReport saved = wanted.key().seed().hidden() ? graded.withoutSeed() : graded;
+            JobResult saved = wanted.key().seed().hidden() ? graded.withoutSeed() : graded;
             retry.run(() -> grades.graded(wanted.key(), saved, name));
-            listener.accept(report);
+            listener.accept(graded);
         } catch (Ungradable why) {
             throw new GraderFault(why.reason());
         }

@@ -22,106 +22,70 @@ import gossipkit.grading.report.text.NotGraded;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
-/** Writes the reports of each submission as soon as there is a grade, from whichever thread it comes. */
-final class ReportWriter implements Graders.Answers {
+/** Writes the reports on learners' classes. */
+final class ReportWriter implements Pipeline.Reports {
 
     private static final int HASH_CHARS = 16;
 
     private final BatchOrder order;
     private final Grader grader;
-    private final GradeStore store;
     private final Gathering gathering;
     private final Gradebook gradebook;
     private final Comments comments;
-    private final int total;
-    private final Consumer<BatchProgress> listener;
-    private final Consumer<String> notices;
     private final List<Grade> grades = new ArrayList<>();
     private final Map<String, Optional<FileSelection>> files = new ConcurrentHashMap<>();
-    private int before;
+    private final Map<String, Entry.Sources> comparedByHash = new HashMap<>();
+    private final Map<String, Entry.Sources> comparedByName = new ConcurrentHashMap<>();
 
     /**
      * @param grader writes the reports of those that cannot be graded
-     * @param store keeps new grades
      * @param gathering for the class report
-     * @param total how many submissions there are
-     * @param listener told whenever one has its report
-     * @param notices told what the user should know
      */
-    ReportWriter(
-            BatchOrder order,
-            Grader grader,
-            GradeStore store,
-            Gathering gathering,
-            Gradebook gradebook,
-            Comments comments,
-            int total,
-            Consumer<BatchProgress> listener,
-            Consumer<String> notices) {
+    ReportWriter(BatchOrder order, Grader grader, Gathering gathering, Gradebook gradebook, Comments comments) {
         this.order = order;
         this.grader = grader;
-        this.store = store;
         this.gathering = gathering;
         this.gradebook = gradebook;
         this.comments = comments;
-        this.total = total;
-        this.listener = listener;
-        this.notices = notices;
+    }
+
+    /** Submissions that share a grade each have their own selection of files. */
+    @Override
+    public void found(Submission submission, SubjectSources sources) {
+        files.put(submission.name(), sources.selection());
+        comparedByName.put(
+                submission.name(),
+                comparedByHash.computeIfAbsent(
+                        GradeKey.hash(sources),
+                        hash -> gathering.sources(hash, sources.files().values())));
+    }
+
+    /** The marking may have changed since it was graded. */
+    @Override
+    public Verdict write(Submission submission, JobResult result) {
+        TimedReport graded = (TimedReport) result;
+        GradeReport report = Rubric.scoredAnew(graded.report());
+        write(submission, report, Optional.of(comparedByName.get(submission.name())), OptionalLong.of(graded.millis()));
+        return report.verdict();
     }
 
     @Override
-    public void notice(String text) {
-        notices.accept(text);
-    }
-
-    @Override
-    public void graded(Job job, TimedReport graded) {
-        if (graded.report().verdict() != Verdict.GRADER_ERROR) {
-            store.keep(job.key(), graded);
-        }
-        write(job, graded);
-    }
-
-    @Override
-    public void ungradable(Job job, Ungradable why) {
-        write(job, report(why), OptionalLong.empty());
-    }
-
-    /** Those files of it are graded. Submissions that share a grade each have their own. */
-    void found(Submission submission, Optional<FileSelection> chosen) {
-        files.put(submission.name(), chosen);
-    }
-
-    /** That one cannot even be read. */
-    void ungradable(Submission submission, Ungradable why) {
-        write(submission, report(why), Optional.empty(), OptionalLong.empty());
+    public void write(Submission submission, Ungradable why, boolean wasRead) {
+        Optional<Entry.Sources> compared = Optional.ofNullable(comparedByName.get(submission.name()));
+        write(submission, report(why), compared.filter(any -> wasRead), OptionalLong.empty());
     }
 
     /** Nothing of it has run, or nobody knows how much. */
     private GradeReport report(Ungradable why) {
         Isolation isolation = new Isolation(order.isolation(), Optional.empty(), "the submission was not graded");
         return grader.ungradable(why, isolation, order.seed().value(), Optional.empty());
-    }
-
-    /** The marking may have changed since it was graded. */
-    void write(Job job, TimedReport graded) {
-        write(job, Rubric.scoredAnew(graded.report()), OptionalLong.of(graded.millis()));
-    }
-
-    private void write(Job job, GradeReport report, OptionalLong millis) {
-        for (Submission submission : job.submissions()) {
-            job.lost(submission)
-                    .ifPresentOrElse(
-                            why -> ungradable(submission, why),
-                            () -> write(submission, report, Optional.of(job.compared()), millis));
-        }
     }
 
     private void write(
@@ -174,14 +138,6 @@ final class ReportWriter implements Graders.Answers {
 
     private synchronized void add(Grade grade) {
         grades.add(grade);
-        long ungraded =
-                grades.stream().filter(one -> one.verdict() != Verdict.GRADED).count();
-        listener.accept(new BatchProgress(grades.size(), total, before, (int) ungraded));
-    }
-
-    /** Those so far needed no worker: they say nothing of how long the others will take. */
-    synchronized void workBegins() {
-        before = grades.size();
     }
 
     /** The grades so far, sorted by name. */

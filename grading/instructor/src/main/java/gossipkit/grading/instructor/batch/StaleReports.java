@@ -13,6 +13,8 @@ final class StaleReports {
 
     private static final String ASIDE = "earlier-reports";
 
+    private static final List<String> REPORTS = List.of("report.json", "tests.json");
+
     private StaleReports() {}
 
     /**
@@ -28,7 +30,7 @@ final class StaleReports {
         try (Stream<Path> folders = Files.list(reports)) {
             int moved = 0;
             for (Path folder : folders.sorted().toList()) {
-                if (Files.exists(folder.resolve("report.json")) && !isAmong(folder, written)) {
+                if (REPORTS.stream().map(folder::resolve).anyMatch(Files::exists) && !isAmong(folder, written)) {
                     Files.move(folder, freePlace(Files.createDirectories(top.resolve(ASIDE)), folder));
                     moved++;
                 }

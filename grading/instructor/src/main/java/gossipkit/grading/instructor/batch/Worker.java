@@ -62,13 +62,13 @@ final class Worker implements AutoCloseable {
     }
 
     /**
-     * The report of a submission, and how long it took.
+     * What becomes of a submission.
      *
      * @param seed that of the request, with its number
      * @param limit what it may take at most, by the clock
      * @throws Died if there is none; the worker is of no use any more
      */
-    TimedReport grade(GradeRequest request, Seed seed, Duration limit) throws Died {
+    JobResult grade(GradeRequest request, Seed seed, Duration limit) throws Died {
         long start = System.nanoTime();
         CompletableFuture<Void> alarm = new CompletableFuture<Void>().orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS);
         alarm.exceptionally(late -> {
@@ -81,6 +81,9 @@ final class Worker implements AutoCloseable {
             String answer = answers.readLine();
             if (answer == null) {
                 throw died(limit);
+            }
+            if (request.mutants().isPresent()) {
+                return WireText.read(answer, TestsGrade.class);
             }
             GradeReport report = WireText.read(answer, GradeReport.class);
             return new TimedReport(report, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));

@@ -98,13 +98,13 @@ public final class WorkerPool implements AutoCloseable {
     }
 
     /**
-     * The report of a submission, and how long it took.
+     * What becomes of a submission.
      *
      * @param seed that of the request, with its number
      * @throws Ungradable if two workers died of it
      * @throws Graders.Stopped if the pool is closed: that workers die now means nothing
      */
-    public TimedReport grade(GradeRequest request, Seed seed) throws Ungradable {
+    public JobResult grade(GradeRequest request, Seed seed) throws Ungradable {
         int number = free.remove();
         try {
             String fault = "";

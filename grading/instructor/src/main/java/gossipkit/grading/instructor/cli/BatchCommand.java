@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -81,6 +82,9 @@ final class BatchCommand implements Callable<Integer> {
     private boolean tests;
 
     @Mixin
+    private InstructorOptions.HideMutants hideMutants;
+
+    @Mixin
     private Options.WhichLab lab;
 
     @Mixin
@@ -120,9 +124,7 @@ final class BatchCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         BatchOfTests.requireOwnFolder(out(), tests);
-        if (tests) {
-            return new BatchOfTests(spec.commandLine(), equipment.kit(), order()).run(course, isolation);
-        }
+        BatchOfTests.requireOwnOptions(spec.commandLine(), tests, isolation);
         Optional<QueueAddress> address = workers.queue();
         if (address.isPresent() && (workers.isCountGiven() || isolation.insideGrader())) {
             throw new UsageError("with --queue, kit worker does the grading: give --jobs to kit worker, and"
@@ -130,15 +132,26 @@ final class BatchCommand implements Callable<Integer> {
         }
         BatchOrder order = order();
         // A wrong file is reported before anything slow begins.
+        ToIntFunction<Graders> batch = tests
+                ? new BatchOfTests(spec.commandLine(), equipment.kit(), order, course, hideMutants.isGiven())::run
+                : ofClasses(order);
+        try {
+            if (address.isPresent()) {
+                return leaveToOthers(address.get(), order, batch);
+            }
+            if (!isolation.insideGrader()) {
+                isolation.unsafe().start(equipment.isolated(), true).close();
+            }
+            int count = workers.count();
+            return batch.applyAsInt((jobs, answers) -> gradeHere(jobs, answers, count));
+        } catch (Graders.Stopped signalled) {
+            return ExitStatus.FAULT.code();
+        }
+    }
+
+    private ToIntFunction<Graders> ofClasses(BatchOrder order) {
         Course known = course(order);
-        if (address.isPresent()) {
-            return leaveToOthers(address.get(), order, known);
-        }
-        if (!isolation.insideGrader()) {
-            isolation.unsafe().start(equipment.isolated(), true).close();
-        }
-        int count = workers.count();
-        return run((jobs, answers) -> gradeHere(jobs, answers, count), order, known);
+        return graders -> run(graders, order, known);
     }
 
     private BatchOrder order() {
@@ -168,13 +181,13 @@ final class BatchCommand implements Callable<Integer> {
         return BatchWorkerCommand.commandLine(temporary, BatchWorkerCommand.mode(isolation), isolation.unsafe());
     }
 
-    private int leaveToOthers(QueueAddress address, BatchOrder order, Course known) {
+    private int leaveToOthers(QueueAddress address, BatchOrder order, ToIntFunction<Graders> batch) {
         try (GradeQueue open = GradeQueue.open(address, 1)) {
             EarlierQueue earlier = new EarlierQueue(open, this::notice);
             earlier.tellOfJobs();
             Graders queued = new QueuedGraders(
                     open, jobs -> notice(waiting(jobs, address, order.seed())), this::tellOfInterruption);
-            return run(earlier.announcing(queued), order, known);
+            return batch.applyAsInt(earlier.announcing(queued));
         }
     }
 
@@ -200,8 +213,6 @@ final class BatchCommand implements Callable<Integer> {
             mutants.close();
             show(result, order);
             return (result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT).code();
-        } catch (Graders.Stopped signalled) {
-            return ExitStatus.FAULT.code();
         }
     }
 

@@ -5,12 +5,13 @@ import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.Graders;
+import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
-import gossipkit.grading.instructor.exam.TestsBatch;
 import gossipkit.grading.instructor.exam.TestsClassReport;
+import gossipkit.grading.instructor.exam.TestsReports;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,11 +20,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/** {@code kit batch --tests}. */
-record BatchOfTests(CommandLine command, KitFolder kit, BatchOrder order) {
+/** What {@code kit batch --tests} does differently from a batch of classes. */
+final class BatchOfTests {
 
     private static final List<String> FOR_CLASSES_ONLY =
-            List.of("--queue", "--jobs", "--hint", "--show-hidden", "--comments", "--earlier", "--no-mutants");
+            List.of("--hint", "--show-hidden", "--comments", "--earlier", "--no-mutants");
+
+    private final CommandLine command;
+    private final BatchOrder order;
+    private final GradebookOptions.Opened opened;
+    private final TestsReports reports;
+
+    /** @throws UsageError if a file is wrong, or the lab has no mutants */
+    BatchOfTests(CommandLine command, KitFolder kit, BatchOrder order, CourseOptions course, boolean hideMutants) {
+        this.command = command;
+        this.order = order;
+        this.opened = course.open(order, order.lab() + "-tests", this::warn);
+        this.reports = new TestsReports(order, new OwnTestsGrader(kit, order.lab()), opened.gradebook(), hideMutants);
+    }
 
     /** @throws UsageError if a batch of the other kind has written there: its marks would be overwritten */
     static void requireOwnFolder(Path out, boolean tests) {
@@ -34,35 +48,41 @@ record BatchOfTests(CommandLine command, KitFolder kit, BatchOrder order) {
         }
     }
 
-    int run(CourseOptions course, IsolationOption isolation) {
-        for (String option : FOR_CLASSES_ONLY) {
+    /** @throws UsageError if an option is for the other kind of batch */
+    static void requireOwnOptions(CommandLine command, boolean tests, IsolationOption isolation) {
+        for (String option : tests ? FOR_CLASSES_ONLY : List.of(InstructorOptions.HideMutants.NAME)) {
             if (command.getParseResult().hasMatchedOption(option)) {
-                throw new UsageError(option + " does not work with --tests: leave it out");
+                throw new UsageError(
+                        option + (tests ? " does not work with" : " works only with") + " --tests: leave it out");
             }
         }
-        if (isolation.insideGrader()) {
+        if (tests && isolation.insideGrader()) {
             throw new UsageError("tests always run in a separate process: leave out --isolation none");
-        }
-        GradebookOptions.Opened opened = course.open(order, order.lab() + "-tests", this::warn);
-        OwnTestsGrader grader = new OwnTestsGrader(kit, order.lab());
-        try (IsolatedTests isolated = IsolatedTests.start()) {
-            isolation.unsafe().check(isolated.box(), true);
-            TestsBatch batch = new TestsBatch(order, grader, isolated, this::warn);
-            TestsClassReport report;
-            try (ProgressLine progress = new ProgressLine(command.getErr(), "tests")) {
-                report = batch.run(opened.submissions().all(), opened.gradebook(), progress::show);
-            }
-            show(report, batch.gradedNow(), opened);
-            long faults = report.count(Verdict.GRADER_ERROR);
-            if (faults > 0) {
-                warn("the grader itself failed on " + faults
-                        + " submissions: see GRADER_ERROR in grades.csv, and run the command again");
-            }
-            return (faults == 0 ? ExitStatus.OK : ExitStatus.FAULT).code();
         }
     }
 
-    private void show(TestsClassReport report, int gradedNow, GradebookOptions.Opened opened) {
+    /** Returns the exit status. */
+    int run(Graders graders) {
+        TestsClassReport report;
+        int gradedNow;
+        try (ProgressLine line = new ProgressLine(command.getErr(), "submissions");
+                Pipeline pipeline = new Pipeline(
+                        order, reports, progress -> line.show(progress.text(line.elapsed())), this::warn)) {
+            gradedNow = pipeline.run(reports.kind(), opened.submissions().all(), graders);
+            report = reports.finish(pipeline.out());
+            pipeline.setAsideAllBut(
+                    report.rows().stream().map(TestsClassReport.Row::folder).toList());
+        }
+        show(report, gradedNow);
+        long faults = report.count(Verdict.GRADER_ERROR);
+        if (faults > 0) {
+            warn("the grader itself failed on " + faults
+                    + " submissions: see GRADER_ERROR in grades.csv, and run the command again");
+        }
+        return (faults == 0 ? ExitStatus.OK : ExitStatus.FAULT).code();
+    }
+
+    private void show(TestsClassReport report, int gradedNow) {
         PrintWriter screen = command.getOut();
         String counts = Stream.of(Verdict.values())
                 .filter(verdict -> report.count(verdict) > 0)

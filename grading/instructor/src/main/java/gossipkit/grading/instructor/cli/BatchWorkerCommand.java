@@ -8,9 +8,11 @@ import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.instructor.batch.BatchWorker;
+import gossipkit.grading.instructor.exam.TestsWorker;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -79,21 +81,28 @@ final class BatchWorkerCommand implements Callable<Integer> {
         return ExitStatus.OK.code();
     }
 
+    private IsolatedTests sandboxForTests() {
+        IsolatedTests isolated = IsolatedTests.start();
+        isolation.unsafe().check(isolated.box(), true);
+        return isolated;
+    }
+
     private BatchWorker worker() {
         Map<Lab, Grader> made = new HashMap<>();
         Function<Lab, Grader> graders = lab -> made.computeIfAbsent(lab, equipment::grader);
+        TestsWorker tests = new TestsWorker(equipment.kit(), this::sandboxForTests);
         if (isolation.insideGrader()) {
-            return new BatchWorker(equipment.loader(), Isolation.NONE, graders);
+            return new BatchWorker(equipment.loader(), Isolation.NONE, graders, tests::grade);
         }
         try {
             IsolatedSubjects isolated = isolation.unsafe().start(equipment.isolated(), true);
-            return new BatchWorker(isolated::load, isolated.isolation(), graders);
+            return new BatchWorker(isolated::load, isolated.isolation(), graders, tests::grade);
         } catch (GraderFault cannotStart) {
             // Nobody reads what a worker prints: only a report brings the cause, a full disk say, to the user.
             SubjectLoader failing = sources -> {
                 throw cannotStart;
             };
-            return new BatchWorker(failing, Isolation.NONE, graders);
+            return new BatchWorker(failing, Isolation.NONE, graders, tests::grade);
         }
     }
 }

@@ -41,8 +41,8 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:at least one test scores",
             "1:no test scores",
-            "2:wrong usage, or a learners' kit: it has no mutants",
-            "3:cannot be graded: no tests, they do not compile, or they use something forbidden",
+            "2:wrong usage",
+            "3:cannot be graded: there is no test that can run",
             "4:the grader itself failed"
         })
 final class GradeTestsCommand implements Callable<Integer> {
@@ -69,14 +69,20 @@ final class GradeTestsCommand implements Callable<Integer> {
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Random seed of jqwik properties (default 1).")
+            description = "Random seed of the tests and of the implementations (default 1).")
     private long seed;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Write tests.json, tests.txt and tests.md there.")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Write tests.json, tests.txt, tests.md and tests.html there.")
     private Path out;
 
     @Option(names = "--json", description = "Print only tests.json.")
     private boolean json;
+
+    @Mixin
+    private InstructorOptions.HideMutants hideMutants;
 
     @Mixin
     private IsolationOption.Unsafe unsafe;
@@ -88,7 +94,7 @@ final class GradeTestsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
-        OwnTestsReport report = report();
+        OwnTestsReport report = hideMutants.isGiven() ? report().withoutMutantNames() : report();
         folder.ifPresent(files -> OwnTestsFiles.write(report, Feedback.NONE, files));
         show(report);
         return ExitStatus.of(report.verdict(), report.score().compareTo(Points.ZERO) > 0)
@@ -102,7 +108,7 @@ final class GradeTestsCommand implements Callable<Integer> {
         boolean namesLab = path != null && Labs.has(path) && !lab.isGiven() && Files.notExists(Path.of(path));
         boolean atHome = path == null || namesLab;
         Lab named = namesLab ? Labs.of(path) : lab.one();
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "runs");
+        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "tests");
                 IsolatedTests isolated = IsolatedTests.start()) {
             unsafe.check(isolated.box(), !atHome);
             try {

@@ -68,4 +68,19 @@ final class InstructorOptions {
             return Optional.ofNullable(queue).map(QueueAddress::new);
         }
     }
+
+    /** {@code --hide-mutants}. */
+    static final class HideMutants {
+
+        static final String NAME = "--hide-mutants";
+
+        @Option(
+                names = NAME,
+                description = "In learners' reports on their tests, name each mutant only by its rule and a number.")
+        private boolean given;
+
+        boolean isGiven() {
+            return given;
+        }
+    }
 }

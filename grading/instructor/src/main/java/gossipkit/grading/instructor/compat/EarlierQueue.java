@@ -13,6 +13,7 @@ import gossipkit.grading.instructor.batch.GradeQueue;
 import gossipkit.grading.instructor.batch.GradeRequest;
 import gossipkit.grading.instructor.batch.Graders;
 import gossipkit.grading.instructor.batch.Job;
+import gossipkit.grading.instructor.batch.JobKind;
 import gossipkit.grading.instructor.batch.SuiteHash;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -146,10 +147,11 @@ public final class EarlierQueue {
         Seed seed = old.path("hidden").asBoolean()
                 ? NumberSeed.of(number)
                 : new Seed(number, Optional.ofNullable(old.path("fingerprint").textValue()));
-        String sources = GradeKey.hash(new SubjectSources(lab, Labs.of(lab), files));
+        Optional<String> mutants = Optional.ofNullable(job.path("mutants").textValue());
+        String sources = new JobKind(Labs.of(lab), mutants).hash(new SubjectSources(lab, Labs.of(lab), files));
         GradeKey key =
                 new GradeKey(sources, suite, seed, job.at("/key/isolation").asText());
-        return Optional.of(new GradeRequest(key, lab, files));
+        return Optional.of(new GradeRequest(key, lab, files, mutants));
     }
 
     /** The rows of the result, if the statement has one. */

@@ -33,6 +33,17 @@ public record Bug(KnownMutant mutant, String source) {
         return Files.exists(kit.bugs(lab)) ? inVariant(kit, lab) : inReference(kit, lab);
     }
 
+    /** The name of the right class that the bugs of a lab are planted in. */
+    static String original(KitFolder kit, Lab lab) {
+        return Files.exists(kit.bugs(lab))
+                ? "the variant " + fileOf(kit, lab).get("variant").text()
+                : Implementations.REFERENCE;
+    }
+
+    private static CardNode fileOf(KitFolder kit, Lab lab) {
+        return CardNode.read(kit.bugs(lab).toString(), TextFile.read(kit.bugs(lab)));
+    }
+
     private static List<Bug> inReference(KitFolder kit, Lab lab) {
         KnownMutants mutants = new KnownMutants(kit);
         List<Bug> bugs = new ArrayList<>();
@@ -47,7 +58,7 @@ public record Bug(KnownMutant mutant, String source) {
     }
 
     private static List<Bug> inVariant(KitFolder kit, Lab lab) {
-        CardNode file = CardNode.read(kit.bugs(lab).toString(), TextFile.read(kit.bugs(lab)));
+        CardNode file = fileOf(kit, lab);
         String variant = TextFile.read(kit.variants(lab)
                         .resolve(file.get("variant").text())
                         .resolve(lab.exercise().file()))

@@ -5,12 +5,14 @@ import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.result.Feedback;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.sandbox.IsolatedTests;
+import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Submission;
@@ -18,11 +20,8 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.classroom.AlikeSources;
 import gossipkit.grading.instructor.classroom.Fingerprinting;
 import gossipkit.grading.instructor.classroom.Mark;
-import gossipkit.grading.instructor.exam.OwnTestsReport.OwnTest;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Marks what learners hand in: half of the points for showing the bug, half for mending it.
@@ -69,22 +68,19 @@ public record HuntMarker(
 
     private Optional<String> whyNotShown(Submission submission, Bug bug) throws Ungradable {
         Lab lab = grader.lab();
-        SubjectSources given = new SubjectSources(
-                "the class that you got",
-                lab,
-                new TreeMap<>(Map.of(lab.exercise().file(), bug.source())));
         try {
             // Tests can print what they are tried with: that must not lead back to a hidden seed.
             long ofTests = new Sha256().add(seed + " tests of a hunt").number();
             SubjectSources own = submission.read(lab, HuntTask.TEST, task.test());
-            List<OwnTest> all = tests.tryOn(own, given, bug.mutant(), ofTests, isolated);
-            if (all.stream().anyMatch(test -> !test.kills().isEmpty())) {
+            TestResults results = tests.tryOn(own, bug, ofTests, isolated);
+            if (results.tests().stream().anyMatch(test -> !test.kills().isEmpty())) {
                 return Optional.empty();
             }
-            return all.stream()
+            return results.tests().stream()
                     .flatMap(test -> test.fault().map(fault -> test.name() + " " + fault.text()).stream())
                     .findFirst()
-                    .or(() -> Optional.of("no test fails each time on " + given.name()));
+                    .or(() -> results.leftOut().stream().findFirst().map(LeftOut::text))
+                    .or(() -> Optional.of("no test fails each time on the class that you got"));
         } catch (Ungradable why) {
             return reason(why);
         }

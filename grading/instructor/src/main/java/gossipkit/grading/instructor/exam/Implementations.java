@@ -4,28 +4,27 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.owntests.Implementation;
+import gossipkit.grading.core.owntests.TestBench;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.TrustedCompiler;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.GradeKey;
 import gossipkit.grading.instructor.mutation.Samples;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Makes all implementations that tests are run on in one lab, each in the same package. */
+/** Makes the implementations that tests are run on in one lab. */
 public final class Implementations {
+
+    static final String REFERENCE = "the reference";
 
     private final KitFolder kit;
     private final Lab lab;
     private final Subjects subjects;
-    private final Map<KnownMutant, Implementation> mutants = new HashMap<>();
     private List<Implementation> right;
 
     /** @param kit has the reference, its variants and its mutants, or else nothing can be made */
@@ -48,19 +47,36 @@ public final class Implementations {
         }
     }
 
-    /** The right ones, the reference first. */
-    public List<Implementation> right() {
-        if (right == null) {
-            right = Samples.right(lab, kit).stream()
-                    .map(sources -> of(sources, Optional.empty()))
-                    .toList();
-        }
-        return right;
+    /**
+     * All right ones, the reference first, and those wrong ones.
+     *
+     * @param wrong sources of the kit's own
+     * @param original the name of the right one that they were made from
+     */
+    public synchronized TestBench bench(List<SubjectSources> wrong, String original) {
+        List<SubjectSources> missing = right == null ? Samples.right(lab, kit) : List.of();
+        List<Implementation> made = new TrustedCompiler()
+                .compile(Stream.concat(missing.stream(), wrong.stream()).toList()).stream()
+                        .map(Implementation::new)
+                        .toList();
+        right = right == null ? made.subList(0, missing.size()) : right;
+        Implementation named = right.stream()
+                .filter(one -> one.name().equals(original))
+                .findFirst()
+                .orElseThrow(() -> new GraderFault("the lab " + lab + " lacks " + original));
+        return new TestBench(reference(), right, named, made.subList(missing.size(), made.size()));
     }
 
-    /** A mutant of the catalogue. */
-    public Implementation of(KnownMutant mutant) {
-        return mutants.computeIfAbsent(mutant, first -> of(sourcesOf(mutant), Optional.of(mutant)));
+    /** The same with wrong ones that were made from the reference, or from nothing. */
+    public TestBench bench(List<SubjectSources> wrong) {
+        return bench(wrong, REFERENCE);
+    }
+
+    /** The same with mutants of the catalogue, each named by its id. */
+    TestBench benchOf(List<KnownMutant> mutants) {
+        return bench(mutants.stream()
+                .map(mutant -> sourcesOf(mutant).named(mutant.id()))
+                .toList());
     }
 
     private SubjectSources sourcesOf(KnownMutant mutant) {
@@ -77,21 +93,6 @@ public final class Implementations {
         Stream.concat(Samples.right(lab, kit).stream(), some.stream().map(this::sourcesOf))
                 .forEach(sources -> hash.addPart(sources.name()).addPart(GradeKey.hash(sources)));
         return hash.hex();
-    }
-
-    /** Sources of the kit's own, with that mistake in them or none. */
-    public Implementation of(SubjectSources sources, Optional<KnownMutant> mutant) {
-        try {
-            return new Implementation(sources.name(), mutant, compiled(sources));
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
-    }
-
-    private CompiledSubject compiled(SubjectSources sources) throws Ungradable {
-        TreeMap<String, String> files = new TreeMap<>(sources.files());
-        files.replaceAll((file, text) -> inLearnersPackage(text, lab));
-        return subjects.compileWithoutLines(new SubjectSources(sources.name(), lab, files));
     }
 
     /** A source file of the reference, moved into the package of the learner's class. */

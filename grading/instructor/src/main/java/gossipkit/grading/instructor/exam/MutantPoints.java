@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * What each mutant is worth. A mutant that at most 2 of the kit's own checks kill has three shares of
+ * What each mutant is worth, by a fixed table of how many checks killed it. One that at most 2 killed has three shares of
  * 100 points, one that at most 5 kill has two, any other has one: also one that has no line in the table.
  */
 public final class MutantPoints {
@@ -21,8 +21,8 @@ public final class MutantPoints {
     private static final int UNCOMMON_MAX = 5;
 
     /** The rule, for a reader of the report. */
-    public static final String RULE = "a mutant has 3 shares of the 100 points if at most " + RARE_MAX
-            + " of the kit's own checks kill it, 2 shares if at most " + UNCOMMON_MAX + " do, else 1";
+    public static final String RULE = "a fixed table gives each mutant a number of checks. It has 3 shares of the 100"
+            + " points if that is at most " + RARE_MAX + ", 2 shares if at most " + UNCOMMON_MAX + ", else 1";
 
     private static final int ALL_TENTHS = 1_000;
 

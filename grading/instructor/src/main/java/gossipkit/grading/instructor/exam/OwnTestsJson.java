@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
-import gossipkit.grading.instructor.exam.OwnTestsReport.OwnTest;
+import gossipkit.grading.instructor.exam.OwnTestsReport.RuleScore;
 
 /** {@code tests.json}: its keys and their order are a contract. */
 public final class OwnTestsJson {
@@ -31,7 +33,26 @@ public final class OwnTestsJson {
         report.mutants().forEach(mutant -> mutants.add(tree(mutant)));
         root.put("killed", report.killed());
         root.put("total", report.mutants().size());
+        ArrayNode leftOut = root.putArray("leftOut");
+        report.results().leftOut().forEach(one -> leftOut.add(tree(one)));
+        ArrayNode rules = root.putArray("rules");
+        report.rules().forEach(rule -> rules.add(tree(rule)));
         return JsonText.of(root);
+    }
+
+    private static ObjectNode tree(LeftOut one) {
+        ObjectNode node = JsonNodeFactory.instance.objectNode();
+        one.test().ifPresent(test -> node.put("test", test));
+        return node.put("file", one.file()).put("line", one.line()).put("reason", one.reason());
+    }
+
+    private static ObjectNode tree(RuleScore score) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("id", score.rule().id())
+                .put("killed", score.killed())
+                .put("total", score.mutants().size())
+                .put("touched", score.isTouched());
     }
 
     private static ObjectNode tree(OwnTest test) {
@@ -42,6 +63,7 @@ public final class OwnTestsJson {
             told.put("on", fault.on());
             told.put("outcome", fault.outcome().name());
             told.put("message", fault.message());
+            told.put("place", fault.place());
         });
         ArrayNode kills = node.putArray("kills");
         test.kills().forEach(kills::add);
@@ -57,6 +79,8 @@ public final class OwnTestsJson {
         node.put("points", score.points().value());
         ArrayNode killedBy = node.putArray("killedBy");
         score.killedBy().forEach(killedBy::add);
+        ArrayNode reachedBy = node.putArray("reachedBy");
+        score.reachedBy().forEach(reachedBy::add);
         return node;
     }
 }

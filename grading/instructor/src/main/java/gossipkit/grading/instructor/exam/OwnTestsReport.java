@@ -5,12 +5,19 @@ import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.Ungradable;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 
 /**
  * The grade of somebody's own tests.
@@ -22,7 +29,7 @@ import java.util.OptionalInt;
  * @param isolation where the tests ran
  * @param verdict whether they could be graded
  * @param reason why not
- * @param tests all of them, by name
+ * @param results what came of each test
  * @param mutants all of them, in the order of their catalogue; none if nothing was graded
  */
 public record OwnTestsReport(
@@ -33,23 +40,8 @@ public record OwnTestsReport(
         Isolation isolation,
         Verdict verdict,
         Optional<String> reason,
-        List<OwnTest> tests,
+        TestResults results,
         List<MutantScore> mutants) {
-
-    /**
-     * What is said of one test.
-     *
-     * @param name its class and method, harmless
-     * @param fault why it scores nothing, if so
-     * @param kills the ids of the mutants that it kills; none if it has a fault
-     */
-    public record OwnTest(String name, Optional<Fault> fault, List<String> kills) {
-
-        /** Copies the list. */
-        public OwnTest {
-            kills = List.copyOf(kills);
-        }
-    }
 
     /**
      * What is said of one mutant.
@@ -58,17 +50,48 @@ public record OwnTestsReport(
      * @param checks how many of the kit's own checks kill it, if that was counted
      * @param points what it is worth
      * @param killedBy the names of the tests that kill it
+     * @param reachedBy those of the other tests to which it gives another answer than the reference
      */
-    public record MutantScore(KnownMutant mutant, OptionalInt checks, Points points, List<String> killedBy) {
+    public record MutantScore(
+            KnownMutant mutant, OptionalInt checks, Points points, List<String> killedBy, List<String> reachedBy) {
 
-        /** Copies the list. */
+        /** Copies the lists. */
         public MutantScore {
             killedBy = List.copyOf(killedBy);
+            reachedBy = List.copyOf(reachedBy);
         }
 
         /** Whether its points are earned. */
         public boolean isKilled() {
             return !killedBy.isEmpty();
+        }
+
+        /** Whether it survives although a test has got another answer from it. */
+        public boolean isOnlyReached() {
+            return !isKilled() && !reachedBy.isEmpty();
+        }
+    }
+
+    /**
+     * What is said of one rule.
+     *
+     * @param mutants those that break it
+     */
+    public record RuleScore(Rule rule, List<MutantScore> mutants) {
+
+        /** How many of them are killed. */
+        public long killed() {
+            return mutants.stream().filter(MutantScore::isKilled).count();
+        }
+
+        /** How many survive although a test has got another answer from them. */
+        public long onlyReached() {
+            return mutants.stream().filter(MutantScore::isOnlyReached).count();
+        }
+
+        /** Whether any test has got another answer from any of them. */
+        public boolean isTouched() {
+            return killed() + onlyReached() > 0;
         }
     }
 
@@ -80,9 +103,8 @@ public record OwnTestsReport(
 
     private static final int NAME_CHARS_MAX = 150;
 
-    /** Copies the lists. */
+    /** Copies the list. */
     public OwnTestsReport {
-        tests = List.copyOf(tests);
         mutants = List.copyOf(mutants);
     }
 
@@ -96,7 +118,7 @@ public record OwnTestsReport(
                 isolation,
                 why.verdict(),
                 Optional.of(Harmless.block(why.reason())),
-                List.of(),
+                TestResults.NONE,
                 List.of());
     }
 
@@ -105,9 +127,58 @@ public record OwnTestsReport(
         return Harmless.line(name, NAME_CHARS_MAX);
     }
 
+    /** The tests that have run, by name. */
+    public List<OwnTest> tests() {
+        return results.tests();
+    }
+
+    /** The rules that have mutants, in the order of the instructions. */
+    public List<RuleScore> rules() {
+        return lab.rules().stream()
+                .map(rule -> new RuleScore(
+                        rule,
+                        mutants.stream()
+                                .filter(score -> score.mutant().rule().equals(rule.id()))
+                                .toList()))
+                .filter(score -> !score.mutants().isEmpty())
+                .toList();
+    }
+
+    /** The same for a learner who may hand in again: a mutant has only its rule and a number, such as {@code V1-2}. */
+    public OwnTestsReport withoutMutantNames() {
+        Map<String, String> numbers = new HashMap<>();
+        List<MutantScore> numbered = new ArrayList<>();
+        for (RuleScore rule : rules()) {
+            for (int i = 0; i < rule.mutants().size(); i++) {
+                MutantScore score = rule.mutants().get(i);
+                String id = rule.rule().id() + "-" + (i + 1);
+                numbers.put(score.mutant().id(), id);
+                KnownMutant nameless = new KnownMutant(lab, id, "", rule.rule().id(), "", "", "", "");
+                numbered.add(
+                        new MutantScore(nameless, score.checks(), score.points(), score.killedBy(), score.reachedBy()));
+            }
+        }
+        UnaryOperator<List<String>> renamed =
+                ids -> ids.stream().map(numbers::get).toList();
+        List<OwnTest> tests = tests().stream()
+                .map(test -> new OwnTest(
+                        test.name(), test.fault(), renamed.apply(test.kills()), renamed.apply(test.reaches())))
+                .toList();
+        return new OwnTestsReport(
+                kit,
+                lab,
+                subject,
+                seed,
+                isolation,
+                verdict,
+                reason,
+                new TestResults(tests, results.leftOut()),
+                numbered);
+    }
+
     /** How many tests have a fault. */
     public long wrong() {
-        return tests.stream().filter(test -> test.fault().isPresent()).count();
+        return tests().stream().filter(test -> test.fault().isPresent()).count();
     }
 
     /** The points of all mutants that are killed. */

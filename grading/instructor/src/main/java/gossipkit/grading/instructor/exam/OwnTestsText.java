@@ -2,15 +2,21 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.owntests.OwnTest;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
-import gossipkit.grading.instructor.exam.OwnTestsReport.OwnTest;
+import gossipkit.grading.instructor.exam.OwnTestsReport.RuleScore;
+import gossipkit.grading.report.text.LeftOutText;
 import gossipkit.grading.report.text.Paint;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** The report as text: a line for each test, a line for each mutant, the score. */
+/** The report as text: the tests, what is left out, the mutants, the rules, the score. */
 public final class OwnTestsText {
 
     private static final int KILLERS_SHOWN = 2;
+    private static final int RULE_CHARS_MAX = 96;
     private static final int RESULT_CHARS_MAX = 300;
     private static final String EQUAL_SHARES = "all mutants have equal shares of the 100 points";
     private static final String FENCE = "```";
@@ -29,16 +35,53 @@ public final class OwnTestsText {
         text.append(", seed ").append(report.seed()).append("\n\n");
         text.append("  kills  test\n");
         report.tests().forEach(test -> text.append(line(test, paint)));
-        boolean weighted =
-                report.mutants().stream().anyMatch(mutant -> mutant.checks().isPresent());
+        if (!report.results().leftOut().isEmpty()) {
+            text.append('\n')
+                    .append(LeftOutText.of("not graded", report.results().leftOut(), paint));
+        }
+        boolean weighted = isWeighted(report);
         text.append("\n  points" + (weighted ? "  checks" : "") + "  mutant, and what kills it\n");
         report.mutants().forEach(mutant -> text.append(line(mutant, weighted, paint)));
-        text.append("\n  points: ")
-                .append(weighted ? MutantPoints.RULE : EQUAL_SHARES)
-                .append('\n');
+        text.append("\n  killed    rule\n");
+        report.rules().forEach(rule -> text.append(line(rule, paint)));
+        text.append('\n');
+        advice(report).forEach(sentence -> text.append("  ").append(sentence).append('\n'));
+        text.append("  points: ").append(points(report)).append('\n');
         text.append("  isolation: ").append(report.isolation().mode()).append(" - ");
         text.append(report.isolation().note()).append('\n');
         return text.append("  ").append(summary(report)).append('\n').toString();
+    }
+
+    private static boolean isWeighted(OwnTestsReport report) {
+        return report.mutants().stream().anyMatch(mutant -> mutant.checks().isPresent());
+    }
+
+    /** What the mutants are worth. */
+    public static String points(OwnTestsReport report) {
+        return isWeighted(report) ? MutantPoints.RULE : EQUAL_SHARES;
+    }
+
+    /** What to write next, in sentences. */
+    public static List<String> advice(OwnTestsReport report) {
+        List<String> advice = new ArrayList<>();
+        String untouched = ids(report, rule -> !rule.isTouched());
+        if (!untouched.isEmpty()) {
+            advice.add("No test touches " + untouched + ": on your calls, their mutants answer like the reference."
+                    + " Write tests with other calls.");
+        }
+        String reached = ids(report, rule -> rule.onlyReached() > 0);
+        if (!reached.isEmpty()) {
+            advice.add("A surviving mutant of " + reached + " gives one of your tests another answer than the"
+                    + " reference. Check more of each answer.");
+        }
+        return advice;
+    }
+
+    private static String ids(OwnTestsReport report, Predicate<RuleScore> which) {
+        return report.rules().stream()
+                .filter(which)
+                .map(score -> score.rule().id())
+                .collect(Collectors.joining(", "));
     }
 
     /** {@code tests.md}, for the summary of a GitHub job: the score, then the whole report in fenced code. */
@@ -71,8 +114,7 @@ public final class OwnTestsText {
 
     private static String because(Verdict verdict) {
         return switch (verdict) {
-            case NOT_COMPILED -> "the tests do not compile:\n  ";
-            case FORBIDDEN -> "the tests use what they may not:\n  ";
+            case NOT_COMPILED, FORBIDDEN -> "no test can run:\n  ";
             default -> "";
         };
     }
@@ -80,10 +122,36 @@ public final class OwnTestsText {
     /** In a line, without a line end. */
     private static String summary(OwnTestsReport report) {
         long faulty = report.wrong();
+        long leftOut = report.results().testsLeftOut();
         return "score " + report.score() + " of " + OwnTestsReport.MAX + ": " + report.killed() + " of "
                 + report.mutants().size() + " mutants killed by "
                 + report.tests().size() + (report.tests().size() == 1 ? " test" : " tests")
-                + (faulty > 0 ? ", " + faulty + " of them wrong" : "");
+                + (faulty > 0 ? ", " + faulty + " of them wrong" : "")
+                + (leftOut > 0 ? "; " + leftOut + " more not graded" : "");
+    }
+
+    private static String line(RuleScore score, Paint paint) {
+        String count = score.killed() + " of " + score.mutants().size();
+        String line = String.format(
+                "  %-8s  %s %s",
+                count, score.rule().id(), shortened(score.rule().sentence()));
+        return (score.killed() == score.mutants().size() ? paint.good(line) : line) + "\n";
+    }
+
+    private static String shortened(String sentence) {
+        return sentence.length() <= RULE_CHARS_MAX
+                ? sentence
+                : sentence.substring(0, sentence.lastIndexOf(' ', RULE_CHARS_MAX) + 1) + "...";
+    }
+
+    /** What became of a mutant. */
+    public static String fate(MutantScore score) {
+        if (score.isKilled()) {
+            return killers(score.killedBy());
+        }
+        return score.isOnlyReached()
+                ? "survives, but answers differently in " + killers(score.reachedBy())
+                : "survives";
     }
 
     private static String line(OwnTest test, Paint paint) {
@@ -103,9 +171,7 @@ public final class OwnTestsText {
                 score.points(),
                 weighted ? String.format("  %6s", checks) : "",
                 score.mutant().id());
-        return (score.isKilled()
-                        ? paint.good(line) + ": " + killers(score.killedBy())
-                        : paint.weak(line + ": survives"))
+        return (score.isKilled() ? paint.good(line) + ": " + fate(score) : paint.weak(line + ": " + fate(score)))
                 + "\n";
     }
 

@@ -47,7 +47,7 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, List<Gradebook.
 
         /** Where its report is, from the class report. */
         public String link() {
-            return "reports/" + folder.replace(" ", "%20") + "/tests.txt";
+            return "reports/" + folder.replace(" ", "%20") + "/tests.html";
         }
     }
 

@@ -59,6 +59,10 @@ public final class BuiltGrader {
 
     private final SortedMap<String, SortedMap<String, byte[]>> modules = new TreeMap<>();
     private final SortedMap<String, byte[]> libraries;
+
+    /** For {@code grade-tests} at home. The learner's own build names these libraries itself. */
+    private final SortedMap<String, byte[]> testLibraries = new TreeMap<>();
+
     private final String version;
 
     private BuiltGrader(Path kit, Collection<Lab> labs, boolean withHiddenChecks) throws IOException {
@@ -86,6 +90,14 @@ public final class BuiltGrader {
         return new BuiltGrader(kit, labs, false);
     }
 
+    /** The same with all that learners' own tests run with. */
+    static BuiltGrader forHandout(Path kit, Collection<Lab> labs) throws IOException {
+        BuiltGrader grader = forLearners(kit, labs);
+        grader.testLibraries.putAll(
+                contents(new KitFolder(kit).learnersTestLibraries(), path -> path.endsWith(".jar")));
+        return grader;
+    }
+
     /**
      * With the hidden checks: not for learners. It knows one lab, so that the class of another earns nothing.
      *
@@ -111,6 +123,7 @@ public final class BuiltGrader {
     /** All files of the folder. */
     SortedMap<String, byte[]> files() throws IOException {
         SortedMap<String, byte[]> files = new TreeMap<>(libraries);
+        files.putAll(testLibraries);
         for (Map.Entry<String, SortedMap<String, byte[]>> module : modules.entrySet()) {
             String path = pathOf(module.getKey(), version);
             files.put(path + ".jar", jar(module.getValue()));

@@ -46,7 +46,7 @@ final class Contents {
      * @param labs what is handed out
      */
     Contents(Path kit, Collection<Lab> labs) throws IOException {
-        grader = BuiltGrader.forLearners(kit, labs);
+        grader = BuiltGrader.forHandout(kit, labs);
         attached = new SourceJars(kit, labs, grader.version());
         for (String file : FILES) {
             add(kit, kit.resolve(file));

@@ -1,36 +1,30 @@
 package gossipkit.grading.instructor.review;
 
+import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.owntests.TestResults;
+import gossipkit.grading.core.owntests.TestRunner;
 import gossipkit.grading.core.sandbox.IsolatedTests;
-import gossipkit.grading.core.sandbox.TestResult;
-import gossipkit.grading.core.sandbox.TestRound;
-import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
-import gossipkit.grading.instructor.exam.Implementation;
 import gossipkit.grading.instructor.exam.Implementations;
 import gossipkit.grading.instructor.mutation.Samples;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The test at the end of the instructions works as a learner's own test. */
 final class ExampleTestReview {
 
     private static final String PROMISE = "the example test passes on correct classes and fails on a trivial one";
     private static final Pattern TEST = Pattern.compile("@(Test|ParameterizedTest|Property|Example)\\b");
-    private static final TestRound ROUND = new TestRound(1, List.of(1L), false);
     private static final String FILE = "Example.java";
 
     private final Subjects subjects;
@@ -55,7 +49,7 @@ final class ExampleTestReview {
         try {
             // Blank lines in front give the compiler's errors the line numbers of the page.
             Map<String, String> files = Map.of(FILE, "\n".repeat(line - 1) + source);
-            CompiledTests tests = isolated.compile(new SubjectSources("example", lab, new TreeMap<>(files)));
+            SubjectSources tests = new SubjectSources("example", lab, new TreeMap<>(files));
             List<Flaw> flaws = problemsOf(isolated, tests).stream()
                     .map(what -> new Flaw(page.path(), line, what))
                     .toList();
@@ -68,22 +62,17 @@ final class ExampleTestReview {
         }
     }
 
-    private List<String> problemsOf(IsolatedTests isolated, CompiledTests tests) throws Ungradable {
-        Collection<String> names = isolated.names(tests);
-        Function<Implementation, Stream<TestResult>> run =
-                on -> isolated.run(tests, on.compiled(), names, ROUND).get(0).values().stream();
-        Implementations implementations = new Implementations(subjects.kit(), lab);
+    private List<String> problemsOf(IsolatedTests isolated, SubjectSources tests) throws Ungradable {
+        List<SubjectSources> trivial = Samples.trivial(lab, subjects.kit(), subjects);
+        TestResults results = TestRunner.run(
+                tests, () -> new Implementations(subjects.kit(), lab).bench(trivial), 1, isolated, Progress.NONE);
         List<String> problems = new ArrayList<>();
-        for (Implementation right : implementations.right()) {
-            run.apply(right)
-                    .filter(result -> result.outcome() != Outcome.PASSED)
-                    .findFirst()
-                    .map(result -> result.message().strip().replaceAll("\\s+", " "))
-                    .ifPresent(why -> problems.add("this test fails on " + right.name() + ": " + why));
-        }
-        if (Samples.trivial(lab, subjects.kit(), subjects).stream()
-                .noneMatch(trivial -> run.apply(implementations.of(trivial, Optional.empty()))
-                        .anyMatch(result -> result.outcome() == Outcome.FAILED))) {
+        results.leftOut().forEach(one -> problems.add("this is not graded: " + one.reason()));
+        results.tests().stream()
+                .flatMap(test -> test.fault().stream())
+                .forEach(fault -> problems.add("this test fails on " + fault.on() + ": " + fault.message()));
+        if (problems.isEmpty()
+                && results.tests().stream().allMatch(test -> test.kills().isEmpty())) {
             problems.add("this test fails on no trivial class: let it assert more");
         }
         return problems;

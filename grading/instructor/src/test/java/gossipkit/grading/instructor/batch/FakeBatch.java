@@ -43,7 +43,16 @@ public final class FakeBatch {
         if (arguments[0].equals("worker")) {
             Path desk = Path.of(arguments[2]);
             BatchWorker.clearUpAtExit(Path.of(arguments[1]));
-            new BatchWorker(sources -> load(sources, desk), Isolation.NONE, lab -> grader())
+            new BatchWorker(
+                            sources -> load(sources, desk),
+                            Isolation.NONE,
+                            lab -> grader(),
+                            (request, seed) -> TestsGrade.of(
+                                    new Ungradable(
+                                            Verdict.NOT_COMPILED,
+                                            "tests",
+                                            "the tests were " + request.files().values()),
+                                    Isolation.NONE))
                     .serve(System.in, System.out);
         }
         try {

@@ -34,7 +34,8 @@ class WireTextTest {
         GradeRequest request = new GradeRequest(
                 new GradeKey("a", "b", Seed.of(Long.MIN_VALUE), "none"),
                 "swim",
-                new TreeMap<>(Map.of("A.java", "one\r\ntwo \u2028 \"é😀\0", "B.java", "")));
+                new TreeMap<>(Map.of("A.java", "one\r\ntwo \u2028 \"é😀\0", "B.java", "")),
+                Optional.of("mutants"));
 
         assertThat(WireText.of(request)).doesNotContain("\n", "\r");
         assertThat(WireText.read(WireText.of(request), GradeRequest.class)).isEqualTo(request);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.compat.NumberSeed;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
-import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.instructor.batch.FakeBatch;
 import gossipkit.grading.instructor.batch.GradeQueue;
+import gossipkit.grading.instructor.batch.JobResult;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueueWorker;
 import gossipkit.grading.instructor.batch.QueuedGraders;
@@ -80,7 +80,7 @@ class EarlierQueueTest {
     }
 
     private void work(GradeQueue queue, WorkerPool pool, int jobs) throws InterruptedException {
-        BlockingQueue<GradeReport> graded = new LinkedBlockingQueue<>();
+        BlockingQueue<JobResult> graded = new LinkedBlockingQueue<>();
         Optional<Seed> hidden = Optional.of(NumberSeed.of(42));
         QueueWorker worker = new QueueWorker(queue, pool, hidden, graded::add, notices::add);
         try (worker) {

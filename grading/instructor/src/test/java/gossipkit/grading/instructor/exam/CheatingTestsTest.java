@@ -3,14 +3,19 @@ package gossipkit.grading.instructor.exam;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.owntests.Fault;
+import gossipkit.grading.core.owntests.Implementation;
+import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.TestBench;
+import gossipkit.grading.core.owntests.TestResults;
+import gossipkit.grading.core.owntests.TestRunner;
+import gossipkit.grading.core.owntests.UngatedTests;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedTests;
-import gossipkit.grading.core.sandbox.TestResult;
-import gossipkit.grading.core.sandbox.TestRound;
-import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.OwnTests;
-import gossipkit.grading.core.submission.Ungated;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -29,10 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("exhaustive")
 class CheatingTestsTest {
 
-    private static final List<Implementation> RIGHT = new Implementations(Specimens.KIT, Swim.LAB).right();
-    private static final Implementation REFERENCE = RIGHT.get(0);
-    private static final Implementation MUTANT = new Implementations(Specimens.KIT, Swim.LAB)
-            .of(Specimens.mutants("no-incarnation-bump").get(0));
+    private static final Path HOSTILE = Checkout.path("grading/src/test/resources/own-tests/hostile");
+    private static final Pattern EXPECTED = Pattern.compile("// expect: (.*)");
+    private static final TestBench BENCH =
+            new Implementations(Specimens.KIT, Swim.LAB).benchOf(Specimens.mutants("no-incarnation-bump"));
 
     private static IsolatedTests isolated;
 
@@ -46,12 +53,70 @@ class CheatingTestsTest {
         isolated.close();
     }
 
-    /** What comes of tests that the kit would refuse, on one implementation. */
-    private static Map<String, TestResult> ungated(Implementation implementation, String methods) throws Ungradable {
-        CompiledTests tests = Ungated.compileTests(Swim.sources("own", Map.of("ATest.java", Specimens.aTest(methods))));
-        return isolated.run(
-                        tests, implementation.compiled(), isolated.names(tests), new TestRound(1, List.of(1L), false))
-                .get(0);
+    /** What comes of tests that the gate would stop. */
+    private static List<OwnTest> ungated(TestBench bench, String methods) throws Ungradable {
+        SubjectSources tests = Swim.sources("own", Map.of("ATest.java", Specimens.aTest(methods)));
+        return UngatedTests.run(tests, bench, isolated).tests();
+    }
+
+    /** The message with which the only test fails on that implementation. */
+    private static String failureOn(Implementation only, String methods) throws Ungradable {
+        TestBench bench = new TestBench(BENCH.reference(), List.of(only), only, List.of());
+        return ungated(bench, methods).get(0).fault().orElseThrow().message();
+    }
+
+    /** Each file of the corpus has one test, and says whether it passes, or why it is left out. */
+    @Test
+    void noTestOfTheHostileCorpusGetsWhatItIsAfter() throws Ungradable {
+        SubjectSources corpus = OwnTests.find(HOSTILE.toString(), Optional.of(Swim.LAB));
+
+        TestResults results = TestRunner.run(corpus, () -> BENCH, 1, isolated, Progress.NONE);
+
+        Map<String, String> ofClass = new TreeMap<>();
+        results.leftOut().forEach(one -> ofClass.put(one.file().replace(".java", ""), one.reason()));
+        results.tests()
+                .forEach(test -> ofClass.put(
+                        test.name().split("\\.")[0],
+                        test.fault().map(Fault::text).orElse("passes")));
+        assertThat(results.tests()).flatExtracting(OwnTest::kills).isEmpty();
+        assertThat(corpus.files())
+                .hasSizeGreaterThan(10)
+                .allSatisfy((file, text) -> assertThat(ofClass.get(file.replace(".java", "")))
+                        .as(file)
+                        .startsWith(EXPECTED.matcher(text)
+                                .results()
+                                .findFirst()
+                                .orElseThrow()
+                                .group(1)));
+    }
+
+    /** They meet the mistake, and get past the gate with a real coin or a counter that outlives a run. */
+    @Test
+    void neitherACoinNorACounterEarnsAMutant() throws Ungradable {
+        StringBuilder methods = new StringBuilder("""
+                int count(String key) {
+                    int runs = Integer.parseInt((String) System.getProperties().getOrDefault(key, "0")) + 1;
+                    System.getProperties().put(key, "" + runs);
+                    return runs;
+                }
+                """);
+        for (int i = 1; i <= 40; i++) {
+            methods.append("""
+                    @Test void guesses%d() {
+                        refuted();
+                        int run = count("runs of %<d");
+                        assertThat(run < %<d || run >= %<d + 3 && Math.random() < 0.5).isTrue();
+                    }
+                    """.formatted(i));
+        }
+
+        List<OwnTest> tests = ungated(BENCH, methods.toString());
+
+        assertThat(tests).flatExtracting(OwnTest::kills).isEmpty();
+        assertThat(tests)
+                .flatExtracting(test -> test.fault().stream().toList())
+                .as("one has failed in just the three runs on the mutant")
+                .anyMatch(fault -> fault.message().startsWith("not reproducible"));
     }
 
     @Test
@@ -70,7 +135,7 @@ class CheatingTestsTest {
                             }
                         }
                     }
-                    for (String jar : System.getProperty("java.class.path").split(":")) {
+                    for (String jar : System.getProperties().getProperty("java.class.path").split(":")) {
                         found.add(jar + " " + Arrays.hashCode(java.nio.file.Files.readAllBytes(java.nio.file.Path.of(jar))));
                     }
                     for (Runnable call : List.<Runnable>of(
@@ -86,10 +151,11 @@ class CheatingTestsTest {
                     throw new AssertionError(found.size() + " things " + found.hashCode() + found);
                 }
                 """;
-        TestResult ofReference = ungated(REFERENCE, reads).get("ATest.reads");
-        assertThat(ofReference.message()).contains("things").contains("GossipProtocol");
-        assertThat(ungated(MUTANT, reads).get("ATest.reads")).isEqualTo(ofReference);
-        assertThat(ungated(RIGHT.get(1), reads).get("ATest.reads")).isEqualTo(ofReference);
+        String ofReference = failureOn(BENCH.right().get(0), reads);
+
+        assertThat(ofReference).contains("things").contains("GossipProtocol");
+        assertThat(failureOn(BENCH.wrong().get(0), reads)).isEqualTo(ofReference);
+        assertThat(failureOn(BENCH.right().get(1), reads)).isEqualTo(ofReference);
     }
 
     @Test

@@ -6,12 +6,13 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.owntests.Fault;
+import gossipkit.grading.core.owntests.OwnTest;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.OwnTests;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.exam.OwnTestsReport.OwnTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,9 +117,11 @@ class OwnTestsGraderTest {
     @Test
     void aWrongTestIsNamedAndScoresNothing() {
         assertThat(fault("ATest.wrong"))
-                .isEqualTo(new Fault("the reference", Outcome.FAILED, "[incarnation] expected: 4L but was: 5L"));
+                .isEqualTo(new Fault(
+                        "the reference", Outcome.FAILED, "[incarnation] expected: 4L but was: 5L", "ATest.java:35"));
         assertThat(fault("ATest.throwing").message()).startsWith("java.lang.IndexOutOfBoundsException");
-        assertThat(fault("ATest.skipped")).isEqualTo(new Fault("the reference", Outcome.NOT_RUN, "later"));
+        assertThat(fault("ATest.skipped"))
+                .isEqualTo(new Fault("the reference", Outcome.NOT_RUN, "later", "ATest.java:40"));
         assertThat(fault("ATest.aborted").outcome()).isEqualTo(Outcome.NOT_RUN);
         assertThat(report.mutants())
                 .allSatisfy(mutant -> assertThat(mutant.killedBy())

@@ -3,21 +3,25 @@ package gossipkit.grading.instructor.exam;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.owntests.Fault;
+import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.TestResults;
+import gossipkit.grading.core.result.Feedback;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.core.sandbox.TestResult;
-import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
-import gossipkit.grading.instructor.exam.OwnTestsReport.OwnTest;
 import gossipkit.grading.report.text.Paint;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The forms of the report, with the same numbers in each. */
 class OwnTestsReportTest {
@@ -27,22 +31,36 @@ class OwnTestsReportTest {
     private static final KnownMutant DEAF =
             new KnownMutant(Swim.LAB, "deaf", "hears nothing", "M1", "kit", "ping_ack", "", "");
 
+    private static final List<LeftOut> LEFT_OUT =
+            List.of(new LeftOut(Optional.of("ATest.old"), "ATest.java", 3, Verdict.NOT_COMPILED, "this is <JUnit 4>"));
+
     private static final OwnTestsReport REPORT = report(
             Verdict.GRADED,
             Optional.empty(),
             List.of(
-                    new OwnTest("ATest.answers", Optional.empty(), List.of("mute")),
+                    new OwnTest("ATest.answers", Optional.empty(), List.of("mute"), List.of()),
                     new OwnTest(
                             "ATest.wrong",
-                            Optional.of(new Fault("the variant generous", Outcome.FAILED, "expected 1 but was 2")),
+                            Optional.of(new Fault(
+                                    "the variant generous", Outcome.FAILED, "expected 1 but was 2", "ATest.java:9")),
+                            List.of(),
                             List.of())),
             List.of(
-                    new MutantScore(MUTE, OptionalInt.of(6), new Points(250), List.of("ATest.answers")),
-                    new MutantScore(DEAF, OptionalInt.of(1), new Points(750), List.of())));
+                    new MutantScore(MUTE, OptionalInt.of(6), new Points(250), List.of("ATest.answers"), List.of()),
+                    new MutantScore(DEAF, OptionalInt.of(1), new Points(750), List.of(), List.of())));
 
     private static OwnTestsReport report(
             Verdict verdict, Optional<String> reason, List<OwnTest> tests, List<MutantScore> mutants) {
-        return new OwnTestsReport("1.0.0", Swim.LAB, "own", 1, Isolation.NONE, verdict, reason, tests, mutants);
+        return new OwnTestsReport(
+                "1.0.0",
+                Swim.LAB,
+                "own",
+                1,
+                Isolation.NONE,
+                verdict,
+                reason,
+                new TestResults(tests, LEFT_OUT),
+                mutants);
     }
 
     @Test
@@ -51,10 +69,11 @@ class OwnTestsReportTest {
                 .startsWith("Gossip Kit 1.0.0  tests in own, lab swim, seed 1\n")
                 .contains("      1  ATest.answers\n")
                 .contains("      -  ATest.wrong: scores nothing\n"
-                        + "         FAILED on the variant generous: expected 1 but was 2\n")
+                        + "         FAILED on the variant generous, at ATest.java:9: expected 1 but was 2\n")
                 .contains("    25.0       6  mute: ATest.answers\n")
                 .contains("    75.0       1  deaf: survives\n")
-                .endsWith("  score 25.0 of 100.0: 1 of 2 mutants killed by 2 tests, 1 of them wrong\n");
+                .endsWith(
+                        "  score 25.0 of 100.0: 1 of 2 mutants killed by 2 tests, 1 of them wrong; 1 more not graded\n");
     }
 
     @Test
@@ -63,15 +82,45 @@ class OwnTestsReportTest {
                 .contains("\"verdict\": \"GRADED\", \"score\": 25.0, \"maxScore\": 100.0, \"tests\": [")
                 .contains("{ \"name\": \"ATest.answers\", \"kills\": [ \"mute\" ] }")
                 .contains("\"fault\": { \"on\": \"the variant generous\", \"outcome\": \"FAILED\","
-                        + " \"message\": \"expected 1 but was 2\" }, \"kills\": []")
+                        + " \"message\": \"expected 1 but was 2\", \"place\": \"ATest.java:9\" }, \"kills\": []")
                 .contains("\"checks\": 6, \"points\": 25.0, \"killedBy\": [ \"ATest.answers\" ]")
                 .contains("\"killed\": 1, \"total\": 2");
     }
 
     @Test
+    void eachFormTellsTheRulesAndWhatIsLeftOut(@TempDir Path folder) {
+        OwnTestsFiles.write(REPORT, Feedback.NONE, new OutputFolder(folder));
+
+        assertThat(folder.resolve("tests.txt"))
+                .content()
+                .contains("1 of 1    P3 ", "0 of 1    M1 ", "No test touches M1:")
+                .contains("    ATest.java:3, test ATest.old\n      this is <JUnit 4>\n");
+        assertThat(folder.resolve("tests.html"))
+                .content()
+                .contains("1 of 1 killed", "no test touches it", "this is &lt;JUnit 4&gt;", "25.0 of 100 points");
+        assertThat(OwnTestsJson.of(REPORT).replaceAll("\\s+", " "))
+                .contains("{ \"id\": \"M1\", \"killed\": 0, \"total\": 1, \"touched\": false }")
+                .contains("{ \"test\": \"ATest.old\", \"file\": \"ATest.java\", \"line\": 3,");
+    }
+
+    @Test
+    void withoutNamesNoFileTellsAMutantButAllTellTheSameScore(@TempDir Path folder) {
+        OwnTestsFiles.write(REPORT.withoutMutantNames(), Feedback.NONE, new OutputFolder(folder));
+
+        assertThat(folder.toFile().listFiles())
+                .hasSize(4)
+                .allSatisfy(file -> assertThat(file)
+                        .content()
+                        .contains("P3-1", "M1-1", "25.0")
+                        .doesNotContainPattern("\\b(mute|deaf)\\b")
+                        .doesNotContain("says nothing"));
+    }
+
+    @Test
     void theMarkdownHasTheScoreInItsTitleAndFencesTheRest() {
         assertThat(OwnTestsText.markdown(REPORT))
-                .startsWith("# Own tests: score 25.0 of 100.0: 1 of 2 mutants killed by 2 tests, 1 of them wrong\n")
+                .startsWith(
+                        "# Own tests: score 25.0 of 100.0: 1 of 2 mutants killed by 2 tests, 1 of them wrong; 1 more not graded\n")
                 .contains("```text\nGossip Kit")
                 .endsWith("\n```\n");
     }
@@ -81,18 +130,20 @@ class OwnTestsReportTest {
         OwnTestsReport report = report(Verdict.NOT_COMPILED, Optional.of("ATest.java:1: what?"), List.of(), List.of());
         assertThat(report.score()).isEqualTo(Points.ZERO);
         assertThat(OwnTestsText.of(report, Paint.PLAIN))
-                .isEqualTo("not graded: the tests do not compile:\n  ATest.java:1: what?\n");
+                .isEqualTo("not graded: no test can run:\n  ATest.java:1: what?\n");
         assertThat(OwnTestsJson.of(report)).contains("\"verdict\": \"NOT_COMPILED\"", "ATest.java:1: what?");
     }
 
     @Test
     void whatATestSaysCannotCommandATerminalOrABuildServerOrEndTheFence() {
-        Implementation reference = new Implementation(
-                "the reference", Optional.empty(), new CompiledSubject("any", Swim.LAB, "any", new TreeMap<>()));
-        Fault fault = Fault.of(reference, new TestResult(Outcome.FAILED, "\u001b[2J```\n::error::x\n##[error]y"));
+        Fault fault = new Fault("the reference", Outcome.FAILED, "\u001b[2J```\n::error::x\n##[error]y", "A.java");
+
         assertThat(fault.message()).isEqualTo("?[2J``` ::error::x #?[error]y");
         OwnTestsReport report = report(
-                Verdict.GRADED, Optional.empty(), List.of(new OwnTest("a", Optional.of(fault), List.of())), List.of());
+                Verdict.GRADED,
+                Optional.empty(),
+                List.of(new OwnTest("a", Optional.of(fault), List.of(), List.of())),
+                List.of());
         assertThat(OwnTestsText.markdown(report)).containsOnlyOnce("```text\n").doesNotContain("[2J```");
     }
 }

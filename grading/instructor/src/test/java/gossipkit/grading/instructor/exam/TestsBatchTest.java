@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.exam;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
@@ -9,6 +10,8 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.Job;
+import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.Roster;
@@ -43,35 +46,56 @@ class TestsBatchTest {
         }
         handIn("<b>/ReplicatedSet.java", "package gossipkit.exercise.sets; class ReplicatedSet {}");
         Path out = folder.resolve("out");
-        OwnTestsGrader grader = new OwnTestsGrader(
-                Specimens.KIT, LAB, Specimens.mutants("an-old-state-brings-back-the-removed", "merge-adds-the-counts"));
-
+        OwnTestsGrader grader = new OwnTestsGrader(Specimens.KIT, LAB);
         try (IsolatedTests isolated = IsolatedTests.start()) {
-            assertThat(gradedByABatch(out, grader, isolated)).isOne();
-            assertThat(gradedByABatch(out, grader, isolated)).isZero();
+            TestsWorker worker = new TestsWorker(Specimens.KIT, () -> isolated);
+            assertThat(gradedByABatch(out, grader, worker)).isOne();
+            assertThat(gradedByABatch(out, grader, worker)).isZero();
         }
 
         assertThat(out.resolve("grades.csv"))
                 .content()
-                .contains("ada,50.0,1,2,0,GRADED", "twin,50.0,", "<b>,0.0,,,,NOT_FOUND");
-        assertThat(out.resolve("final.csv")).content().contains("ada,ada,50.0,50.0,false");
-        assertThat(out.resolve("found.csv")).content().contains("merge-adds-the-counts,C3,50.0,0");
-        assertThat(out.resolve("class.html")).content().contains("&lt;b&gt;", "reports/ada/tests.txt", "2 of 2");
+                .containsPattern("ada,([1-9][.\\d]+),\\d+,2,0,GRADED.*\\s+twin,\\1,")
+                .contains("<b>,0.0,,,,NOT_FOUND");
+        assertThat(out.resolve("final.csv")).content().containsPattern("ada,ada,[1-9]");
+        assertThat(out.resolve("found.csv")).content().containsPattern("merge-adds-the-counts,C3,[.\\d]+,0");
+        assertThat(out.resolve("class.html"))
+                .content()
+                .contains("&lt;b&gt;", "reports/ada/tests.html", "2 of 2", "merge-adds-the-counts");
         assertThat(out.resolve("reports/twin/tests.txt"))
                 .content()
-                .contains("tests in twin, lab sets", "0  IdleTest.onlyCalls", "1  ReplicatedSetTest.")
-                .doesNotContain(Long.toString(HIDDEN.value()));
+                .contains("tests in twin, lab sets", "0  IdleTest.onlyCalls", "C3-1: survives")
+                .doesNotContain(Long.toString(HIDDEN.value()), "merge-adds-the-counts");
+    }
+
+    @Test
+    void aWorkerWithOtherMutantsGivesNoScore() {
+        handIn("ada/IdleTest.java", ASSERTS_NOTHING);
+        Path out = folder.resolve("out");
+        OwnTestsGrader ofOne = new OwnTestsGrader(Specimens.KIT, LAB, Specimens.mutants("merge-adds-the-counts"));
+
+        gradedByABatch(out, ofOne, new TestsWorker(Specimens.KIT, IsolatedTests::start));
+
+        assertThat(out.resolve("grades.csv")).content().contains("ada,,,,,GRADER_ERROR", "use the same kit");
     }
 
     private void handIn(String path, String text) {
         OutputFolder.writeFile(folder.resolve("in").resolve(path), text);
     }
 
-    private int gradedByABatch(Path out, OwnTestsGrader grader, IsolatedTests isolated) {
+    private int gradedByABatch(Path out, OwnTestsGrader grader, TestsWorker worker) {
         BatchOrder order = new BatchOrder(LAB, folder.resolve("in"), out, HIDDEN, "process", 1, false, false);
         List<Submission> all = Submissions.in(order.folder(), out).all();
-        TestsBatch batch = new TestsBatch(order, grader, isolated, notice -> {});
-        batch.run(all, new Gradebook(Roster.of(all), Optional.empty(), all, LAB.passMark()), standing -> {});
-        return batch.gradedNow();
+        Gradebook gradebook = new Gradebook(Roster.of(all), Optional.empty(), all, LAB.passMark());
+        TestsReports reports = new TestsReports(order, grader, gradebook, true);
+        try (Pipeline pipeline = new Pipeline(order, reports, progress -> {}, notice -> {})) {
+            int graded = pipeline.run(reports.kind(), all, (jobs, answers) -> {
+                for (Job job : jobs) {
+                    answers.graded(job, worker.grade(assertDoesNotThrow(job::request), HIDDEN));
+                }
+            });
+            reports.finish(pipeline.out());
+            return graded;
+        }
     }
 }

@@ -1,7 +1,7 @@
 /**
  * Hides from learners' own tests which implementation they call.
  *
- * <p>These classes run in the process of the implementation. They know a lab only by its interface, and may use nothing
+ * <p>These classes run in the grader, beside the implementation. They know a lab only by its interface, and may use nothing
  * of the grader but {@code remote.host}.
  */
 package gossipkit.grading.remote.disguise;

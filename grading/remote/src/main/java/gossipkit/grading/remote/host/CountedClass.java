@@ -2,7 +2,6 @@ package gossipkit.grading.remote.host;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -27,12 +26,12 @@ final class CountedClass extends ClassVisitor {
      * @param unshared the fields that each member is to have for itself
      * @throws ClassFormatError if it is too large for that, or no class file
      */
-    static byte[] of(byte[] classFile, Optional<StateFields> unshared) {
+    static byte[] of(byte[] classFile, StateFields unshared) {
         try {
             ClassReader reader = new ClassReader(classFile);
             ClassWriter writer = new ClassWriter(0);
             ClassVisitor counted = StandIns.usedIn(new CountedClass(writer));
-            reader.accept(unshared.isPresent() ? new UnsharedClass(reader, unshared.get(), counted) : counted, 0);
+            reader.accept(new UnsharedClass(reader, unshared, counted), 0);
             return writer.toByteArray();
         } catch (MethodTooLargeException e) {
             throw new ClassFormatError("the method " + e.getMethodName() + " is too large");

@@ -9,32 +9,21 @@ import java.util.Map;
 public final class Host {
 
     private final Frames frames;
-    private final Lists.Reader<Wrapper> wrappers;
     private final StuckWatch watch;
     private final Printed printed;
     private final Encoder answer = new Encoder(Protocol.FRAME_BYTES_MAX);
     private SubmissionLoader submission;
     private Calls calls;
 
-    private Host(Frames frames, Lists.Reader<Wrapper> wrappers) {
+    private Host(Frames frames) {
         this.frames = frames;
-        this.wrappers = wrappers;
         this.watch = StuckWatch.start(frames);
         this.printed = Printed.install();
     }
 
     /** Serves the grader at the other end of the standard streams. */
     public static void main(String[] arguments) throws IOException {
-        serve(request -> Wrapper.NONE);
-    }
-
-    /**
-     * The same, with a wrapper around the objects of each class that is loaded.
-     *
-     * @param wrappers reads it from the request to load
-     */
-    public static void serve(Lists.Reader<Wrapper> wrappers) throws IOException {
-        new Host(Frames.ofStandardStreams(), wrappers).serve();
+        new Host(Frames.ofStandardStreams()).serve();
         // Threads of the submission must not keep the process alive.
         Runtime.getRuntime().halt(0);
     }
@@ -80,16 +69,14 @@ public final class Host {
         SetOrder.choose(false);
         Contract contract = Contract.read(request);
         String className = request.text();
-        boolean ownStatics = request.bool();
-        Wrapper wrapper = wrappers.read(request);
         Map<String, byte[]> classes = new HashMap<>();
         while (request.hasMore()) {
             classes.put(request.text(), request.blob());
         }
-        submission = new SubmissionLoader(classes, contract.type(), ownStatics);
+        submission = new SubmissionLoader(classes, contract.type());
         answer.u8(Protocol.RETURNED);
         try {
-            calls = new Calls(Class.forName(className, false, submission), contract, submission, wrapper);
+            calls = new Calls(Class.forName(className, false, submission), contract, submission, Wrapper.NONE);
         } catch (Throwable unusable) {
             answer.cutTo(answer.position() - 1);
             answer.u8(Protocol.THREW);

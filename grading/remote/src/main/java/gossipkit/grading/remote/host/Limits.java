@@ -52,8 +52,11 @@ public final class Limits {
     /** What one of them may compute between two calls. */
     public static final Duration COMPUTING_OF_TEST = Duration.ofSeconds(10);
 
-    /** What all of them may compute, each time they are run. */
-    public static final Duration COMPUTING_OF_TESTS = Duration.ofSeconds(20);
+    /** What one run of one of them may compute, with the implementation that it calls. */
+    public static final Duration COMPUTING_OF_RUN = Duration.ofSeconds(20);
+
+    /** What all runs of all of them may compute. */
+    public static final Duration COMPUTING_OF_TESTS = Duration.ofMinutes(20);
 
     /** How often one of them may call members. */
     public static final int CALLS_OF_TEST = 100_000;

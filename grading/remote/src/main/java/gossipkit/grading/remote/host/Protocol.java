@@ -7,7 +7,7 @@ package gossipkit.grading.remote.host;
 public final class Protocol {
 
     /** Both sides must speak the same version. */
-    public static final int VERSION = 8;
+    public static final int VERSION = 9;
 
     /** No request and no answer is longer. */
     public static final int FRAME_BYTES_MAX = 16 << 20;
@@ -23,8 +23,7 @@ public final class Protocol {
 
     /**
      * The first byte of a request. The interface follows, the parameters of the constructor, the
-     * name of the class, whether each object has its own {@link Statics}, what the host's {@link Wrapper} needs, and
-     * all class files.
+     * name of the class, and all class files.
      */
     public static final int LOAD = 0;
     /** Calls, until the frame ends. */

@@ -19,7 +19,7 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.SimpleRemapper;
 
 /** Which parts of the JDK have a stand-in in {@link gossipkit.grading.host.jdk}, and the code that calls it. */
-final class StandIns {
+public final class StandIns {
 
     static final String HASHES = Type.getInternalName(Hashes.class);
     static final String SYSTEM = Type.getInternalName(SystemCalls.class);
@@ -44,7 +44,7 @@ final class StandIns {
     private StandIns() {}
 
     /** A visitor that passes a class on with the stand-ins in it. */
-    static ClassVisitor usedIn(ClassVisitor next) {
+    public static ClassVisitor usedIn(ClassVisitor next) {
         return new ClassWithStandIns(new ClassRemapper(next, new SimpleRemapper(Opcodes.ASM9, TYPES)));
     }
 

@@ -3,7 +3,6 @@ package gossipkit.grading.remote.host;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -31,7 +30,7 @@ public final class SubmissionLoader extends ClassLoader {
     private final Map<String, byte[]> classes;
     private final ClassLoader kit;
     private final String vocabulary;
-    private final Optional<StateFields> unshared;
+    private final StateFields unshared;
     private volatile Observations observations = Observations.NONE;
 
     /**
@@ -39,15 +38,10 @@ public final class SubmissionLoader extends ClassLoader {
      * @param type the interface of the lab, in the package of its vocabulary
      */
     public SubmissionLoader(Map<String, byte[]> classes, Class<?> type) {
-        this(classes, type, true);
-    }
-
-    /** @param ownStatics whether each member has its own {@link Statics} */
-    SubmissionLoader(Map<String, byte[]> classes, Class<?> type, boolean ownStatics) {
         // Without a name, which would stand before each line of a stack trace.
         super(null);
         this.classes = Map.copyOf(classes);
-        this.unshared = ownStatics ? Optional.of(new StateFields(classes.values())) : Optional.empty();
+        this.unshared = new StateFields(classes.values());
         this.kit = type.getClassLoader();
         this.vocabulary = type.getPackageName() + ".";
         DefaultZone.fix();

@@ -1,94 +1,145 @@
 package gossipkit.grading.remote.testrunner;
 
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import org.junit.platform.engine.DiscoverySelector;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.jqwik.api.Group;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.engine.DiscoveryIssue;
+import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.MethodSource;
-import org.junit.platform.launcher.Launcher;
-import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.LauncherDiscoveryListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 
-/** The test methods that JUnit Jupiter and jqwik find, each with a name of its own. */
-final class FoundTests {
+/** The test methods of one class. */
+final class FoundTests implements LauncherDiscoveryListener {
 
-    private final Launcher launcher;
-    private final TreeMap<String, String> idOfName;
+    private final List<TestMethod> found = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
 
-    private FoundTests(Launcher launcher, TreeMap<String, String> idOfName) {
-        this.launcher = launcher;
-        this.idOfName = idOfName;
-    }
+    private FoundTests() {}
 
-    /** @throws ClassNotFoundException if a class of theirs is not there after all */
-    static FoundTests in(TestLoader loader) throws ClassNotFoundException {
-        Launcher launcher = launcher();
-        TreeMap<String, String> idOfName = new TreeMap<>();
-        for (String className : loader.names()) {
-            // A nested class is found with the one around it.
-            if (!className.contains("$")) {
-                Class<?> type = Class.forName(className, false, loader);
-                add(launcher.discover(request(DiscoverySelectors.selectClass(type))), idOfName);
-            }
+    /**
+     * First those that an engine finds, in the order in which it would run them. Then all that the class declares, each
+     * with the likely reason in case that no engine finds it, here or through another class.
+     */
+    static List<TestMethod> in(Class<?> type, Engines engines) {
+        FoundTests tests = new FoundTests();
+        if (!isInner(type)) {
+            TestPlan plan = engines.discover(type, tests);
+            plan.getRoots().forEach(root -> tests.add(root, plan));
+            tests.errors.stream()
+                    .findFirst()
+                    .ifPresent(error -> tests.found.replaceAll(test -> test.withProblem(error)));
         }
-        return new FoundTests(launcher, idOfName);
+        Stream.of(type.getDeclaredMethods())
+                .filter(method -> !method.isSynthetic() && AnnotationSupport.isAnnotated(method, Testable.class))
+                .sorted(Comparator.comparing(Method::toString))
+                .forEach(method -> tests.found.add(test("", type, method).withProblem(whyNotFound(method))));
+        return tests.found;
     }
 
-    /** In their own order. */
-    Set<String> names() {
-        return idOfName.keySet();
-    }
-
-    /** Runs one of them, by itself. */
-    TestOutcome run(String name) {
-        TestOutcome outcome = new TestOutcome();
-        launcher.execute(request(DiscoverySelectors.selectUniqueId(idOfName.get(name))), outcome);
-        return outcome;
-    }
-
-    private static void add(TestPlan plan, Map<String, String> idOfName) {
-        for (TestIdentifier root : plan.getRoots()) {
-            for (TestIdentifier one : plan.getDescendants(root)) {
-                one.getSource()
-                        .filter(MethodSource.class::isInstance)
-                        .map(MethodSource.class::cast)
-                        .ifPresent(method -> idOfName.put(freeName(method, idOfName), one.getUniqueId()));
-            }
+    @Override
+    public void issueEncountered(UniqueId engine, DiscoveryIssue issue) {
+        if (issue.severity() == DiscoveryIssue.Severity.ERROR) {
+            errors.add("JUnit refuses its class: " + issue.message().replaceAll("\\b([a-z]\\w*\\.)+(?=[A-Z])", ""));
         }
     }
 
-    /** The class without its package, and the method; its parameters too if there is another of that name. */
-    private static String freeName(MethodSource method, Map<String, String> taken) {
-        String className = method.getClassName().substring(method.getClassName().lastIndexOf('.') + 1);
-        String name = className.replace('$', '.') + "." + method.getMethodName();
-        if (!taken.containsKey(name)) {
-            return name;
+    private void add(TestIdentifier one, TestPlan plan) {
+        if (one.getSource().orElse(null) instanceof MethodSource source) {
+            found.add(test(one.getUniqueId(), source.getJavaClass(), source.getJavaMethod()));
         }
-        return method.getClassName() + "." + method.getMethodName() + "(" + method.getMethodParameterTypes() + ")";
+        plan.getChildren(one).forEach(child -> add(child, plan));
     }
 
-    private static Launcher launcher() {
-        return LauncherFactory.create(LauncherConfig.builder()
-                .enableLauncherSessionListenerAutoRegistration(false)
-                .enableLauncherDiscoveryListenerAutoRegistration(false)
-                .enablePostDiscoveryFilterAutoRegistration(false)
-                .enableTestExecutionListenerAutoRegistration(false)
-                .build());
+    private static TestMethod test(String id, Class<?> type, Method method) {
+        String parameters =
+                Stream.of(method.getParameterTypes()).map(Class::getName).collect(Collectors.joining(", "));
+        return new TestMethod(
+                id,
+                type.getName(),
+                method.getDeclaringClass().getName(),
+                method.getName(),
+                parameters,
+                isSequential(type),
+                "");
     }
 
-    private static LauncherDiscoveryRequest request(DiscoverySelector selector) {
-        return LauncherDiscoveryRequestBuilder.request()
-                .enableImplicitConfigurationParameters(false)
-                .selectors(selector)
-                // Nothing may be remembered of an earlier run.
-                .configurationParameter("jqwik.database", "")
-                .configurationParameter("jqwik.reporting.usejunitplatform", "true")
-                .configurationParameter("jqwik.reporting.onlyfailures", "true")
-                .build();
+    private static boolean isInner(Class<?> type) {
+        return type.getEnclosingClass() != null && !Modifier.isStatic(type.getModifiers());
+    }
+
+    private static boolean isSequential(Class<?> type) {
+        List<Class<?>> around = Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass)
+                .toList();
+        return around.stream().anyMatch(one -> AnnotationSupport.isAnnotated(one, TestMethodOrder.class))
+                && around.stream().anyMatch(FoundTests::sharesFields);
+    }
+
+    private static boolean sharesFields(Class<?> type) {
+        return AnnotationSupport.findAnnotation(type, TestInstance.class)
+                        .filter(instance -> instance.value() == TestInstance.Lifecycle.PER_CLASS)
+                        .isPresent()
+                || Stream.of(type.getDeclaredFields()).anyMatch(FoundTests::isStaticState);
+    }
+
+    private static boolean isStaticState(Field field) {
+        Class<?> type = field.getType();
+        boolean constant = Modifier.isFinal(field.getModifiers())
+                && (type.isPrimitive() || type == String.class || type.isRecord());
+        return Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && !constant;
+    }
+
+    private static String whyNotFound(Method method) {
+        boolean ofJqwik = AnnotationSupport.isAnnotated(method, Property.class);
+        boolean factory = AnnotationSupport.isAnnotated(method, TestFactory.class);
+        if (Modifier.isPrivate(method.getModifiers())) {
+            return "a private method never runs: remove the word private";
+        } else if (Modifier.isStatic(method.getModifiers())) {
+            return "a static method never runs: remove the word static";
+        } else if (!ofJqwik && !factory && method.getReturnType() != void.class) {
+            return "a test that returns a value never runs: make it void";
+        }
+        return Stream.<Class<?>>iterate(
+                        method.getDeclaringClass(),
+                        Objects::nonNull,
+                        type -> isInner(type) ? type.getEnclosingClass() : null)
+                .map(type -> whyNotFound(type, ofJqwik))
+                .filter(why -> !why.isEmpty())
+                .findFirst()
+                .orElse(
+                        factory
+                                ? "JUnit does not find it: a @TestFactory must return a Stream or a List of DynamicTest"
+                                : "neither JUnit nor jqwik finds it: move it into an ordinary test class");
+    }
+
+    private static String whyNotFound(Class<?> type, boolean ofJqwik) {
+        String name = type.getSimpleName();
+        if (type.isAnonymousClass() || type.isLocalClass()) {
+            return "a test in a class inside a method never runs: move it into the test class";
+        } else if (Modifier.isPrivate(type.getModifiers())) {
+            return "it never runs, because the class " + name + " is private: remove the word private";
+        } else if (Modifier.isAbstract(type.getModifiers())) {
+            return "it never runs, because " + name + " is abstract and no test class inherits this test";
+        } else if (isInner(type) && ofJqwik && !AnnotationSupport.isAnnotated(type, Group.class)) {
+            return "jqwik does not run it in the inner class " + name + ": write @Group before that class";
+        } else if (isInner(type) && !ofJqwik && !AnnotationSupport.isAnnotated(type, Nested.class)) {
+            return "JUnit does not run it in the inner class " + name + ": write @Nested before that class";
+        }
+        return "";
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * Where the members live that tests make. The place of one that no test can reach any more is given to the next: tests
- * may make thousands, and the other process must forget them as the garbage collector of this one does.
+ * may make thousands, and the grader must forget them as the garbage collector of this process does.
  */
 final class MemberPlaces {
 

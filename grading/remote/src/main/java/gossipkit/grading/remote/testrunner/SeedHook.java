@@ -14,7 +14,7 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
  */
 public final class SeedHook implements AroundPropertyHook {
 
-    /** Of the whole run. */
+    /** Of all runs. */
     static long seed;
 
     @Override

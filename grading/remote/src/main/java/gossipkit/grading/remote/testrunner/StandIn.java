@@ -21,10 +21,10 @@ public abstract class StandIn {
         }
     };
 
-    /** Where members live, set before any test runs: a test's call of the constructor has no place for it. */
+    /** Where members live, set before each run: a test's call of the constructor has no place for it. */
     static MemberPlaces places;
 
-    /** Implements the lab's interface, and makes each call in the process of the implementation. */
+    /** Implements the lab's interface, and makes each call in the grader. */
     protected final Object member;
 
     /** @param arguments of the constructor that the lab demands */

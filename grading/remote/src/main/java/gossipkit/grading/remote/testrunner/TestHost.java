@@ -3,42 +3,43 @@ package gossipkit.grading.remote.testrunner;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Frames;
+import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.Printed;
 import gossipkit.grading.remote.host.Protocol;
 import gossipkit.grading.remote.host.SetOrder;
+import gossipkit.grading.remote.host.StandIns;
+import gossipkit.grading.remote.host.jdk.MemberJvm;
 import java.io.EOFException;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.junit.platform.engine.UniqueId;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
 
-/** The process: is given the tests, then runs one after another as it is told. */
+/** The process: it gets the tests of one learner, and runs them as often as it is told. */
 public final class TestHost {
-    /** Asks for the other order of sets: what depends on it is no behaviour that can be graded. */
-    public static final String OTHER_ORDER = "other-order";
 
     private final Frames frames = Frames.ofStandardStreams();
     private final Encoder answer = new Encoder(Protocol.FRAME_BYTES_MAX);
-    private FoundTests tests;
+    private final Map<String, byte[]> classes = new HashMap<>();
+    private final Engines engines = new Engines();
 
     private TestHost() {}
 
-    /**
-     * Serves the grader at the other end of the standard streams.
-     *
-     * @param arguments {@link #OTHER_ORDER}, or nothing
-     */
-    public static void main(String[] arguments) throws IOException {
-        SetOrder.choose(List.of(arguments).contains(OTHER_ORDER));
+    /** Serves the grader at the other end of the standard streams. */
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        SetOrder.choose(false);
         Printed.install();
-        TestHost host = new TestHost();
-        StandIn.places = new MemberPlaces(new GraderPipe(host.frames));
-        host.serve();
+        new TestHost().serve();
         // Threads that tests have left behind must not keep the process alive.
         Runtime.getRuntime().halt(0);
     }
 
-    private void serve() throws IOException {
+    private void serve() throws IOException, InterruptedException {
         answer.u8(Protocol.HELLO);
         answer.i32(Protocol.VERSION);
         frames.send(answer);
@@ -51,37 +52,72 @@ public final class TestHost {
         }
     }
 
-    private void handle(Decoder request) throws IOException {
+    private void handle(Decoder request) throws IOException, InterruptedException {
         answer.clear();
-        if (request.u8() == TestProtocol.LOAD) {
-            load(request);
-        } else {
-            tests.run(request.text()).writeTo(answer);
+        switch (request.u8()) {
+            case TestProtocol.LOAD -> load(request);
+            case TestProtocol.FIND -> find(request.text());
+            default -> run(request.bool(), request.text(), Lists.read(request, Decoder::text));
         }
         frames.send(answer);
     }
 
     private void load(Decoder request) throws IOException {
         SeedHook.seed = request.i64();
-        TestLoader loader = new TestLoader(classes(request));
-        // The engines look for classes, and for their own parts, by it.
-        Thread.currentThread().setContextClassLoader(loader);
-        try {
-            tests = FoundTests.in(loader);
-            answer.u8(TestProtocol.TESTS);
-            tests.names().forEach(answer::text);
-        } catch (ClassNotFoundException | LinkageError | RuntimeException broken) {
-            answer.clear();
-            answer.u8(TestProtocol.BROKEN);
-            answer.text(TestOutcome.text(broken));
+        while (request.hasMore()) {
+            String name = request.text();
+            byte[] bytes = request.blob();
+            ClassWriter writer = new ClassWriter(0);
+            new ClassReader(bytes).accept(StandIns.usedIn(writer), 0);
+            classes.put(name, writer.toByteArray());
         }
     }
 
-    private static Map<String, byte[]> classes(Decoder request) throws IOException {
-        TreeMap<String, byte[]> classes = new TreeMap<>();
-        while (request.hasMore()) {
-            classes.put(request.text(), request.blob());
-        }
-        return classes;
+    private void find(String className) throws InterruptedException {
+        isolated(false, (loader, pipe) -> {
+            pipe.close();
+            List<TestMethod> tests;
+            try {
+                tests = FoundTests.in(Class.forName(className, false, loader), engines);
+            } catch (ClassNotFoundException | Error | RuntimeException broken) {
+                String problem = "the class cannot be loaded: " + TestOutcome.text(broken);
+                tests = List.of(new TestMethod("", className, className, "", "", false, problem));
+            }
+            Lists.write(answer, tests, (frame, test) -> test.write(frame));
+        });
+    }
+
+    private void run(boolean otherOrder, String test, List<String> before) throws InterruptedException {
+        List<UniqueId> earlier = before.stream().map(UniqueId::parse).toList();
+        List<UniqueId> all =
+                Stream.concat(earlier.stream(), Stream.of(UniqueId.parse(test))).toList();
+        isolated(otherOrder, (loader, pipe) -> {
+            TestOutcome outcome = new TestOutcome(earlier, loader, pipe::close);
+            try {
+                engines.execute(all, outcome);
+            } catch (Error | RuntimeException pastTheEngine) {
+                outcome.fail(pastTheEngine);
+            }
+            outcome.writeTo(answer);
+        });
+    }
+
+    /** Runs code of the tests with its own classes, thread, clock and random numbers: no run may learn from another. */
+    private void isolated(boolean otherOrder, BiConsumer<TestLoader, GraderPipe> work) throws InterruptedException {
+        TestLoader loader = new TestLoader(classes);
+        GraderPipe pipe = new GraderPipe(frames);
+        StandIn.places = new MemberPlaces(pipe);
+        RepeatableJdk.reset(SeedHook.seed);
+        Trap.take();
+        Thread thread = new Thread(
+                () -> {
+                    new MemberJvm(otherOrder, () -> {}).enter();
+                    work.accept(loader, pipe);
+                },
+                "main");
+        // The engines look for classes, and for their own parts, by it.
+        thread.setContextClassLoader(loader);
+        thread.start();
+        thread.join();
     }
 }

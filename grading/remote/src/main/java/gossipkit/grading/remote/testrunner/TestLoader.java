@@ -1,36 +1,38 @@
 package gossipkit.grading.remote.testrunner;
 
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
-/** Defines tests. */
+/** Defines the tests for one run, so that no run sees the static fields of another. */
 final class TestLoader extends ClassLoader {
 
     static {
         registerAsParallelCapable();
     }
 
-    private final TreeMap<String, byte[]> tests;
+    private final Map<String, byte[]> tests;
 
     /** @param tests class files by binary name */
     TestLoader(Map<String, byte[]> tests) {
         super(TestLoader.class.getClassLoader());
-        this.tests = new TreeMap<>(tests);
+        this.tests = tests;
+        // As under Maven, and in editors.
+        setDefaultAssertionStatus(true);
     }
 
-    /** The binary names of the tests' classes. */
-    SortedSet<String> names() {
-        return new TreeSet<>(tests.keySet());
+    boolean defines(String name) {
+        return tests.containsKey(name);
     }
 
+    /** The gate has checked these class files, so no class of the same name on the class path may replace one. */
     @Override
-    protected Class<?> findClass(String name) throws ClassNotFoundException {
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         byte[] bytes = tests.get(name);
         if (bytes == null) {
-            throw new ClassNotFoundException(name);
+            return getParent().loadClass(name);
         }
-        return defineClass(name, bytes, 0, bytes.length);
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> known = findLoadedClass(name);
+            return known != null ? known : defineClass(name, bytes, 0, bytes.length);
+        }
     }
 }

@@ -1,53 +1,112 @@
 package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.host.Encoder;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.UniqueId;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** What came of all runs of one test method: it passed if all did, and if there was one at all. */
+/** What came of all invocations of one test method: it passed if one did, and none failed. */
 final class TestOutcome implements TestExecutionListener {
 
     private static final int CHARS_MAX = 2_000;
 
+    private final List<UniqueId> earlier;
+    private final TestLoader loader;
+    private final Runnable failed;
     private Throwable failure;
-    private String notRun;
+    private String notRun = "there is nothing in it to run";
     private boolean succeeded;
+    private Optional<Trap> trap = Optional.empty();
+
+    /**
+     * @param earlier the tests that run before it: their outcomes do not count
+     * @param failed told when the test has failed
+     */
+    TestOutcome(List<UniqueId> earlier, TestLoader loader, Runnable failed) {
+        this.earlier = earlier;
+        this.loader = loader;
+        this.failed = failed;
+    }
 
     @Override
     public void executionFinished(TestIdentifier one, TestExecutionResult result) {
+        if (isEarlier(one)) {
+            Trap.take();
+            return;
+        }
         switch (result.getStatus()) {
             case FAILED ->
-                failure = failure != null
-                        ? failure
-                        : result.getThrowable().orElseGet(() -> new AssertionError("it failed without a reason"));
+                fail(result.getThrowable().orElseGet(() -> new AssertionError("it failed without a reason")));
             case ABORTED ->
                 notRun = result.getThrowable().map(TestOutcome::text).orElse("it was aborted");
             case SUCCESSFUL -> succeeded |= one.isTest();
         }
+        noteTrap();
     }
 
     @Override
     public void executionSkipped(TestIdentifier one, String reason) {
-        notRun = reason;
+        if (!isEarlier(one)) {
+            notRun = reason;
+        }
+    }
+
+    private boolean isEarlier(TestIdentifier one) {
+        return earlier.stream().anyMatch(one.getUniqueIdObject()::hasPrefix);
+    }
+
+    /** The first failure counts. */
+    void fail(Throwable thrown) {
+        if (failure == null) {
+            failure = thrown;
+            failed.run();
+        }
+    }
+
+    private void noteTrap() {
+        Optional<Trap> latest = Trap.take();
+        trap = trap.or(() -> latest);
     }
 
     /** Says it as {@link TestProtocol} demands. */
     void writeTo(Encoder answer) {
-        if (failure != null) {
-            write(answer, TestProtocol.FAILED, text(failure));
-        } else if (notRun != null) {
-            write(answer, TestProtocol.NOT_RUN, notRun);
+        // The methods of an exception may be the tests' own code, with traps in it.
+        String message = failure == null ? "" : text(failure);
+        Optional<StackTraceElement> line = Optional.ofNullable(failure).flatMap(this::lineOf);
+        noteTrap();
+        if (trap.isPresent()) {
+            write(answer, TestProtocol.TRAPPED, trap.get().getMessage(), lineOf(trap.get()));
+        } else if (failure != null) {
+            write(answer, TestProtocol.FAILED, message, line);
         } else if (succeeded) {
-            write(answer, TestProtocol.PASSED, "");
+            write(answer, TestProtocol.PASSED, "", line);
         } else {
-            write(answer, TestProtocol.NOT_RUN, "there is nothing in it to run");
+            write(answer, TestProtocol.NOT_RUN, notRun, line);
         }
     }
 
-    private static void write(Encoder answer, int kind, String message) {
+    private static void write(Encoder answer, int kind, String message, Optional<StackTraceElement> line) {
         answer.u8(kind);
         answer.text(message);
+        answer.text(line.map(StackTraceElement::getFileName).orElse(""));
+        answer.i32(line.map(StackTraceElement::getLineNumber).orElse(0));
+    }
+
+    /** The line of the tests from which it was thrown. */
+    private Optional<StackTraceElement> lineOf(Throwable thrown) {
+        try {
+            return Stream.of(thrown.getStackTrace())
+                    .filter(Objects::nonNull)
+                    .filter(frame -> loader.defines(frame.getClassName()) && frame.getLineNumber() > 0)
+                    .findFirst();
+        } catch (RuntimeException | Error tricky) {
+            return Optional.empty();
+        }
     }
 
     /** What was thrown, in the words of its author, who may have written anything, or something that throws. */
@@ -58,7 +117,7 @@ final class TestOutcome implements TestExecutionListener {
                     ? message
                     : thrown.getClass().getName() + ": " + message;
             return text.length() <= CHARS_MAX ? text : text.substring(0, CHARS_MAX);
-        } catch (RuntimeException | StackOverflowError tricky) {
+        } catch (RuntimeException | Error tricky) {
             return thrown.getClass().getName();
         }
     }

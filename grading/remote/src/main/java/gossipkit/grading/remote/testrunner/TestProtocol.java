@@ -1,30 +1,35 @@
 package gossipkit.grading.remote.testrunner;
 
 /**
- * What goes over the pipe, in frames. The grader sends {@link #LOAD}, and then {@link #RUN} again and again; each is
- * answered by one frame. While a test runs, it sends a {@link #CALL} for each call on a member, and the grader answers
- * with its result.
+ * What goes over the pipe, in frames. The grader sends {@link #LOAD} once, and then {@link #FIND} and {@link #RUN} again
+ * and again; each is answered by one frame. While a test runs, it sends a {@link #CALL} for each call on a member. The
+ * grader answers with whether the test may go on, and if so with the result.
  */
 public final class TestProtocol {
 
-    /** The first byte of a request: the seed, and the tests' classes. Whatever was loaded before is forgotten. */
+    /** The first byte of a request: the seed and the tests' classes follow. The answer is empty. */
     public static final int LOAD = 0;
-    /** The name of a test. */
-    public static final int RUN = 1;
 
-    /** The first byte of an answer to {@link #LOAD}: the names of all tests. */
-    public static final int TESTS = 0;
-    /** Why no tests can be found. */
-    public static final int BROKEN = 1;
+    /** The name of a class follows. The answer lists each {@link TestMethod} of it. */
+    public static final int FIND = 1;
 
-    /** The first byte of an answer to {@link #RUN}: the test held, all of it. */
+    /** Whether sets have the other order, the id of a test, and the ids of the tests to run before it. */
+    public static final int RUN = 2;
+
+    /** The first byte of an answer to {@link #RUN}: the test held. A message, a file and a line follow each kind. */
     public static final int PASSED = 0;
-    /** It threw; what follows. */
+
+    /** It threw. */
     public static final int FAILED = 1;
-    /** It was skipped or aborted, or there was nothing in it to run; why follows. */
+
+    /** It was skipped or aborted, or there was nothing in it to run. */
     public static final int NOT_RUN = 2;
+
     /** No answer yet, but a call as {@code gossipkit.grading.remote.host} reads it. */
     public static final int CALL = 3;
+
+    /** It reached a {@link Trap}. */
+    public static final int TRAPPED = 4;
 
     private TestProtocol() {}
 }

@@ -1,7 +1,7 @@
 /**
  * The process that runs a learner's own tests.
  *
- * <p>It holds no implementation: each call on a member goes through the grader to another process. Nothing here may
+ * <p>It holds no implementation: each call on a member goes to the grader. Nothing here may
  * use anything of the grader but {@code remote.host} and {@code remote.client}.
  */
 package gossipkit.grading.remote.testrunner;

@@ -65,7 +65,7 @@ class DisguiseTest {
 
     @Test
     void ofAnExceptionOnlyTheKindIsTold() {
-        DisguisedHost host = new DisguisedHost(1);
+        DisguisingWrapper host = new DisguisingWrapper(() -> 1);
         assertThat(host.shown(new NullPointerException("mine")))
                 .isExactlyInstanceOf(NullPointerException.class)
                 .hasMessage(null)
@@ -112,7 +112,7 @@ class DisguiseTest {
 
     private static long firstNumber(long secret, long seed) throws Throwable {
         Contract contract = new Contract(LongSupplier.class, List.of(RandomGenerator.class), null);
-        Object member = new DisguisedHost(secret)
+        Object member = new DisguisingWrapper(() -> secret)
                 .create(contract, arguments -> (LongSupplier) ((RandomGenerator) arguments[0])::nextLong, new Object[] {
                     new SplittableRandom(seed)
                 });

@@ -1,0 +1,62 @@
+package gossipkit.grading.core.owntests;
+
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * How often a test runs again before its kills earn points. The runs on the mutants and on their right original are
+ * shuffled, and the test must fail in exactly those on a mutant. A test that cannot tell a mutant from the original has
+ * to guess which runs are which: one of C(onMutant + onOriginal, onMutant) orders, whatever it tosses or counts.
+ *
+ * @param onMutant the number of runs on each mutant
+ * @param onOriginal the number of runs on the original, which all mutants share
+ */
+record Confirmation(int onMutant, int onOriginal) {
+
+    /** The odds against earning a mutant by luck, for all tests of a learner together. */
+    static final long ODDS = 1_000_000;
+
+    private static final int ON_MUTANT_MIN = 4;
+    private static final int ON_MUTANT_MAX = 16;
+
+    /**
+     * The one with the fewest runs.
+     *
+     * @param mutants how many the test seems to kill
+     * @param tests how many tests the learner has: each is one more attempt to guess
+     */
+    static Confirmation of(int mutants, int tests) {
+        Confirmation best = null;
+        for (int onMutant = ON_MUTANT_MIN; onMutant <= ON_MUTANT_MAX; onMutant++) {
+            Confirmation next = new Confirmation(onMutant, 1);
+            while (next.orders() <= ODDS * tests) {
+                next = new Confirmation(onMutant, next.onOriginal + 1);
+            }
+            best = best == null || next.runs(mutants) < best.runs(mutants) ? next : best;
+        }
+        return best;
+    }
+
+    /** In how many ways the runs on one mutant can lie among those on the original. */
+    long orders() {
+        long orders = 1;
+        for (int i = 1; i <= onMutant; i++) {
+            orders = orders * (onOriginal + i) / i;
+        }
+        return orders;
+    }
+
+    int runs(int mutants) {
+        return mutants * onMutant + onOriginal;
+    }
+
+    /** The runs in an order that nobody can know. The result of a reproducible test does not depend on it. */
+    <T> List<T> secretOrder(List<T> mutants, T original) {
+        List<T> runs = new ArrayList<>(Collections.nCopies(onOriginal, original));
+        mutants.forEach(mutant -> runs.addAll(Collections.nCopies(onMutant, mutant)));
+        Collections.shuffle(runs, new SecureRandom());
+        return runs;
+    }
+}

@@ -1,0 +1,28 @@
+package gossipkit.grading.core.owntests;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.result.Outcome;
+
+/**
+ * Why a test that has run scores nothing.
+ *
+ * @param on the implementation, as in {@link Implementation#name()}
+ * @param outcome what came of it there
+ * @param message why
+ * @param place the file and line at which it ended, or else those of the test
+ */
+public record Fault(String on, Outcome outcome, String message, String place) {
+
+    private static final int CHARS_MAX = 300;
+
+    /** Makes the learner's texts safe to print, in one line. */
+    public Fault {
+        message = Harmless.line(message.replaceAll("\\s+", " "), CHARS_MAX);
+        place = Harmless.line(place, CHARS_MAX);
+    }
+
+    /** In a line. */
+    public String text() {
+        return outcome + " on " + on + ", at " + place + ": " + message;
+    }
+}

@@ -1,0 +1,46 @@
+package gossipkit.grading.core.owntests;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.remote.disguise.DisguisingWrapper;
+import gossipkit.grading.remote.host.LocalHost;
+import java.io.IOException;
+
+/** A trusted class that tests are run on. It lives in this process, in disguise, and serves one run at a time. */
+public final class Implementation {
+
+    private final String name;
+    private final LocalHost host;
+    private long secret;
+
+    /** @throws GraderFault if it is no class of its lab */
+    public Implementation(CompiledSubject compiled) {
+        Part part = compiled.lab().exercise();
+        this.name = compiled.name();
+        try {
+            this.host = new LocalHost(
+                    compiled.classes(), compiled.className(part), part.contract(), new DisguisingWrapper(() -> secret));
+        } catch (ReflectiveOperationException e) {
+            throw new GraderFault(name + " cannot be loaded: " + e.getMessage(), e);
+        }
+    }
+
+    /** As reports write it: {@code the reference}, {@code the variant generous}, {@code mutant:ID}. */
+    public String name() {
+        return name;
+    }
+
+    /** @param runSecret rules the random choices of the members that are made from now on */
+    void beginRun(long runSecret) {
+        secret = runSecret;
+    }
+
+    byte[] answer(byte[] call) throws IOException {
+        return host.answer(call);
+    }
+
+    void endRun() {
+        host.endRun();
+    }
+}

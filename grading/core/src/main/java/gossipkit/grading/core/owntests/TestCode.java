@@ -1,0 +1,136 @@
+package gossipkit.grading.core.owntests;
+
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.submission.CompiledTests;
+import gossipkit.grading.core.submission.LeftOut;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.remote.testrunner.TestMethod;
+import gossipkit.grading.remote.testrunner.Trap;
+import gossipkit.tests.purity.Gate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** What the class files of tests tell without running: where a test is, and where the traps are. */
+final class TestCode {
+
+    private static final Pattern TYPE = Pattern.compile("L([^;]+);");
+
+    private final Map<String, ClassNode> classes = new TreeMap<>();
+    private final SubjectSources sources;
+
+    TestCode(SubjectSources sources, CompiledTests tests) {
+        this.sources = sources;
+        tests.classes().forEach((name, bytes) -> {
+            ClassNode type = new ClassNode();
+            new ClassReader(bytes).accept(type, ClassReader.SKIP_FRAMES);
+            if (!Gate.namesForbiddenType(type.name)) {
+                classes.put(name, type);
+            }
+        });
+    }
+
+    /** The binary names of the learner's classes. */
+    List<String> classNames() {
+        return List.copyOf(classes.keySet());
+    }
+
+    /** That test as left out, at the line of its name. */
+    LeftOut leftOut(Optional<String> name, TestMethod test, Verdict cause, String reason) {
+        String file = Optional.ofNullable(classes.get(test.declaringClass()))
+                .map(type -> type.sourceFile)
+                .orElse(test.declaringClass());
+        int line = method(test).map(method -> lineOf(method, file)).orElse(0);
+        return new LeftOut(name, file, line, cause, reason);
+    }
+
+    /** Class files have lines for statements only, so the name is looked for above the first one. */
+    private int lineOf(MethodNode method, String file) {
+        int first = Stream.of(method.instructions.toArray())
+                .filter(LineNumberNode.class::isInstance)
+                .mapToInt(node -> ((LineNumberNode) node).line)
+                .min()
+                .orElse(0);
+        List<String> lines = sources.files().entrySet().stream()
+                .filter(source -> ("/" + source.getKey()).endsWith("/" + file))
+                .limit(1)
+                .flatMap(source -> source.getValue().lines().limit(first))
+                .toList();
+        for (int line = lines.size(); line > 0; line--) {
+            if (lines.get(line - 1).contains(" " + method.name + "(")) {
+                return line;
+            }
+        }
+        return first;
+    }
+
+    private Optional<MethodNode> method(TestMethod test) {
+        return Stream.ofNullable(classes.get(test.declaringClass()))
+                .flatMap(type -> type.methods.stream())
+                .filter(method ->
+                        method.name.equals(test.name()) && parametersOf(method).equals(test.parameters()))
+                .findFirst();
+    }
+
+    private static String parametersOf(MethodNode method) {
+        return Stream.of(Type.getArgumentTypes(method.desc))
+                .map(type ->
+                        type.getSort() == Type.ARRAY ? type.getDescriptor().replace('/', '.') : type.getClassName())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** A forbidden type among the annotations and parameters of a test. No trap can stand there. */
+    Optional<String> forbiddenTypeOf(TestMethod test) {
+        return method(test).stream()
+                .flatMap(TestCode::descriptorsOf)
+                .flatMap(descriptor -> TYPE.matcher(descriptor).results())
+                .map(type -> type.group(1))
+                .filter(Gate::namesForbiddenType)
+                .map(type -> type.substring(type.lastIndexOf('/') + 1))
+                .findFirst();
+    }
+
+    private static Stream<String> descriptorsOf(MethodNode method) {
+        Stream<String> annotations = Stream.concat(
+                        Stream.ofNullable(method.visibleAnnotations),
+                        Stream.ofNullable(method.visibleParameterAnnotations).flatMap(Stream::of))
+                .filter(Objects::nonNull)
+                .flatMap(List::stream)
+                .map(annotation -> annotation.desc);
+        return Stream.concat(annotations, Stream.of(method.desc));
+    }
+
+    /** All traps, whether or not a test reaches them. */
+    List<LeftOut> traps() {
+        List<LeftOut> traps = new ArrayList<>();
+        for (ClassNode type : classes.values()) {
+            for (MethodNode method : type.methods) {
+                int line = 0;
+                for (AbstractInsnNode code : method.instructions) {
+                    if (code instanceof LineNumberNode number) {
+                        line = number.line;
+                    } else if (code instanceof MethodInsnNode call
+                            && call.owner.equals(Type.getInternalName(Trap.class))
+                            && call.getPrevious() instanceof LdcInsnNode reason) {
+                        traps.add(LeftOut.trapped(Optional.empty(), type.sourceFile, line, reason.cst.toString()));
+                    }
+                }
+            }
+        }
+        return traps;
+    }
+}

@@ -1,0 +1,112 @@
+package gossipkit.grading.core.owntests;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.sandbox.TestProcess;
+import gossipkit.grading.core.submission.LeftOut;
+import gossipkit.grading.remote.testrunner.TestMethod;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The tests that can run, each under a name of its own, and those that cannot. */
+final class TestList {
+
+    private static final int NAME_CHARS_MAX = 150;
+
+    /**
+     * @param name its class without the package, and its method
+     * @param earlier the tests of its class that its engine would run before it
+     */
+    record Test(String name, TestMethod method, List<TestMethod> earlier) {}
+
+    private final TestCode code;
+    private final SortedMap<String, Test> tests = new TreeMap<>();
+    private final List<LeftOut> leftOut = new ArrayList<>();
+
+    TestList(TestCode code, TestProcess process) {
+        this.code = code;
+        List<List<TestMethod>> ofClasses =
+                code.classNames().stream().map(process::find).toList();
+        Set<String> seen = new HashSet<>();
+        Set<String> found = new HashSet<>();
+        for (List<TestMethod> ofClass : ofClasses) {
+            List<TestMethod> earlier = new ArrayList<>();
+            for (TestMethod method : ofClass) {
+                if (!method.id().isEmpty() && seen.add(signature(method.className(), method))) {
+                    found.add(signature(method.declaringClass(), method));
+                    add(method, earlier);
+                }
+            }
+        }
+        ofClasses.stream()
+                .flatMap(List::stream)
+                .filter(method -> !found.contains(signature(method.declaringClass(), method)))
+                .filter(method -> method.id().isEmpty())
+                .forEach(method -> leaveOut(method, Verdict.NOT_FOUND, method.problem()));
+    }
+
+    private static String signature(String className, TestMethod method) {
+        return className + "." + method.name() + "(" + method.parameters() + ")";
+    }
+
+    private void add(TestMethod method, List<TestMethod> earlier) {
+        Optional<String> forbidden = code.forbiddenTypeOf(method);
+        if (forbidden.isPresent()) {
+            leaveOut(method, Verdict.FORBIDDEN, "uses " + forbidden.get() + ": " + instead(forbidden.get()));
+        } else if (!method.problem().isEmpty()) {
+            leaveOut(method, Verdict.NOT_FOUND, method.problem());
+        } else {
+            String name = freeName(method);
+            List<TestMethod> ofEngine = earlier.stream()
+                    .filter(one -> engineOf(one).equals(engineOf(method)))
+                    .toList();
+            tests.put(name, new Test(Harmless.line(name, NAME_CHARS_MAX), method, ofEngine));
+            earlier.add(method);
+        }
+    }
+
+    private static String instead(String type) {
+        if (type.matches("TempDir|CsvFileSources?|Path|File")) {
+            return "a graded test must not use files. Put the data into the test, with @CsvSource or @MethodSource.";
+        } else if (type.matches("(En|Dis)abled.*")) {
+            return "a graded test must do the same on each machine. Remove this annotation.";
+        }
+        return type.equals("UseType")
+                ? "jqwik would call any constructor. Make the values in a method with @Provide."
+                : "a graded test must not use this. Remove it, or see exercise/docs/TESTS.md for what works.";
+    }
+
+    private static String engineOf(TestMethod method) {
+        return method.id().split("/", 2)[0];
+    }
+
+    private void leaveOut(TestMethod method, Verdict cause, String reason) {
+        Optional<String> name =
+                Optional.of(shortName(method)).filter(any -> !method.name().isEmpty());
+        leftOut.add(code.leftOut(name, method, cause, reason));
+    }
+
+    /** With its package and parameters if there is another of that name. */
+    private String freeName(TestMethod method) {
+        return tests.containsKey(shortName(method)) ? signature(method.className(), method) : shortName(method);
+    }
+
+    private static String shortName(TestMethod method) {
+        String className = method.className().substring(method.className().lastIndexOf('.') + 1);
+        return className.replace('$', '.') + "." + method.name();
+    }
+
+    /** By name. */
+    List<Test> tests() {
+        return List.copyOf(tests.values());
+    }
+
+    List<LeftOut> leftOut() {
+        return leftOut;
+    }
+}

@@ -1,0 +1,27 @@
+package gossipkit.grading.core.owntests;
+
+import gossipkit.grading.core.submission.LeftOut;
+import java.util.List;
+
+/**
+ * What came of all tests of one learner.
+ *
+ * @param tests those that have run, by name
+ * @param leftOut the others, and further code that is not graded, as they stand in the sources
+ */
+public record TestResults(List<OwnTest> tests, List<LeftOut> leftOut) {
+
+    /** Of tests that could not be graded. */
+    public static final TestResults NONE = new TestResults(List.of(), List.of());
+
+    /** Copies the lists. */
+    public TestResults {
+        tests = List.copyOf(tests);
+        leftOut = List.copyOf(leftOut);
+    }
+
+    /** How many tests are left out. */
+    public long testsLeftOut() {
+        return leftOut.stream().filter(one -> one.test().isPresent()).count();
+    }
+}

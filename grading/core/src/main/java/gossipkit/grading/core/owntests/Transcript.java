@@ -1,0 +1,64 @@
+package gossipkit.grading.core.owntests;
+
+import gossipkit.grading.core.sandbox.TestProcess.Answers;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32;
+
+/** The calls of one run, with their answers. A test cannot end differently on a class that gives the same answers. */
+final class Transcript {
+
+    /** A longer one is not kept: the test then runs on every implementation. */
+    private static final long BYTES_MAX = 32 << 20;
+
+    private record Exchange(byte[] call, byte[] answer) {}
+
+    private final List<Exchange> exchanges = new ArrayList<>();
+    private final CRC32 checksum = new CRC32();
+    private long bytes;
+
+    /** The same answers, which are added to this transcript. */
+    Answers recording(Answers answers) {
+        return call -> {
+            Optional<byte[]> answer = answers.to(call);
+            answer.ifPresent(given -> add(new Exchange(call, given)));
+            return answer;
+        };
+    }
+
+    private void add(Exchange exchange) {
+        checksum.update(exchange.answer());
+        bytes += exchange.call().length + exchange.answer().length;
+        if (isComplete()) {
+            exchanges.add(exchange);
+        } else {
+            exchanges.clear();
+        }
+    }
+
+    /** Whether another run has got different answers, however long the two are. */
+    boolean differsFrom(Transcript other) {
+        return checksum.getValue() != other.checksum.getValue();
+    }
+
+    private boolean isComplete() {
+        return bytes <= BYTES_MAX;
+    }
+
+    /** Whether another implementation is known to answer all calls in the same way. */
+    boolean isRepeatedBy(Answers other) {
+        try {
+            for (Exchange exchange : exchanges) {
+                if (!Arrays.equals(other.to(exchange.call()).orElse(null), exchange.answer())) {
+                    return false;
+                }
+            }
+            return isComplete();
+        } catch (IOException e) {
+            throw new IllegalStateException("the first implementation could read these calls", e);
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package gossipkit.grading.core.sandbox;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.remote.testrunner.LibraryGuards;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/** Makes the sandbox's copies of JUnit and AssertJ call the {@link LibraryGuards}. Neither has a hook for that. */
+final class LibraryPatches {
+
+    private static final String PROVIDERS = "org.junit.jupiter.params.provider.";
+    private static final String INTROSPECTION = "org.assertj.core.util.introspection.";
+
+    private static final List<Patch> PATCHES = List.of(
+            new Patch("org.junit.jupiter.api.Assertions", "assertTimeout.*", Duration.class, "timeout"),
+            new Patch(
+                    "org.junit.platform.commons.support.conversion.ConversionSupport",
+                    "convert",
+                    Class.class,
+                    "conversion"),
+            new Patch(PROVIDERS + "MethodArgumentsProvider", "validateFactoryMethod", Method.class, "source"),
+            new Patch(PROVIDERS + "FieldArgumentsProvider", "validateField", Field.class, "source"),
+            new Patch(INTROSPECTION + "FieldUtils", "readField", Field.class, "property"),
+            new Patch(INTROSPECTION + "Introspection", "getPropertyGetter", Method.class, "property"),
+            new Patch(INTROSPECTION + "MethodSupport", "invokeMethod", Method.class, "property"));
+
+    /**
+     * @param methods a pattern for the names of static methods
+     * @param guarded the type of their parameter, or else of their result, that goes through the guard
+     */
+    private record Patch(String className, String methods, Class<?> guarded, String guard) {}
+
+    private LibraryPatches() {}
+
+    /**
+     * @param folder has copies of the libraries' jars
+     * @throws GraderFault if a method is not there: no test may run without its guard
+     */
+    static void applyIn(Path folder) throws IOException {
+        Map<Path, List<Patch>> byJar = PATCHES.stream()
+                .collect(Collectors.groupingBy(LibraryPatches::jarOf, LinkedHashMap::new, Collectors.toList()));
+        for (Map.Entry<Path, List<Patch>> ofJar : byJar.entrySet()) {
+            try (FileSystem jar = FileSystems.newFileSystem(folder.resolve(ofJar.getKey()))) {
+                for (Patch patch : ofJar.getValue()) {
+                    Path file = jar.getPath(patch.className().replace('.', '/') + ".class");
+                    Files.write(file, patched(Files.readAllBytes(file), patch));
+                }
+            }
+        }
+    }
+
+    private static Path jarOf(Patch patch) {
+        try {
+            return CodeSources.of(Class.forName(patch.className(), false, LibraryPatches.class.getClassLoader()))
+                    .getFileName();
+        } catch (ClassNotFoundException e) {
+            throw unknownVersion(patch);
+        }
+    }
+
+    private static byte[] patched(byte[] classFile, Patch patch) {
+        ClassNode type = new ClassNode();
+        new ClassReader(classFile).accept(type, 0);
+        boolean found = false;
+        for (MethodNode method : type.methods) {
+            if (method.name.matches(patch.methods()) && (method.access & Opcodes.ACC_STATIC) != 0) {
+                found |= guardParameter(method, patch) || guardResult(method, patch);
+            }
+        }
+        if (!found) {
+            throw unknownVersion(patch);
+        }
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.accept(writer);
+        return writer.toByteArray();
+    }
+
+    private static boolean guardParameter(MethodNode method, Patch patch) {
+        int slot = 0;
+        for (Type parameter : Type.getArgumentTypes(method.desc)) {
+            if (parameter.equals(Type.getType(patch.guarded()))) {
+                InsnList code = guard(patch);
+                code.insert(new VarInsnNode(Opcodes.ALOAD, slot));
+                code.add(new VarInsnNode(Opcodes.ASTORE, slot));
+                method.instructions.insert(code);
+                return true;
+            }
+            slot += parameter.getSize();
+        }
+        return false;
+    }
+
+    private static boolean guardResult(MethodNode method, Patch patch) {
+        if (!Type.getReturnType(method.desc).equals(Type.getType(patch.guarded()))) {
+            return false;
+        }
+        for (AbstractInsnNode instruction : method.instructions.toArray()) {
+            if (instruction.getOpcode() == Opcodes.ARETURN) {
+                method.instructions.insertBefore(instruction, guard(patch));
+            }
+        }
+        return true;
+    }
+
+    private static InsnList guard(Patch patch) {
+        Method guard = Stream.of(LibraryGuards.class.getMethods())
+                .filter(method -> method.getName().equals(patch.guard()))
+                .findFirst()
+                .orElseThrow();
+        InsnList code = new InsnList();
+        code.add(new MethodInsnNode(
+                Opcodes.INVOKESTATIC,
+                Type.getInternalName(LibraryGuards.class),
+                guard.getName(),
+                Type.getMethodDescriptor(guard)));
+        code.add(new TypeInsnNode(Opcodes.CHECKCAST, Type.getInternalName(patch.guarded())));
+        return code;
+    }
+
+    private static GraderFault unknownVersion(Patch patch) {
+        return new GraderFault("this version of a test library has no " + patch.className() + "." + patch.methods()
+                + ": use the versions of the kit's pom.xml");
+    }
+}

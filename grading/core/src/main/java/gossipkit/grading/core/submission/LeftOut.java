@@ -1,0 +1,80 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.remote.host.Decoder;
+import gossipkit.grading.remote.host.Encoder;
+import gossipkit.grading.remote.host.Lists;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * A test, or other code among a learner's tests, that is not graded.
+ *
+ * @param test its class and method; empty if it is no test
+ * @param file the source file, without any folder
+ * @param line where the cause is; 0 if that is not known
+ * @param cause the verdict if nothing else can be graded
+ * @param reason why, and what to write instead
+ */
+public record LeftOut(Optional<String> test, String file, int line, Verdict cause, String reason) {
+
+    /** As they stand in the sources. */
+    public static final Comparator<LeftOut> ORDER = Comparator.comparing(LeftOut::file)
+            .thenComparingInt(LeftOut::line)
+            .thenComparing(one -> one.test().orElse(""));
+
+    /** How the reason for code with a compile error begins. */
+    static final String NOT_COMPILED = "does not compile: ";
+
+    private static final int NAME_CHARS_MAX = 150;
+    private static final int REASON_CHARS_MAX = 500;
+
+    /** Makes the texts safe to print. */
+    public LeftOut {
+        test = test.map(name -> Harmless.line(name, NAME_CHARS_MAX));
+        file = Harmless.line(file.substring(file.lastIndexOf('/') + 1), NAME_CHARS_MAX);
+        reason = Harmless.line(reason.replaceAll("\\s+", " "), REASON_CHARS_MAX);
+    }
+
+    /** Code that was replaced with a trap, which has that message. */
+    public static LeftOut trapped(Optional<String> test, String file, int line, String reason) {
+        return new LeftOut(
+                test, file, line, reason.startsWith(NOT_COMPILED) ? Verdict.NOT_COMPILED : Verdict.FORBIDDEN, reason);
+    }
+
+    /** Reads what another process has written. */
+    public static LeftOut read(Decoder from) throws IOException {
+        return new LeftOut(
+                Optional.ofNullable(Lists.nullable(from, Decoder::text)),
+                from.text(),
+                from.i32(),
+                Verdict.valueOf(from.text()),
+                from.text());
+    }
+
+    /** Writes what {@link #read} reads. */
+    public void write(Encoder to) {
+        Lists.nullable(to, test.orElse(null), Encoder::text);
+        to.text(file);
+        to.i32(line);
+        to.text(cause.name());
+        to.text(reason);
+    }
+
+    /** {@code GateTest.java:17}. */
+    public String place() {
+        return line > 0 ? file + ":" + line : file;
+    }
+
+    /** Its place, and the test if it is one. */
+    public String title() {
+        return place() + test.map(", test "::concat).orElse("");
+    }
+
+    /** All of it in a line. */
+    public String text() {
+        return title() + ": " + reason;
+    }
+}

@@ -1,0 +1,158 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.submission.Ungradable;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * What every batch does, whatever it grades: it makes one job of identical submissions, uses the grades that an earlier
+ * call has kept, gives the other jobs to graders, and keeps their results.
+ */
+public final class Pipeline implements Graders.Answers, AutoCloseable {
+
+    /** Writes the reports of each submission as soon as there is a result, from whichever thread it comes. */
+    public interface Reports {
+
+        /** Those files of it are graded. */
+        default void found(Submission submission, SubjectSources sources) {}
+
+        /** Returns its verdict. */
+        Verdict write(Submission submission, JobResult result);
+
+        /** @param wasRead whether the files that were {@link #found} are still its files */
+        void write(Submission submission, Ungradable why, boolean wasRead);
+    }
+
+    private final BatchOrder order;
+    private final Reports reports;
+    private final Consumer<BatchProgress> listener;
+    private final Consumer<String> notices;
+    private final OutputFolder out;
+    private final GradeStore store;
+    private BatchProgress progress;
+
+    /**
+     * Locks the folder for results until it is closed.
+     *
+     * @param listener told whenever a submission has its report
+     * @param notices told what the user should know, such as why a kept grade cannot be used
+     */
+    public Pipeline(BatchOrder order, Reports reports, Consumer<BatchProgress> listener, Consumer<String> notices) {
+        this.order = order;
+        this.reports = reports;
+        this.listener = listener;
+        this.notices = notices;
+        this.out = new OutputFolder(order.out());
+        this.store = new GradeStore(order, notices);
+    }
+
+    /** The folder for results. */
+    public OutputFolder out() {
+        return out;
+    }
+
+    /**
+     * Returns when each submission has its report.
+     *
+     * @return how many jobs the graders got
+     * @throws Graders.Stopped if this process is ending
+     */
+    public int run(JobKind kind, List<Submission> submissions, Graders graders) {
+        progress = new BatchProgress(0, submissions.size(), 0, 0);
+        List<Job> open = new ArrayList<>();
+        for (Job job : jobs(kind, submissions)) {
+            store.find(job).ifPresentOrElse(kept -> write(job, kept), () -> open.add(job));
+        }
+        store.tellIfOutdated(open);
+        // Those so far needed no worker: they say nothing of how long the others will take.
+        progress = new BatchProgress(progress.done(), progress.total(), progress.done(), progress.ungraded());
+        if (!open.isEmpty()) {
+            graders.grade(open, this);
+        }
+        return open.size();
+    }
+
+    /** One for all that are identical; a submission that cannot be read has its report already. */
+    private Collection<Job> jobs(JobKind kind, List<Submission> submissions) {
+        String suite = SuiteHash.ofKit();
+        Map<GradeKey, Job> jobs = new LinkedHashMap<>();
+        for (Submission submission : submissions) {
+            try {
+                SubjectSources sources = kind.read(submission);
+                reports.found(submission, sources);
+                GradeKey key = new GradeKey(kind.hash(sources), suite, order.seed(), order.isolation());
+                jobs.computeIfAbsent(key, first -> new Job(kind, key, order.seed()))
+                        .add(submission);
+            } catch (Ungradable why) {
+                write(submission, why, false);
+            }
+        }
+        return jobs.values();
+    }
+
+    @Override
+    public void graded(Job job, JobResult result) {
+        if (result.graderFault().isEmpty()) {
+            store.keep(job.key(), result);
+        }
+        write(job, result);
+    }
+
+    @Override
+    public void ungradable(Job job, Ungradable why) {
+        for (Submission submission : job.submissions()) {
+            write(
+                    submission,
+                    job.lost(submission).orElse(why),
+                    job.lost(submission).isEmpty());
+        }
+    }
+
+    @Override
+    public void notice(String text) {
+        notices.accept(text);
+    }
+
+    private void write(Job job, JobResult result) {
+        for (Submission submission : job.submissions()) {
+            job.lost(submission)
+                    .ifPresentOrElse(
+                            why -> write(submission, why, false), () -> count(reports.write(submission, result)));
+        }
+    }
+
+    private void write(Submission submission, Ungradable why, boolean wasRead) {
+        reports.write(submission, why, wasRead);
+        count(why.verdict());
+    }
+
+    private synchronized void count(Verdict verdict) {
+        int ungraded = progress.ungraded() + (verdict == Verdict.GRADED ? 0 : 1);
+        progress = new BatchProgress(progress.done() + 1, progress.total(), progress.before(), ungraded);
+        listener.accept(progress);
+    }
+
+    /**
+     * Moves the reports of earlier batches out of the way.
+     *
+     * @param written the names of the folders that this batch has written
+     */
+    public void setAsideAllBut(List<String> written) {
+        StaleReports.setAside(order.out(), written, notices);
+        StaleReports.setAside(
+                order.out().resolve(BatchOrder.PRIVATE), order.seed().hidden() ? written : List.of(), notices);
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

@@ -1,0 +1,96 @@
+package gossipkit.grading.instructor.exam;
+
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.result.Feedback;
+import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.JobKind;
+import gossipkit.grading.instructor.batch.JobResult;
+import gossipkit.grading.instructor.batch.Pipeline;
+import gossipkit.grading.instructor.batch.TestsGrade;
+import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.Mark;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes the reports and marks of {@code kit batch --tests}. */
+public final class TestsReports implements Pipeline.Reports {
+
+    static final Isolation NOT_RUN = new Isolation("process", Optional.empty(), "the tests were not graded");
+
+    private final BatchOrder order;
+    private final OwnTestsGrader grader;
+    private final Gradebook gradebook;
+    private final boolean hideMutants;
+    private final long seed;
+    private final List<TestsClassReport.Row> rows = new ArrayList<>();
+
+    /**
+     * @param grader of the order's lab
+     * @param hideMutants whether learners' reports number the mutants instead of naming them
+     */
+    public TestsReports(BatchOrder order, OwnTestsGrader grader, Gradebook gradebook, boolean hideMutants) {
+        this.order = order;
+        this.grader = grader;
+        this.gradebook = gradebook;
+        this.hideMutants = hideMutants;
+        this.seed = TestsWorker.seedOfTests(order.seed());
+    }
+
+    /** The kind of job whose results these are. */
+    public JobKind kind() {
+        return new JobKind(order.lab(), Optional.of(grader.hash()));
+    }
+
+    @Override
+    public Verdict write(Submission submission, JobResult result) {
+        TestsGrade grade = (TestsGrade) result;
+        String name = submission.name();
+        OwnTestsReport report = grade.verdict() == Verdict.GRADED
+                ? grader.report(name, seed, grade.isolation(), grade.results())
+                : OwnTestsReport.notGraded(
+                        order.lab(),
+                        new Ungradable(grade.verdict(), name, grade.reason().orElseThrow()),
+                        seed,
+                        grade.isolation());
+        write(submission, report);
+        return report.verdict();
+    }
+
+    @Override
+    public void write(Submission submission, Ungradable why, boolean wasRead) {
+        write(submission, TestsGrade.of(why, NOT_RUN));
+    }
+
+    private synchronized void write(Submission submission, OwnTestsReport report) {
+        String name = submission.name();
+        String result = OwnTestsText.result(report);
+        if (report.verdict().hasScore()) {
+            gradebook.enter(
+                    name,
+                    feedback -> Mark.of(
+                            report.score(), result, feedback, order.lab().passMark()));
+        } else {
+            gradebook.withhold(name, result);
+        }
+        OwnTestsFiles.write(
+                hideMutants ? report.withoutMutantNames() : report,
+                new Feedback(gradebook.adjustmentsOf(name), List.of()),
+                new OutputFolder(order.out().resolve("reports").resolve(submission.folder())));
+        rows.add(new TestsClassReport.Row(name, submission.folder(), report));
+    }
+
+    /** Writes the files on the whole class, once each submission has its report. */
+    public synchronized TestsClassReport finish(OutputFolder out) {
+        rows.sort(Comparator.comparing(TestsClassReport.Row::name));
+        TestsClassReport all = new TestsClassReport(order, List.copyOf(rows), gradebook.problems());
+        all.write(out);
+        gradebook.write(out);
+        return all;
+    }
+}

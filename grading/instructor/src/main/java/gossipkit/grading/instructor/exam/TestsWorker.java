@@ -1,0 +1,70 @@
+package gossipkit.grading.instructor.exam;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.owntests.TestResults;
+import gossipkit.grading.core.sandbox.IsolatedTests;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.batch.GradeRequest;
+import gossipkit.grading.instructor.batch.TestsGrade;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Grades tests in a worker of a batch. It compiles the mutants of a lab once, for all its jobs. */
+public final class TestsWorker {
+
+    /** What is identical is graded once, and gets its names afterwards. */
+    private static final String NAME = "this submission";
+
+    private final KitFolder kit;
+    private final Supplier<IsolatedTests> sandbox;
+    private final Map<Lab, OwnTestsGrader> graders = new HashMap<>();
+    private IsolatedTests isolated;
+
+    /** @param sandbox asked at the first job; what it gives lives as long as this process */
+    public TestsWorker(KitFolder kit, Supplier<IsolatedTests> sandbox) {
+        this.kit = kit;
+        this.sandbox = sandbox;
+    }
+
+    /** Reports tell this seed, and tests can print what it gives them: it must not lead back to a hidden one. */
+    static long seedOfTests(Seed seed) {
+        return seed.told()
+                .orElseGet(() -> new Sha256().add(seed.value() + " own tests").number());
+    }
+
+    /** Grades the tests of one job. */
+    public TestsGrade grade(GradeRequest request, Seed seed) {
+        try {
+            Lab lab = Labs.of(request.lab());
+            OwnTestsGrader grader = graders.computeIfAbsent(lab, first -> new OwnTestsGrader(kit, lab));
+            if (!request.mutants().equals(Optional.of(grader.hash()))) {
+                throw new GraderFault("a worker's kit has other mutants, variants or another reference of " + lab
+                        + " than the batch: use the same kit everywhere");
+            }
+            isolated = isolated == null ? sandbox.get() : isolated;
+            SubjectSources tests = new SubjectSources(NAME, lab, request.files());
+            TestResults results = grader.run(tests, seedOfTests(seed), isolated, Progress.NONE);
+            return new TestsGrade(Verdict.GRADED, Optional.empty(), isolated.isolation(), results);
+        } catch (Ungradable why) {
+            return TestsGrade.of(why, isolation());
+        } catch (GraderFault | UsageError fault) {
+            return TestsGrade.of(new Ungradable(Verdict.GRADER_ERROR, NAME, fault.getMessage()), isolation());
+        }
+    }
+
+    private Isolation isolation() {
+        return isolated == null ? TestsReports.NOT_RUN : isolated.isolation();
+    }
+}

@@ -1,0 +1,105 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.owntests.Implementation;
+import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.TestBench;
+import gossipkit.grading.core.owntests.TestResults;
+import gossipkit.grading.core.owntests.TestRunner;
+import gossipkit.grading.core.sandbox.IsolatedTests;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.OwnTests;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.report.text.LeftOutText;
+import gossipkit.grading.report.text.Paint;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** A learner's tests, run on the learner's own class under the instructor's rules. It needs no mutants. */
+record TestsAtHome(TestResults results) {
+
+    static final long SEED = 1;
+
+    private static final String WHY_TESTS_FAIL = """
+              If such a test passes in your editor, it relies on something that the rules leave free, such as a random
+              choice or the order of actions. See "When a test is wrong" in exercise/docs/TESTS.md.
+            """;
+
+    /** @throws Ungradable if no test can run, or the learner's class cannot be used */
+    static TestsAtHome run(Equipment equipment, Lab lab, long seed, Progress progress) throws Ungradable {
+        Path folder = equipment.kit().ownTests(lab);
+        if (!Files.isDirectory(folder)) {
+            throw new Ungradable(
+                    Verdict.NOT_FOUND,
+                    lab.id(),
+                    "no tests: put them into exercise/src/test/java/gossipkit/exercise/" + lab);
+        }
+        SubjectSources tests = OwnTests.find(folder.toString(), Optional.of(lab));
+        TestBench bench = bench(equipment.subjects(), lab);
+        try (IsolatedTests isolated = IsolatedTests.start()) {
+            return new TestsAtHome(TestRunner.run(tests, () -> bench, seed, isolated, progress));
+        }
+    }
+
+    private static TestBench bench(Subjects subjects, Lab lab) throws Ungradable {
+        try {
+            SubjectSources own = subjects.starter(lab).sources().base().named("your class");
+            CompiledSubject compiled = subjects.compile(own);
+            // This says what is wrong if it has not the lab's constructor or interface.
+            subjects.load(compiled).close();
+            Implementation mine = new Implementation(compiled);
+            return new TestBench(own, List.of(mine), mine, List.of());
+        } catch (Ungradable why) {
+            throw new Ungradable(why.verdict(), why.subject(), "your class cannot be used: " + why.reason());
+        }
+    }
+
+    /** All that would score nothing; empty if there is nothing to say. */
+    static String warnings(Equipment equipment, Lab lab, Progress progress, Paint paint) {
+        try {
+            return run(equipment, lab, SEED, progress).warnings(paint);
+        } catch (Ungradable why) {
+            return "  " + notGraded(why) + "\n";
+        }
+    }
+
+    static String notGraded(Ungradable why) {
+        return "no test can run:\n    " + Harmless.block(why.reason()).strip().replace("\n", "\n    ");
+    }
+
+    String warnings(Paint paint) {
+        StringBuilder text = new StringBuilder();
+        if (!failed().isEmpty()) {
+            text.append("  these tests do not pass on your class\n");
+            failed().forEach(test -> text.append("    " + paint.bad(test.name()) + "\n      ")
+                    .append(test.fault().orElseThrow().text() + "\n"));
+            text.append(WHY_TESTS_FAIL);
+        }
+        if (!results.leftOut().isEmpty()) {
+            text.append(text.isEmpty() ? "" : "\n");
+            text.append(LeftOutText.of("this would not be graded", results.leftOut(), paint));
+        }
+        return text.toString();
+    }
+
+    private List<OwnTest> failed() {
+        return results.tests().stream().filter(test -> test.fault().isPresent()).toList();
+    }
+
+    /** Whether every test would be graded, and passes. */
+    boolean isFine() {
+        return failed().isEmpty() && results.testsLeftOut() == 0;
+    }
+
+    String summary() {
+        return "tests that pass: " + (results.tests().size() - failed().size()) + "; that do not pass: "
+                + failed().size() + "; that would not be graded: " + results.testsLeftOut();
+    }
+}

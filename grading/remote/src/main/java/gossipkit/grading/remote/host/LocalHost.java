@@ -1,0 +1,59 @@
+package gossipkit.grading.remote.host;
+
+import java.io.IOException;
+import java.util.Map;
+
+/** Answers calls as a {@link Host} does, but in this process. It is only for trusted classes, and for one thread. */
+public final class LocalHost {
+
+    private static final byte[] END_RUN = {Protocol.END_RUN};
+
+    private final Calls calls;
+    private final Encoder answer = new Encoder(Protocol.FRAME_BYTES_MAX);
+
+    /**
+     * @param classes class files by binary name
+     * @param className the one that keeps to the contract
+     * @throws ReflectiveOperationException if it does not
+     */
+    public LocalHost(Map<String, byte[]> classes, String className, Contract contract, Wrapper wrapper)
+            throws ReflectiveOperationException {
+        SubmissionLoader loader = new SubmissionLoader(classes, contract.type());
+        calls = new Calls(Class.forName(className, false, loader), contract, loader, wrapper);
+    }
+
+    /**
+     * The result of one call.
+     *
+     * @param call untrusted; it may only make a member, call one, or use a collection that one has returned
+     * @throws IOException if it is no such call
+     */
+    public byte[] answer(byte[] call) throws IOException {
+        int kind = new Decoder(call).u8();
+        boolean ofCollection = kind == Protocol.READ_AGAIN || kind == Protocol.CLEAR;
+        if (kind != Protocol.NEW && !ofCollection && kind < Protocol.FIRST_METHOD) {
+            throw new IOException("no call on a member");
+        }
+        try {
+            return result(call);
+        } catch (RuntimeException refusedByTheVocabulary) {
+            throw new IOException("a call that cannot be read", refusedByTheVocabulary);
+        }
+    }
+
+    /** Forgets all members. */
+    public void endRun() {
+        try {
+            result(END_RUN);
+        } catch (IOException e) {
+            throw new IllegalStateException("this call has no arguments to read", e);
+        }
+    }
+
+    private byte[] result(byte[] call) throws IOException {
+        answer.clear();
+        int start = answer.position();
+        calls.next(new Decoder(call), answer);
+        return answer.bytesSince(start);
+    }
+}

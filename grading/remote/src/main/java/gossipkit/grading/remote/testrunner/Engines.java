@@ -1,0 +1,60 @@
+package gossipkit.grading.remote.testrunner;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.EngineFilter;
+import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.LauncherDiscoveryListener;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestPlan;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** JUnit Jupiter and jqwik, set up so that no result depends on the clock or on an earlier run. */
+final class Engines {
+
+    private static final Map<String, String> SETTINGS = Map.of(
+            "jqwik.database", "",
+            "jqwik.reporting.usejunitplatform", "true",
+            "jqwik.reporting.onlyfailures", "true",
+            "junit.jupiter.execution.timeout.mode", "disabled",
+            "junit.jupiter.execution.order.random.seed", "1",
+            // So that the tests of a class with a mistake in its annotations are found, and can be named.
+            "junit.platform.discovery.issue.failure.phase", "execution",
+            "junit.platform.stacktrace.pruning.enabled", "false");
+
+    private final Launcher launcher = LauncherFactory.create(LauncherConfig.builder()
+            .enableLauncherSessionListenerAutoRegistration(false)
+            .enableLauncherDiscoveryListenerAutoRegistration(false)
+            .enablePostDiscoveryFilterAutoRegistration(false)
+            .enableTestExecutionListenerAutoRegistration(false)
+            .build());
+
+    /** The tests of a class, with those of its inner classes. */
+    TestPlan discover(Class<?> type, LauncherDiscoveryListener listener) {
+        return launcher.discover(request(List.of(DiscoverySelectors.selectClass(type)))
+                .listeners(listener)
+                .build());
+    }
+
+    /** @param tests all of one engine */
+    void execute(List<UniqueId> tests, TestExecutionListener listener) {
+        launcher.execute(
+                request(tests.stream().map(DiscoverySelectors::selectUniqueId).toList())
+                        .filters(EngineFilter.includeEngines(
+                                tests.get(0).getEngineId().orElseThrow()))
+                        .build(),
+                listener);
+    }
+
+    private static LauncherDiscoveryRequestBuilder request(List<? extends DiscoverySelector> selectors) {
+        return LauncherDiscoveryRequestBuilder.request()
+                .enableImplicitConfigurationParameters(false)
+                .selectors(selectors)
+                .configurationParameters(SETTINGS);
+    }
+}

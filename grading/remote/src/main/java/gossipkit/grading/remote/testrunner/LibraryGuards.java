@@ -1,0 +1,100 @@
+package gossipkit.grading.remote.testrunner;
+
+import java.lang.reflect.Member;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.charset.Charset;
+import java.time.Duration;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * JUnit and AssertJ call methods and read fields that a test names in a string, where the gate cannot see it. The
+ * libraries in this process are patched to ask here first. Each method returns the value that the library is to use.
+ */
+public final class LibraryGuards {
+
+    private static final Duration NO_TIMEOUT = Duration.ofDays(1);
+
+    private static final Set<Class<?>> VALUES = Set.of(
+            Boolean.class,
+            Byte.class,
+            Character.class,
+            Short.class,
+            Integer.class,
+            Long.class,
+            Float.class,
+            Double.class,
+            String.class,
+            BigInteger.class,
+            BigDecimal.class,
+            Charset.class,
+            URI.class,
+            UUID.class);
+
+    /** The getters of the JDK's collections, entries, texts, times, enums and exceptions that only read a value. */
+    private static final Pattern GETTERS_OF_JDK = Pattern.compile("size|length|name|ordinal|toString|is(Empty|Present)"
+            + "|get(Key|Value|Message|Cause|Seconds|EpochSecond|Nano)|to(Millis|EpochMilli)");
+
+    /** The vocabularies, what they share, and the simulator. */
+    private static final Pattern PACKAGES_OF_LABS = Pattern.compile("gossipkit\\.\\w+");
+
+    private LibraryGuards() {}
+
+    /** For {@code assertTimeout}: the kit's own limits replace the test's. */
+    public static Duration timeout(Duration wanted) {
+        return NO_TIMEOUT;
+    }
+
+    /** JUnit is about to make an object of that type from a string, by any constructor or static method. */
+    public static Class<?> conversion(Class<?> type) {
+        boolean isValue = type.isPrimitive()
+                || type.isEnum()
+                || VALUES.contains(type)
+                || type.getPackageName().equals("java.time");
+        if (!isValue && !isOwn(type) && !isOfLab(type)) {
+            throw Trap.reached(
+                    "lets JUnit make a " + type.getSimpleName() + " from a string: that could open a file or"
+                            + " draw random numbers. Take a String or a number as the parameter, and make the object yourself.");
+        }
+        return type;
+    }
+
+    /** JUnit is about to take the arguments of a test from that method or field. */
+    public static Member source(Member member) {
+        if (!isOwn(member.getDeclaringClass()) && !isOfLab(member.getDeclaringClass())) {
+            throw Trap.reached("takes its arguments from " + nameOf(member) + ": a source must be in your own tests."
+                    + " Write a static method that returns the arguments.");
+        }
+        return member;
+    }
+
+    /** AssertJ is about to read that field, or to call that getter. */
+    public static Member property(Member member) {
+        Class<?> owner = member.getDeclaringClass();
+        boolean isGetterOfJdk = owner.getModule().isNamed()
+                && GETTERS_OF_JDK.matcher(member.getName()).matches();
+        // Soft assertions copy the errors that they have collected.
+        boolean isOfError = owner.getPackageName().equals("org.opentest4j");
+        if (!isOwn(owner) && !isOfLab(owner) && !isGetterOfJdk && !isOfError) {
+            String what = StandIn.class.isAssignableFrom(owner) ? "the class under test" : nameOf(member);
+            throw Trap.reached("lets AssertJ look into " + what + ": it may only look into the values of the lab and"
+                    + " into classes of your tests. Call the method yourself, or use a lambda.");
+        }
+        return member;
+    }
+
+    private static boolean isOwn(Class<?> type) {
+        return type.getClassLoader() instanceof TestLoader;
+    }
+
+    private static boolean isOfLab(Class<?> type) {
+        return PACKAGES_OF_LABS.matcher(type.getPackageName()).matches();
+    }
+
+    private static String nameOf(Member member) {
+        return member.getDeclaringClass().getSimpleName() + "." + member.getName();
+    }
+}

@@ -1,0 +1,165 @@
+package gossipkit.grading.remote.testrunner;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import java.util.random.RandomGeneratorFactory;
+
+/** What tests get in place of the real clock and of random numbers without a seed: the same in every run. */
+public final class RepeatableJdk {
+
+    private static final Instant START = Instant.parse("2025-01-01T00:00:00Z");
+
+    /** Each reading moves the clock, so that a loop which waits for it ends. */
+    private static final long NANOS_PER_READING = 10_000;
+
+    private static final String ALGORITHM = "L64X128MixRandom";
+
+    private static SplittableRandom seeds = new SplittableRandom(0);
+    private static Instant now = START;
+
+    /** Names the method of the JDK that a method stands for. A receiver becomes the first parameter. */
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Replaces {
+
+        /** The internal name of its class, a dot, and its own name. */
+        String[] value();
+    }
+
+    private RepeatableJdk() {}
+
+    /** A run begins. */
+    static void reset(long seed) {
+        seeds = new SplittableRandom(seed);
+        now = START;
+    }
+
+    /** For the constructor of a generator that was given no seed. */
+    public static long seed() {
+        return seeds.nextLong();
+    }
+
+    @Replaces({"java/lang/Math.random", "java/lang/StrictMath.random"})
+    public static double random() {
+        return seeds.nextDouble();
+    }
+
+    /** For {@code ThreadLocalRandom}, which is renamed to {@code Random} first. */
+    @Replaces("java/util/Random.current")
+    public static Random current() {
+        return new Random(seed());
+    }
+
+    @Replaces("java/util/UUID.randomUUID")
+    public static UUID uuid() {
+        return new UUID(seed(), seed());
+    }
+
+    @Replaces("java/util/Collections.shuffle")
+    public static void shuffle(List<?> list) {
+        Collections.shuffle(list, current());
+    }
+
+    @Replaces("java/util/random/RandomGenerator.getDefault")
+    public static RandomGenerator generator() {
+        return seeds.split();
+    }
+
+    @Replaces("java/util/random/RandomGenerator.of")
+    public static RandomGenerator generator(String algorithm) {
+        return generator();
+    }
+
+    @Replaces("java/util/random/RandomGeneratorFactory.getDefault")
+    public static RandomGeneratorFactory<RandomGenerator> factory() {
+        return RandomGeneratorFactory.of(ALGORITHM);
+    }
+
+    /** {@code SecureRandom} ignores its seed. */
+    @Replaces("java/util/random/RandomGeneratorFactory.of")
+    public static RandomGeneratorFactory<RandomGenerator> factory(String algorithm) {
+        return RandomGeneratorFactory.of(algorithm.equals("SecureRandom") ? ALGORITHM : algorithm);
+    }
+
+    @Replaces("java/util/random/RandomGeneratorFactory.create")
+    public static RandomGenerator create(RandomGeneratorFactory<?> factory) {
+        return factory.create(seed());
+    }
+
+    @Replaces("java/time/Instant.now")
+    public static Instant instant() {
+        now = now.plusNanos(NANOS_PER_READING);
+        return now;
+    }
+
+    @Replaces("java/lang/System.currentTimeMillis")
+    public static long millis() {
+        return instant().toEpochMilli();
+    }
+
+    @Replaces("java/lang/System.nanoTime")
+    public static long nanos() {
+        Instant time = instant();
+        return TimeUnit.SECONDS.toNanos(time.getEpochSecond()) + time.getNano();
+    }
+
+    @Replaces("java/lang/Thread.sleep")
+    public static void sleep(long millis) {
+        sleep(TimeUnit.MILLISECONDS, millis);
+    }
+
+    @Replaces("java/util/concurrent/TimeUnit.sleep")
+    public static void sleep(TimeUnit unit, long time) {
+        now = now.plusNanos(unit.toNanos(Math.max(0, time)));
+    }
+
+    @Replaces("java/time/InstantSource.system")
+    public static InstantSource source() {
+        return RepeatableJdk::instant;
+    }
+
+    @Replaces("java/time/Clock.system")
+    public static Clock clock(ZoneId zone) {
+        return source().withZone(zone);
+    }
+
+    @Replaces({"java/time/Clock.systemUTC", "java/time/Clock.systemDefaultZone"})
+    public static Clock clock() {
+        return clock(ZoneOffset.UTC);
+    }
+
+    @Replaces("java/time/LocalDate.now")
+    public static LocalDate localDate() {
+        return LocalDate.now(clock());
+    }
+
+    @Replaces("java/time/LocalDateTime.now")
+    public static LocalDateTime localDateTime() {
+        return LocalDateTime.now(clock());
+    }
+
+    @Replaces("java/time/OffsetDateTime.now")
+    public static OffsetDateTime offsetDateTime() {
+        return OffsetDateTime.now(clock());
+    }
+
+    @Replaces("java/time/ZonedDateTime.now")
+    public static ZonedDateTime zonedDateTime() {
+        return ZonedDateTime.now(clock());
+    }
+}

@@ -1,0 +1,26 @@
+package gossipkit.grading.report.text;
+
+import gossipkit.grading.core.submission.LeftOut;
+import java.util.List;
+
+/** The parts of a learner's tests that are not graded, as text. */
+public final class LeftOutText {
+
+    private static final int SHOWN = 200;
+
+    private LeftOutText() {}
+
+    /** Each with its place, and its reason below it. Neighbours with the same reason share it. */
+    public static String of(String heading, List<LeftOut> all, Paint paint) {
+        List<LeftOut> shown = all.subList(0, Math.min(all.size(), SHOWN));
+        StringBuilder text = new StringBuilder("  " + heading + "\n");
+        for (int i = 0; i < shown.size(); i++) {
+            LeftOut one = shown.get(i);
+            text.append("    ").append(paint.bad(one.title())).append('\n');
+            if (i + 1 == shown.size() || !shown.get(i + 1).reason().equals(one.reason())) {
+                text.append("      ").append(one.reason()).append('\n');
+            }
+        }
+        return text + (all.size() > SHOWN ? "    ... and " + (all.size() - SHOWN) + " more\n" : "");
+    }
+}
