@@ -34,13 +34,13 @@
       <artifactId>junit-platform-launcher</artifactId>
     </dependency>
     <dependency>
-      <groupId>gossipkit</groupId>
-      <artifactId>gossipkit-tests</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-tests</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
