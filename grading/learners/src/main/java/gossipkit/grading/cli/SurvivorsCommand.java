@@ -83,12 +83,12 @@ final class SurvivorsCommand implements Callable<Integer> {
     /** PIT runs tests that would not be graded, so its results may promise too much. */
     private void warn(Lab lab) {
         if (Files.isDirectory(kit.ownTests(lab))) {
-            PrintWriter out = spec.commandLine().getOut();
+            String warnings;
             try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "tests")) {
-                String warnings = TestsAtHome.warnings(equipment, lab, progress, Terminal.paint(spec));
-                progress.close();
-                out.print(warnings.isEmpty() ? "" : "\nUnder your instructor's rules, in " + lab + ":\n" + warnings);
+                warnings = TestsAtHome.warnings(equipment, lab, progress, Terminal.paint(spec));
             }
+            PrintWriter out = spec.commandLine().getOut();
+            out.print(warnings.isEmpty() ? "" : "\nUnder your instructor's rules, in " + lab + ":\n" + warnings);
             out.flush();
         }
     }
