@@ -201,9 +201,13 @@ final class ExpectedMember {
         return eager.contains(address) || lazy.contains(address);
     }
 
-    /** The rule that decided last who is eager and who is lazy. */
-    String peersRule() {
-        return peersRule;
+    /**
+     * The rule that a wrong set of peers breaks: the one that decided last who is eager and who is lazy. But several
+     * holders may be asked between two looks, and a stranger among them need not be the last.
+     */
+    String peersRule(Set<Address> found) {
+        boolean hasStranger = found != null && !found.stream().allMatch(this::isPeer);
+        return hasStranger && peersRule.equals("G2") ? "P2" : peersRule;
     }
 
     Set<Address> eager() {

@@ -201,7 +201,7 @@ public final class History {
 
     private void comparePeers(String what, Set<Address> demanded, Set<Address> found) {
         if (!demanded.equals(found)) {
-            broken(expected.peersRule(), what + words.of(demanded), found == null ? "null" : words.of(found));
+            broken(expected.peersRule(found), what + words.of(demanded), found == null ? "null" : words.of(found));
         }
     }
 
