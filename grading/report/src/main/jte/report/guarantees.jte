@@ -8,7 +8,7 @@
 <h2 id="guarantees">Guarantees</h2>
 <p class="soft">All must hold for a pass.</p>
 @for(var check : page.report().guarantees())
-<p class="row">@template.piece.badge(text = GuaranteesText.word(check), tone = check.passed() ? Tone.GOOD : Tone.BAD)<strong>${GuaranteesText.sentence(page.report().lab(), check)}</strong></p>
+<p>@template.piece.badge(text = GuaranteesText.word(check), tone = check.passed() ? Tone.GOOD : Tone.BAD) <strong>${GuaranteesText.sentence(page.report().lab(), check)}</strong></p>
 @if(check.message().isPresent())
 <p class="quoted">${check.message().get().found()}</p>
 @endif
