@@ -56,7 +56,7 @@ def result(report):
         row(item["id"], item["points"] == item["maxPoints"], item["points"], item["maxPoints"])
         for item in report["items"]
     ]
-    rows.append(row("lab passed: enough points, and no classic mistake", report["passed"], 0, 0))
+    rows.append(row("lab passed: enough points, all guarantees, no classic mistake", report["passed"], 0, 0))
     return result_file(round(10 * report["score"]), 10 * report["maxScore"], rows)
 
 
