@@ -163,9 +163,11 @@ public record Step(Kind kind, int peer, int first, int last) {
                 steps.addAll(List.of(new Step(Kind.PUSH, 0, 2, 2), new Step(Kind.KNOWN, 0, 2, 2)));
                 Step all = new Step(Kind.PUSH, 0, 0, last);
                 Step ask = new Step(Kind.PULL, 1, 0, 0);
-                steps.addAll(
-                        List.of(all, new Step(Kind.TICKS, 1, 0, 2), all, ask, new Step(Kind.PULL, 1, 1, last - 1)));
-                steps.addAll(List.of(new Step(Kind.KNOWN, 0, 1, last), ask, new Step(Kind.TICKS, 1, 0, 8), ask));
+                // Not all: a class that searches lists pays for each of these with a walk through all that it holds.
+                int most = last * 3 / 4;
+                steps.addAll(List.of(all, new Step(Kind.TICKS, 1, 0, 2), new Step(Kind.PUSH, 0, 0, most)));
+                steps.addAll(List.of(ask, new Step(Kind.PULL, 1, 1, last - 1)));
+                steps.addAll(List.of(new Step(Kind.KNOWN, 0, 1, most), ask, new Step(Kind.TICKS, 1, 0, 8), ask));
             }
             default -> {
                 steps.addAll(settings(1, Awkward.MANY, Awkward.MANY, 2));
