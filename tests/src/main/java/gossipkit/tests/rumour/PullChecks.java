@@ -50,8 +50,9 @@ public class PullChecks {
     void whoAsksGetsWhatIsMissing() {
         Member ann = Member.start();
         ann.publish(CAKE);
-        ann.publish(SOUP);
-        demandSent("Q2", ann.isAsked(BOB, CAKE), BOB, new Push(List.of(SOUP)));
+        demandSent("Q2", ann.isAsked(BOB), BOB, new Push(List.of(CAKE)));
+        Actions actions = ann.isAsked(BOB, CAKE);
+        demand("Q2", !actions.tell(CAKE), "no cake for bob, who has it", actions);
     }
 
     @Example
