@@ -35,9 +35,9 @@ public class MemoryChecks {
     void aForgottenMessageIsNewAgainAndARememberedOneIsNot() {
         Member member = new Member(TWO, 2);
         member.hear(2, gossip(1));
+        member.demandActions("M1", Actions.NONE.send(PRUNE, 2), member.hear(2, gossip(1)));
         member.hear(2, gossip(2));
         member.hear(2, gossip(3));
-        member.demandActions("M1", Actions.NONE.send(PRUNE, 2), member.hear(2, gossip(2)));
         member.demandActions("M1", Actions.NONE.deliver(gossip(1)), member.hear(2, gossip(1)));
     }
 

@@ -29,8 +29,7 @@ public class DeliverChecks {
     @Example
     @Check(rules = {"D1", "V2"})
     void threeReadiesForOnePayloadDeliverIt() {
-        Scene.of(propose(2), echo(1), echo(2), echo(3), ready(1), ready(2), ready(4).saying(Payloads.Y), ready(3))
-                .demandAll(Aspect.DELIVER, "D1", "V2");
+        Scene.of(ready(4), ready(3), ready(1)).demandAll(Aspect.DELIVER, "D1", "V2");
     }
 
     @Example

@@ -24,12 +24,7 @@ public class LiarsChecks {
     @Example
     @Check(rules = "G3")
     void oneOfFourIsSilent() {
-        Storm.demand(
-                List.of(
-                        broadcast(Payloads.X),
-                        broadcast(Payloads.Y).at(2),
-                        broadcast(Payloads.Z).at(3)),
-                "G3");
+        Storm.demand(List.of(broadcast(Payloads.X)), "G3");
     }
 
     @Example

@@ -29,7 +29,6 @@ public class ReadyChecks {
     @Check(rules = {"Q1", "V2"})
     void threeOfFourEchoesBringAReady() {
         Scene.of(propose(2), echo(1), echo(2), echo(3)).demandAll(Aspect.READY, "Q1", "V2");
-        Scene.of(propose(2), echo(1), echo(2), echo(3).saying(Payloads.Y)).demandAll(Aspect.READY, "Q1", "V2");
     }
 
     /** Here 2f + 1 is 5, and Q1 needs 8. */

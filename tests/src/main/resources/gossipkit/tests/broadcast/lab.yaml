@@ -235,7 +235,7 @@ exercise:
       essential: peers-come-up-eager-and-go
       hints:
         peers-come-up-eager-and-go:
-          - In which of the two sets is a peer that has gone down? And in which one when it comes back?
+          - In which of the two sets is a peer that has come up? And in which one when it has gone down?
           - "P1: look at what peerDown leaves behind in either set."
           - peerDown removes the peer from both sets. The next peerUp makes it eager.
         who-is-up-already-stays-as-it-is-and-nobody-is-its-own-peer:
