@@ -86,6 +86,14 @@ final class Reports {
                     .findFirst()
                     .orElseGet(() -> full(item))));
         }
-        return standing;
+        return standing.after(new Event.Graded(guarantees(Outcome.PASSED)));
+    }
+
+    /** All guarantees have come to that. */
+    static GradeReport guarantees(Outcome outcome) {
+        return report(Verdict.GRADED, Optional.empty(), List.of())
+                .withGuarantees(Swim.LAB.guarantees().stream()
+                        .map(guarantee -> check(guarantee.check(), outcome))
+                        .toList());
     }
 }

@@ -16,6 +16,13 @@ class ScreenTest {
             Reports.graded(Reports.failing(Swim.item("ping_ack"), "a", "b"), Reports.failing(Swim.item("leave"), "c"));
 
     @Test
+    void aBrokenGuaranteeIsTheFirstFailureAndPreventsThePass() {
+        assertThat(text(TWO_FAIL.after(new Event.Graded(Reports.guarantees(Outcome.FAILED))), 100))
+                .contains("pass mark 70: not passed, for breaking the guarantee")
+                .containsPattern("failure 1 of \\d+\n  guarantee\\.");
+    }
+
+    @Test
     void showsTheItemsOneFailureAndTheKeys() {
         assertThat(text(TWO_FAIL, 100))
                 .contains("  ping_ack              Core    [..........]    0.0 / 10   all 2 checks failed\n")

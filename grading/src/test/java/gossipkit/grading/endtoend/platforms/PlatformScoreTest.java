@@ -74,8 +74,7 @@ class PlatformScoreTest {
         String grader = grader(verdict, "0.0", status);
 
         assertThat(evaluate(grader).lines()).startsWith("<|--").noneMatch(line -> line.startsWith("Grade"));
-        assertThat(autograde(grader).status()).isEqualTo(status);
-        assertThat(work.resolve("result.json")).doesNotExist();
+        assertClassroom50ShowsAnError(grader);
     }
 
     @Test
@@ -86,7 +85,13 @@ class PlatformScoreTest {
 
         assertThat(vpl.status()).isEqualTo(4);
         assertThat(vpl.lines()).noneMatch(line -> line.startsWith("Grade"));
-        assertThat(autograde(grader).status()).isEqualTo(4);
+        assertClassroom50ShowsAnError(grader);
+    }
+
+    /** Its runner turns any other exit status than 0 into a score of 0/0. */
+    private void assertClassroom50ShowsAnError(String grader) throws Exception {
+        assertThat(autograde(grader).status()).isZero();
+        assertThat(Files.readAllLines(kit.resolve("outputs"))).startsWith("status=error");
     }
 
     @ParameterizedTest

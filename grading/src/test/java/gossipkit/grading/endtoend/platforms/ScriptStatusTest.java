@@ -151,7 +151,9 @@ class ScriptStatusTest {
 
     @Test
     void javaGetsTheInputAndTheSignalsOfTheScript() throws Exception {
-        java(ANSWERS_CHECKS + "trap 'echo stopping; exit 143' TERM; read -r line; echo \"$line\"; read -r never");
+        java(ANSWERS_CHECKS + "trap 'echo stopping; exit 143' TERM; read -r line; echo \"$line\";"
+                // A signal that comes just before a read begins is handled only when that read ends.
+                + " while read -r -t 1 never; [ $? -gt 128 ]; do :; done");
         ProcessBuilder builder = new ProcessBuilder(folder.resolve(KIT).toString(), "labs");
         builder.environment().put("JAVA_HOME", folder.toString());
         Process kit = builder.start();
