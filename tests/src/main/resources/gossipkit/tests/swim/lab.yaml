@@ -638,7 +638,7 @@ exercise:
           - The receivers are a random choice among the others that are ALIVE or SUSPECT, made anew in each tick and for
             each announcement.
         messages-do-not-grow-with-the-news:
-          - Many members are new to you, and you may put three updates into a message. How long does it get?
+          - Many members are new to you. How many updates does one of your messages carry?
           - Look at where you take updates from your queue. What ends that loop (G1)?
           - However many updates are queued, a message carries at most maxPiggyback of them. The others wait for the
             next messages.
