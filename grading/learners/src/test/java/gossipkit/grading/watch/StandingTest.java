@@ -3,6 +3,7 @@ package gossipkit.grading.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.Outcome;
 import java.time.Duration;
@@ -88,7 +89,9 @@ class StandingTest {
     void onlyWhatWasGradedSinceTheSaveIsFresh() {
         Standing saved = TWO_FAIL.after(new Event.Saved()).after(new Event.Graded(Reports.full(Swim.item("ping_ack"))));
         assertThat(TWO_FAIL.grades().fresh())
-                .containsExactlyInAnyOrderElementsOf(Swim.LAB.exercise().items());
+                .containsAll(Swim.LAB.exercise().items())
+                .contains(Item.GUARANTEES)
+                .hasSize(Swim.LAB.exercise().items().size() + 1);
         assertThat(saved.grades().fresh()).containsExactly(Swim.item("ping_ack"));
     }
 
