@@ -3,4 +3,4 @@
 nodes: 20
 latency: 10..50ms
 for: 60s
-partition: 0-9|10-19@15s..23s
+partition: 0-9/10-19@15s..23s

@@ -13,7 +13,7 @@ public final class ErrorLine {
 
     /** Prints the line, and returns the status. */
     public static int print(Throwable failure, PrintWriter err) {
-        err.println("kit: " + LauncherScript.withOwnName(text(failure)));
+        err.println("kit: " + text(failure));
         if (Boolean.getBoolean(Grader.DEBUG_PROPERTY)) {
             failure.printStackTrace(err);
         }

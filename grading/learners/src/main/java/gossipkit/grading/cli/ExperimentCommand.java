@@ -2,6 +2,7 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.cluster.simulation.MemberGuard;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Binding;
 import gossipkit.grading.core.result.Failure;
@@ -109,7 +110,7 @@ final class ExperimentCommand implements Callable<Integer> {
     private ExitStatus showFailure(Subject subject, Failure failure) {
         PrintWriter err = spec.commandLine().getErr();
         err.println("kit: the experiment ended early: " + failure.found());
-        err.println("It needs a finished class. To see what is missing, run: grading/kit grade " + subject.lab());
+        err.println("It needs a finished class. To see what is missing, run: " + KitCommand.of("grade", subject.lab()));
         return ExitStatus.BELOW;
     }
 }

@@ -2,6 +2,7 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
@@ -122,7 +123,7 @@ final class GradeCommand implements Callable<Integer> {
             spec.commandLine().getOut().flush();
         }
         if (argument.isEmpty() && item.isEmpty() && !json) {
-            spec.commandLine().getOut().print(LauncherScript.withOwnName(labs.begunInstead(lab)));
+            spec.commandLine().getOut().print(labs.begunInstead(lab));
             spec.commandLine().getOut().flush();
         }
         return ExitStatus.of(report).code();
@@ -131,7 +132,7 @@ final class GradeCommand implements Callable<Integer> {
     private static Item item(Lab lab, String id) {
         return lab.item(id).orElseThrow(() -> {
             String elsewhere = LabChoice.withItem(id).stream()
-                    .map(other -> ". For the lab " + other + ", run: grading/kit grade " + other + " --item " + id)
+                    .map(other -> ". For the lab " + other + ", run: " + KitCommand.of("grade", other, "--item", id))
                     .findFirst()
                     .orElse(" (lab " + lab + ")");
             return new UsageError("no such task: " + id + "; choose from "
@@ -169,7 +170,7 @@ final class GradeCommand implements Callable<Integer> {
         if (json) {
             screen.print(JsonReport.of(report));
         } else if (report.verdict() == Verdict.GRADED) {
-            screen.print(LauncherScript.withOwnName(TextReport.of(report, paint, subject.argument(), hintSteps)));
+            screen.print(TextReport.of(report, paint, subject.argument(), hintSteps));
         }
         screen.flush();
         if (report.verdict() != Verdict.GRADED) {

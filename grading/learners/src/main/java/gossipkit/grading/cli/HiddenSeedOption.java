@@ -1,6 +1,7 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.compat.NumberSeed;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
@@ -19,6 +20,9 @@ import picocli.CommandLine.Spec;
  * it.
  */
 public final class HiddenSeedOption {
+
+    /** The command that makes a file for this option. */
+    public static final String HOW_TO_MAKE = KitCommand.of("hidden-seed", "--out", "seed.txt");
 
     private static final String VARIABLE = "GOSSIPKIT_HIDDEN_SEED";
     private static final int CHARS_MIN = 16;
@@ -56,7 +60,7 @@ public final class HiddenSeedOption {
      */
     public Optional<String> secret() {
         if (System.getenv(VARIABLE) != null) {
-            throw new UsageError(VARIABLE + " only works with the scripts grading/kit and grade.sh, on Linux and macOS:"
+            throw new UsageError(VARIABLE + " only works with the scripts kit and grade.sh, on Linux and macOS:"
                     + " unset it, and use --hidden-seed FILE");
         }
         if (file == null) {
@@ -70,7 +74,7 @@ public final class HiddenSeedOption {
         String secret = read().strip();
         if (secret.length() < CHARS_MIN) {
             throw new UsageError("the hidden seed has fewer than " + CHARS_MIN
-                    + " characters, so it could be guessed: grading/kit hidden-seed makes a better one");
+                    + " characters, so it could be guessed: make a better one with " + HOW_TO_MAKE);
         }
         return Optional.of(secret);
     }
@@ -79,8 +83,8 @@ public final class HiddenSeedOption {
     private String read() {
         if (Files.notExists(file)) {
             throw new UsageError(
-                    "--hidden-seed needs the name of a file with the secret, and there is no such file. Make one:"
-                            + " (umask 077; grading/kit hidden-seed > seed.txt)");
+                    "--hidden-seed needs the name of a file with the secret, and there is no such file. Make one: "
+                            + HOW_TO_MAKE);
         }
         try {
             if (Files.isRegularFile(file) && canBeReadByOthers()) {

@@ -1,6 +1,7 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.compat.OldPlace;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Grader;
@@ -175,12 +176,12 @@ public final class Kit implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "no command given: grading/kit -h lists them");
+        throw new ParameterException(spec.commandLine(), "no command given: " + KitCommand.of("-h") + " lists them");
     }
 
     private static int misused(ParameterException e, String[] arguments) {
         String why = unknownCommand(e).orElseGet(() -> ErrorLine.firstLine(e));
-        e.getCommandLine().getErr().println("kit: " + LauncherScript.withOwnName(why));
+        e.getCommandLine().getErr().println("kit: " + why);
         return ExitStatus.USAGE.code();
     }
 
@@ -190,7 +191,7 @@ public final class Kit implements Runnable {
                         && e.getCommandLine().getParent() == null
                         && !unmatched.isUnknownOption()
                 ? Optional.of("this kit has no command \""
-                        + unmatched.getUnmatched().get(0) + "\": grading/kit -h lists those that it has")
+                        + unmatched.getUnmatched().get(0) + "\": " + KitCommand.of("-h") + " lists those that it has")
                 : Optional.empty();
     }
 

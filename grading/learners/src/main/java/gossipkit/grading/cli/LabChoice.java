@@ -1,5 +1,6 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
@@ -65,7 +66,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
         }
         String commands = Labs.all().stream()
                 .filter(starters::isBegun)
-                .map(lab -> "    grading/kit grade " + lab + "\n")
+                .map(lab -> "    " + KitCommand.of("grade", lab) + "\n")
                 .collect(Collectors.joining());
         return commands.isEmpty()
                 ? ""

@@ -1,10 +1,8 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.core.base.ShellWord;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Matcher;
 
 /**
  * The script that started this process and waits for it: {@code grading/kit}, {@code kit.cmd} or {@code grade.sh}. A JVM
@@ -21,14 +19,6 @@ final class LauncherScript {
     /** The status to end this process with, for the status that the user is to get. */
     static int encode(int status) {
         return status == ExitStatus.OK.code() ? status : status + STATUS_OFFSET;
-    }
-
-    /** Texts call the script {@code grading/kit}. The script of the package says how its user calls it. */
-    static String withOwnName(String text) {
-        return Optional.ofNullable(System.getProperty("gossipkit.command"))
-                .map(name ->
-                        text.replaceAll("(?<![\\w/])grading/kit(?= )", Matcher.quoteReplacement(ShellWord.of(name))))
-                .orElse(text);
     }
 
     /** Ends this process when the script is gone: a script cannot pass on {@code kill -9}. */

@@ -186,7 +186,7 @@ final class ReplayCommand implements Callable<Integer> {
             screen.println("  " + check.id() + "  " + paint.good("PASSED") + ": " + FailureText.whatHeld(check));
             text.drawing(check).forEach(screen::println);
         } else {
-            screen.print(LauncherScript.withOwnName(text.full(check)));
+            screen.print(text.full(check));
             text.furtherHints(List.of(check)).ifPresent(screen::println);
         }
         screen.print(PrintedText.of(check.showsPrinted() ? "" : told.printed()));

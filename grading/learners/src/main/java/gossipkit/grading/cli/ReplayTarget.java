@@ -1,6 +1,7 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.compat.EarlierRun;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
@@ -71,7 +72,7 @@ record ReplayTarget(
         List<Lab> owners = LabChoice.withItem(LabChoice.itemOf(checkId));
         if (!owners.isEmpty() && !owners.contains(lab)) {
             throw new UsageError("the lab " + lab + " has no check " + checkId + "; for the lab " + owners.get(0)
-                    + ", run: grading/kit replay " + run + " " + owners.get(0));
+                    + ", run: " + KitCommand.of("replay", run, owners.get(0)));
         }
     }
 
@@ -82,7 +83,7 @@ record ReplayTarget(
                 .toList();
         if (grades.isEmpty()) {
             String lab = named.map(subject -> subject.lab().id()).orElse("LAB");
-            throw new UsageError("nothing to replay: no grade is stored yet; first run grading/kit grade " + lab);
+            throw new UsageError("nothing to replay: no grade is stored yet; first run " + KitCommand.of("grade", lab));
         }
         LastGrades.Grade grade = grades.stream()
                 .filter(one -> named.filter(one::isOf).isPresent())

@@ -1,5 +1,6 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.PitFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
@@ -101,7 +102,7 @@ final class SurvivorsCommand implements Callable<Integer> {
         String lab = asked.size() == 1 ? asked.get(0).id() : "LAB";
         return new UsageError("PIT has not run any test of your class: put tests into"
                 + " exercise/src/test/java/gossipkit/exercise/" + lab + ", and " + RUN_PIT
-                + (kit.isLearners() ? "" : " in a kit from grading/kit handout")
+                + (kit.isLearners() ? "" : " in a kit from " + KitCommand.of("handout"))
                 + ". exercise/" + lab + "/README.md ends with an example");
     }
 

@@ -10,6 +10,6 @@ public final class Terminal {
 
     /** Colours where picocli sees a terminal that shows them, and nobody has asked for none. */
     public static Paint paint(CommandSpec spec) {
-        return spec.commandLine().getColorScheme().ansi().enabled() ? Paint.COLOURED : Paint.PLAIN;
+        return Paint.onTerminal(spec.commandLine().getColorScheme().ansi().enabled());
     }
 }

@@ -1,5 +1,6 @@
 package gossipkit.grading.compat;
 
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -9,7 +10,8 @@ public final class NumberSeed {
 
     /** It does not repeat the number, since logs are often public. */
     public static final String WARNING = "--hidden-seed NUMBER is weak: a number can be guessed, and other users of"
-            + " this machine can read the command line. Use --hidden-seed FILE; grading/kit hidden-seed makes a secret";
+            + " this machine can read the command line. Use --hidden-seed FILE; " + KitCommand.of("hidden-seed")
+            + " makes a secret";
 
     private static final String PREFIX = "the seed is the number ";
 

@@ -1,6 +1,7 @@
 package gossipkit.grading.compat;
 
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -75,13 +76,13 @@ public enum OldPlace {
         for (OldPlace place : List.of(HIDDEN_CHECKS, CHECKS, BONUS_CHECKS)) {
             place.firstIn(kit).ifPresent(file -> {
                 throw new UsageError(
-                        file + " is in an old package, so its checks would not run: run grading/kit upgrade");
+                        file + " is in an old package, so its checks would not run: run " + KitCommand.of("upgrade"));
             });
         }
         for (OldPlace place : List.of(MUTANTS, VARIANTS, QUIZ_ANSWERS)) {
             place.firstIn(kit)
-                    .ifPresent(file ->
-                            notices.accept(file + " is in an old folder and is not used: run grading/kit upgrade"));
+                    .ifPresent(file -> notices.accept(
+                            file + " is in an old folder and is not used: run " + KitCommand.of("upgrade")));
         }
     }
 

@@ -5,6 +5,7 @@ import gossipkit.grading.cluster.simulation.Said;
 import gossipkit.grading.cluster.simulation.Scenario;
 import gossipkit.grading.cluster.simulation.SimulatedLabs;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -140,7 +141,7 @@ public enum Strategy {
                 .map(one -> one.key().word())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return "strategy is deprecated: for " + label() + ", use grading/kit simulate " + subject + options
+        return "strategy is deprecated: for " + label() + ", use " + KitCommand.of("simulate", subject) + options
                 + (ignored.isEmpty() ? "" : " (ignored, since only swim has them: " + ignored + ")");
     }
 

@@ -15,6 +15,7 @@ import gossipkit.grading.cluster.simulation.Said;
 import gossipkit.grading.cluster.simulation.Scenario;
 import gossipkit.grading.cluster.simulation.ScenarioKey;
 import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -29,8 +30,8 @@ import java.util.stream.Stream;
 public final class StrategyComparison {
 
     /** Names the new way. */
-    public static final String NOTICE = "--compare without a value is deprecated: use --compare KEY=VALUE,..., as in"
-            + " grading/kit simulate rumour --compare pull-every=1,3,1000000";
+    public static final String NOTICE = "--compare without a value is deprecated: use --compare KEY=VALUE,..., as in "
+            + KitCommand.of("simulate", "rumour", "--compare", "pull-every=1,3,1000000");
 
     private static final List<Integer> LOSS_PERCENT = List.of(0, 5, 20);
     private static final double PERCENT = 100;

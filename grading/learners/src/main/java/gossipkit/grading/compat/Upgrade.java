@@ -2,6 +2,7 @@ package gossipkit.grading.compat;
 
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -141,7 +142,7 @@ public final class Upgrade {
         result.rewritten().forEach(id -> out.println("mutant " + id + ": fitted to the current reference"));
         result.stuck()
                 .forEach((id, why) -> leftToDo.add("mutant " + id + " does not fit the reference: " + why
-                        + "; open it with grading/kit mutants --new " + id));
+                        + "; open it with " + KitCommand.of("mutants", "--new", id)));
     }
 
     private void compile() throws IOException {

@@ -108,7 +108,7 @@ public final class ItemTests {
 
     private void require(CheckReport check) {
         if (!check.passed()) {
-            String text = new FailureText(Paint.PLAIN, starter.argument(), HINTS).full(check);
+            String text = new FailureText(Paint.onTerminal(false), starter.argument(), HINTS).full(check);
             throw failure("\n" + text, place(check));
         }
     }

@@ -1,6 +1,7 @@
 package gossipkit.grading.quiz;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
 public final class AnswerSheet {
 
     private static final Pattern ANSWER = Pattern.compile("(\\d{1,4})\\s*:\\s*(\\p{Alpha}?)");
-    private static final Pattern COMMAND = Pattern.compile("#.*grading/kit quiz ([a-z]+)");
+    private static final Pattern COMMAND = Pattern.compile("#.*" + KitCommand.IN_FILES.line("quiz") + " ([a-z]+)");
     private static final int CHARS_SHOWN_MAX = 60;
     private static final long BYTES_MAX = 100_000;
 

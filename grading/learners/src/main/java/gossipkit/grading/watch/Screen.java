@@ -69,7 +69,10 @@ record Screen(String subject, Paint paint) {
         return standing.shown().filter(check -> grades.refusal().isEmpty()).flatMap(check -> {
             List<String> head = joined(List.of(title(grades) + position(standing, check)), score(grades));
             List<String> replay =
-                    check.replayCommand(subject).filter(command -> command.length() + 2 <= columns).stream()
+                    check
+                            .replayCommand(paint.kit(), subject)
+                            .filter(command -> command.length() + 2 <= columns)
+                            .stream()
                             .map(command -> "  " + command)
                             .toList();
             return new TightFailure(check, standing.hints(), paint, columns)

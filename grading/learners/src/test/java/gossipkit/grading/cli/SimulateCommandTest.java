@@ -37,7 +37,7 @@ class SimulateCommandTest {
         "--restart",
         "node7@20s",
         "--partition",
-        "0-24|25-49@15s..40s",
+        "0-24/25-49@15s..40s",
         "--for",
         "60s",
         "--seed",

@@ -50,10 +50,10 @@ record Fault(Blow blow, List<Chosen> who, Duration from, Duration to) {
         return new Fault(Blow.PAUSE, List.of(Chosen.parse(text.substring(0, at))), span.min(), span.max());
     }
 
-    /** The same of a partition: {@code SIDE|SIDE@FROM..TO}. */
+    /** The same of a partition: {@code SIDE/SIDE@FROM..TO}. A bar may replace the slash. */
     static Fault partition(String text) {
         int at = at(text);
-        List<Chosen> sides = Stream.of(text.substring(0, at).split("\\|", -1))
+        List<Chosen> sides = Stream.of(text.substring(0, at).split("[/|]", -1))
                 .map(Chosen::list)
                 .toList();
         Set<Integer> seen = new HashSet<>();

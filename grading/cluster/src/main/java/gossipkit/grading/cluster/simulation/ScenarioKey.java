@@ -37,7 +37,7 @@ public enum ScenarioKey implements Key {
     PAUSE("WHO@FROM..TO", "These members pause: node3@10s..15s.", Fault::pause),
     PARTITION(
             "A|B@FROM..TO",
-            "No message passes between the two sides: 0-24|25-49@15s..40s (node1 is 0), or names: node1-node25.",
+            "No message passes between the two sides: 0-24/25-49@15s..40s (node1 is 0), or names: node1-node25.",
             Fault::partition);
 
     private final String form;

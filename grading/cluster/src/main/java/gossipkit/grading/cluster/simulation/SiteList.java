@@ -18,7 +18,7 @@ final class SiteList {
 
     private static final int TEXT_CHARS_MAX = 60;
     private static final Pattern NAME = Pattern.compile("(?!node[0-9])[A-Za-z][A-Za-z0-9_-]{0,19}");
-    private static final Pattern MEMBERS = Pattern.compile("[^,|]+");
+    private static final Pattern MEMBERS = Pattern.compile("[^/,|]+");
 
     private SiteList() {}
 

@@ -90,7 +90,7 @@ class SiteRunTest {
 
     @Test
     void poolsOutlastAPartitionThatSplitsAFlatClusterForGood() {
-        String split = "partition north|south@10s..35s; for 60s";
+        String split = "partition north/south@10s..35s; for 60s";
         ClusterRun flat = run("sites north=5,south=4; " + split);
         ClusterRun pools = run(POOLS + split);
 

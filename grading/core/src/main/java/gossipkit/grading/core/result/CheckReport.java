@@ -1,7 +1,7 @@
 package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.ShellWord;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
@@ -153,12 +153,17 @@ public record CheckReport(
     }
 
     /**
-     * How to run the failing run again.
+     * How to run the failing run again, as a file says it.
      *
      * @param subject the subject as the user would type it again
      */
     public Optional<String> replayCommand(String subject) {
-        return replay.map(token -> "grading/kit replay " + token + " " + ShellWord.of(subject));
+        return replayCommand(KitCommand.IN_FILES, subject);
+    }
+
+    /** The same for a reader who calls the kit in that way. */
+    public Optional<String> replayCommand(KitCommand kit, String subject) {
+        return replay.map(token -> kit.line("replay", token, subject));
     }
 
     /** The same under that name, with its outcome and nothing else. */

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.UserCache;
@@ -45,7 +46,7 @@ public record KitFolder(Path root) {
             }
         }
         throw new UsageError(starts[0] + " is not inside the kit: no folder around it holds exercise/ and grading/."
-                + " Run the script kit of the unpacked zip, or grading/kit of a checkout or a handout");
+                + " Run the script kit of the unpacked zip, or " + KitCommand.SCRIPT + " of a checkout or a handout");
     }
 
     private static KitFolder at(Path root) {

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.authoring;
 
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
@@ -43,8 +44,8 @@ final class RightSolutions {
         return finding("the reference gets 100.0" + bonus, failures, "no failures")
                 .blaming(
                         subjects.kit().solution(lab),
-                        "it or a check is wrong; run grading/kit grade "
-                                + subjects.reference(lab).argument() + " --seed N");
+                        "it or a check is wrong; run "
+                                + KitCommand.of("grade", subjects.reference(lab).argument(), "--seed", "N"));
     }
 
     Finding variants(Consumer<String> doing) {

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
@@ -29,7 +30,7 @@ public final class FailureRecord {
     private static final int CHECKSUM_DIGITS = 12;
     private static final String HEADER = """
             # Each mutant, a checksum, and the checks that it fails with seed %d.
-            # Written by "grading/kit mutants --record --lab %s". A line whose checksum does not fit is not used.
+            # Written by "%s". A line whose checksum does not fit is not used.
             """;
 
     private final Path file;
@@ -94,6 +95,8 @@ public final class FailureRecord {
 
     private void write() {
         String body = lines.values().stream().map(line -> line + "\n").collect(Collectors.joining());
-        OutputFolder.writeFile(file, HEADER.formatted(SEED, checks.catalogue().lab()) + body);
+        String command = KitCommand.IN_FILES.line(
+                "mutants", "--record", "--lab", checks.catalogue().lab());
+        OutputFolder.writeFile(file, HEADER.formatted(SEED, command) + body);
     }
 }

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -84,8 +85,9 @@ public final class MistakeSearch {
         long count = missing.stream().filter(mutant -> !kept.has(mutant)).count();
         if (count > 0) {
             notices.accept("grading " + count + " of the " + mutants.size() + " mutants to compare with. To do this"
-                    + " once for all classes, run grading/kit mutants --record --lab "
-                    + checks.catalogue().lab() + " in a checkout");
+                    + " once for all classes, run "
+                    + KitCommand.of(
+                            "mutants", "--record", "--lab", checks.catalogue().lab()) + " in a checkout");
         }
     }
 

@@ -5,6 +5,7 @@ import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Progress;
@@ -192,7 +193,7 @@ final class BatchCommand implements Callable<Integer> {
     }
 
     private static String waiting(int jobs, QueueAddress address, Seed seed) {
-        return jobs + " submissions wait at " + address + " for grading/kit worker, on any machine"
+        return jobs + " submissions wait at " + address + " for " + KitCommand.of("worker") + ", on any machine"
                 + (seed.hidden() ? " with the same --hidden-seed (" + seed + ")" : "");
     }
 

@@ -1,20 +1,22 @@
 package gossipkit.grading.instructor.cli;
 
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.OwnerOnly;
+import gossipkit.grading.core.base.UsageError;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code kit hidden-seed}. */
-@Command(
-        name = "hidden-seed",
-        description = {
-            "Print a new secret for --hidden-seed.",
-            "Save it in a file that only you can read:",
-            "(umask 077; grading/kit hidden-seed > seed.txt)"
-        })
+@Command(name = "hidden-seed", description = "Make a new secret for --hidden-seed.")
 final class HiddenSeedCommand implements Runnable {
 
     private static final int BYTES = 16;
@@ -22,12 +24,32 @@ final class HiddenSeedCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
+    @Option(names = "--out", paramLabel = "FILE", description = "Do not print it: write it into a new, private file.")
+    private Path out;
+
     @Override
     public void run() {
         byte[] random = new byte[BYTES];
         new SecureRandom().nextBytes(random);
         PrintWriter screen = spec.commandLine().getOut();
-        screen.println(HexFormat.of().formatHex(random));
+        String secret = HexFormat.of().formatHex(random);
+        if (out == null) {
+            screen.println(secret);
+        } else {
+            write(secret);
+            screen.println("written: " + out);
+        }
         screen.flush();
+    }
+
+    private void write(String secret) {
+        try {
+            Files.writeString(Files.createFile(out, OwnerOnly.file()), secret + "\n");
+        } catch (FileAlreadyExistsException e) {
+            throw new UsageError(
+                    out + " exists already. Grades may depend on its secret: keep it, or name another file", e);
+        } catch (IOException e) {
+            throw new UsageError("cannot write " + out + ": " + FileErrors.reason(e), e);
+        }
     }
 }

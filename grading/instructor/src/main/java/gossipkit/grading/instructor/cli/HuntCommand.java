@@ -83,8 +83,8 @@ final class HuntCommand implements Callable<Integer> {
     public Integer call() {
         gradebook.requireRoster();
         Seed seed = secret.seed()
-                .orElseThrow(() -> new UsageError(
-                        "a hunt needs --hidden-seed FILE. Make one: (umask 077; grading/kit hidden-seed > seed.txt)"));
+                .orElseThrow(() ->
+                        new UsageError("a hunt needs --hidden-seed FILE. Make one: " + HiddenSeedOption.HOW_TO_MAKE));
         Hunt hunt = new Hunt(folder, Optional.of(named.one()).filter(any -> named.isGiven()), equipment.kit());
         return (submissions == null ? deal(hunt, gradebook.roster(this::warn), seed) : mark(hunt, seed)).code();
     }

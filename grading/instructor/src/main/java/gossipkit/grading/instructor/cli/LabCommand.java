@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.LabTemplate;
@@ -34,7 +35,7 @@ final class LabCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new UsageError("what about a lab? grading/kit lab new NAME writes one");
+        throw new UsageError("what about a lab? " + KitCommand.of("lab", "new", "NAME") + " writes one");
     }
 
     @Command(
@@ -66,7 +67,7 @@ final class LabCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         new NewLab(kit.root(), name, className, template).write().forEach(out::println);
-        out.println("\nNext: grading/kit verify --lab " + name + ", and then grading/docs/WRITING-A-LAB.md");
+        out.println("\nNext: " + KitCommand.of("verify", "--lab", name) + ", and then grading/docs/WRITING-A-LAB.md");
         out.flush();
         return ExitStatus.OK.code();
     }

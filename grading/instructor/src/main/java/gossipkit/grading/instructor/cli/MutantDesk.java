@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -21,9 +22,9 @@ final class MutantDesk {
 
     private static final String WRITTEN = """
             mutants/src/main/resources/gossipkit/mutants/%2$s/%1$s.diff is written, and mutants/drafts/%1$s is gone.
-              grading/kit mutants --only %1$s   tests it: does the declared item kill it?
-              grading/kit mutants --refresh   adds it to mutants/kills.txt
-              grading/kit mutants --new %1$s   opens it again
+              %3$s --only %1$s   tests it: does the declared item kill it?
+              %3$s --refresh   adds it to mutants/kills.txt
+              %3$s --new %1$s   opens it again
             """;
     private static final String OPENED = """
             mutants/drafts/%1$s holds a copy of the reference.
@@ -32,7 +33,7 @@ final class MutantDesk {
                  the rule that it breaks; declared, the item that must catch it; belief, what its author
                  believed; wrong, why that is wrong.
                  Items: %2$s.
-              3. grading/kit mutants --new %1$s   writes its diff
+              3. %3$s --new %1$s   writes its diff
             """;
 
     private final PrintWriter out;
@@ -51,10 +52,10 @@ final class MutantDesk {
         Opened done = new KnownMutants(kit).module().openOrWrite(kit, lab, id);
         if (done.open()) {
             String items = lab.items().stream().map(Item::id).collect(Collectors.joining(", "));
-            out.print(OPENED.formatted(id, items));
+            out.print(OPENED.formatted(id, items, KitCommand.of("mutants")));
             done.misfits().forEach(hunk -> out.println("  Not in the copy: " + hunk + ". Make its change by hand."));
         } else {
-            out.print(WRITTEN.formatted(id, lab));
+            out.print(WRITTEN.formatted(id, lab, KitCommand.of("mutants")));
         }
         out.flush();
         return ExitStatus.OK;
@@ -70,8 +71,8 @@ final class MutantDesk {
         Refreshed diffs = new KnownMutants(kit).module().refresh(kit, lab);
         diffs.rewritten().forEach(id -> out.println("updated  " + id));
         diffs.stuck()
-                .forEach((id, why) -> out.println("no longer fits  " + id + ": " + why + "; grading/kit mutants --new "
-                        + id + " opens it without this hunk"));
+                .forEach((id, why) -> out.println("no longer fits  " + id + ": " + why + "; "
+                        + KitCommand.of("mutants", "--new", id) + " opens it without this hunk"));
         out.println("diffs: " + diffs.same().size() + " unchanged, "
                 + diffs.rewritten().size() + " updated, " + diffs.stuck().size() + " no longer fit");
         boolean ready = diffs.rewritten().isEmpty() && diffs.stuck().isEmpty();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.compat.NumberSeed;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.lab.Labs;
@@ -90,7 +91,8 @@ public final class EarlierQueue {
             int waiting = waiting().size();
             if (waiting > 0) {
                 notices.accept("jobs that wait for another version of the kit or of its checks: " + waiting
-                        + ". If no such worker is left, grading/kit worker --adopt grades them with this version");
+                        + ". If no such worker is left, " + KitCommand.of("worker", "--adopt")
+                        + " grades them with this version");
             }
         });
     }
@@ -103,7 +105,8 @@ public final class EarlierQueue {
                 adopted += adopt(job.get(0), job.get(1)) ? 1 : 0;
             }
             notices.accept("jobs adopted from other versions of the kit: " + adopted + ". They are graded with this"
-                    + " version's checks; run grading/kit batch --queue with this version to collect the grades");
+                    + " version's checks; run " + KitCommand.of("batch", "--queue")
+                    + " with this version to collect the grades");
         });
     }
 

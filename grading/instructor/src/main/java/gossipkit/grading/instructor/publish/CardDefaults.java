@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.publish;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Subject;
@@ -20,7 +21,7 @@ final class CardDefaults {
                 .put("kit_version", "")
                 .put("exercise_slug", lab.id());
         describe(deploy.withObject("metadata"), lab);
-        deploy.put("command", "grading/kit grade SUBJECT --json");
+        deploy.put("command", KitCommand.IN_FILES.line("grade", "SUBJECT", "--json"));
         deploy.withObject("files")
                 .put(Card.path(kit, kit.instructions(lab).resolve("README.md")), "the instructions")
                 .put(
@@ -30,7 +31,7 @@ final class CardDefaults {
                 .put("tests/src/main/java/gossipkit/tests/" + lab, "the checks, a class for each item")
                 .put(Card.path(kit, kit.solution(lab)), "the reference")
                 .put(Card.path(kit, kit.variants(lab)), "right implementations unlike the reference")
-                .put("grading/kit", "the command line");
+                .put(KitCommand.SCRIPT, "the command line");
         Subjects subjects = new Subjects(kit);
         ObjectNode validation = deploy.withObject("validation");
         ObjectNode reference = expect(validation, "expected_pass", subjects.reference(lab), 100.0);

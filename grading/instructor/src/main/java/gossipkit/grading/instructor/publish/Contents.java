@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.cli.Starters;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -21,7 +22,13 @@ import java.util.stream.Stream;
 final class Contents {
 
     private static final List<String> FILES = List.of(
-            ".gitattributes", ".gitignore", ".mvn/jvm.config", "LICENSE", "pom.xml", "grading/kit", "grading/kit.cmd");
+            ".gitattributes",
+            ".gitignore",
+            ".mvn/jvm.config",
+            "LICENSE",
+            "pom.xml",
+            KitCommand.SCRIPT,
+            KitCommand.SCRIPT + ".cmd");
     /** Of each lab, by its name. */
     private static final List<String> FOLDERS = List.of(
             "exercise/%s",

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 /** Writes the learners' repository. */
 public final class Handout {
 
-    static final List<String> EXECUTABLES = List.of("grading/kit", "grading/kit.cmd");
+    static final List<String> EXECUTABLES = List.of(KitCommand.SCRIPT, KitCommand.SCRIPT + ".cmd");
 
     private final Path kit;
     private final List<Lab> labs;

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
@@ -56,7 +57,8 @@ public final class HandoutRepository {
         requireRepository();
         base = findBase();
         baseFiles = git.filesOf(base);
-        if (!baseFiles.contains("grading/kit") || baseFiles.stream().anyMatch(path -> path.startsWith("solution/"))) {
+        if (!baseFiles.contains(KitCommand.SCRIPT)
+                || baseFiles.stream().anyMatch(path -> path.startsWith("solution/"))) {
             throw refusal("it is not a handout. Name the folder that kit handout wrote, or a clone of it");
         }
         if (!git.attempt("symbolic-ref", "--quiet", "HEAD").succeeded()) {
@@ -151,7 +153,7 @@ public final class HandoutRepository {
 
     private void requireRepository() {
         if (!Git.isInstalled()) {
-            throw refusal("git is not installed. grading/kit doctor shows how to get it");
+            throw refusal("git is not installed. " + KitCommand.of("doctor") + " shows how to get it");
         }
         if (!Files.exists(folder.resolve(".git"))) {
             throw refusal("it is not a git repository. Name the folder that kit handout wrote, or a clone of it");

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
@@ -78,9 +79,9 @@ final class DebriefReview {
         List<String> words =
                 new ArrayList<>(List.of(command.strip().replace("\"", "").split(" +")));
         if (words.size() < 3
-                || !words.get(0).equals("grading/kit")
+                || !words.get(0).equals(KitCommand.SCRIPT)
                 || !words.get(2).equals(lab.id())) {
-            return Optional.of("a command must begin with: grading/kit COMMAND " + lab);
+            return Optional.of("a command must begin with: " + KitCommand.IN_FILES.line("COMMAND", lab));
         }
         words.set(2, "solution:" + lab);
         StringWriter errors = new StringWriter();

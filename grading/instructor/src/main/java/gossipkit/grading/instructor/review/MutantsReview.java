@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -45,7 +46,8 @@ final class MutantsReview {
         List<KnownMutant> mutants = KnownMutants.of(lab, all);
         List<Flaw> flaws = new ArrayList<>();
         if (mutants.isEmpty()) {
-            flaws.add(new Flaw(kit.diffs(lab), "write a mutant: grading/kit mutants --lab " + lab + " --new ID"));
+            flaws.add(new Flaw(
+                    kit.diffs(lab), "write a mutant: " + KitCommand.of("mutants", "--lab", lab, "--new", "ID")));
         }
         for (KnownMutant mutant : mutants) {
             doing.accept(mutant.argument());
@@ -71,7 +73,7 @@ final class MutantsReview {
     }
 
     private Optional<String> problemOfCode(KnownMutant mutant) {
-        String command = "grading/kit mutants --lab " + lab;
+        String command = KitCommand.of("mutants", "--lab", lab);
         try {
             SortedMap<String, String> files = subjects.mutants().module().sources(mutant, kit.solution(lab));
             subjects.compileTogether(new SubjectSources(mutant.argument(), lab, files));

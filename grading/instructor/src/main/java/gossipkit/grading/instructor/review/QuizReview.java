@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -98,7 +99,7 @@ final class QuizReview {
                     .filter(start -> sheet.text().lines().noneMatch(line -> line.startsWith(start)))
                     .forEach(start -> flaws.add(sheet.flaw("this line is missing: " + start)));
             if (!AnswerSheet.labOf(quiz.sheet()).equals(Optional.of(quiz.lab().id()))) {
-                flaws.add(sheet.flaw("a comment must end with: grading/kit quiz " + quiz.lab()));
+                flaws.add(sheet.flaw("a comment must end with: " + KitCommand.IN_FILES.line("quiz", quiz.lab())));
             }
         });
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.cli.BootstrapSpecimens;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
+import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Checkout;
@@ -122,6 +123,20 @@ class HiddenChecksTest {
         assertThat(status).isOne();
         assertThat(out.toString()).contains(check + "  FAILED", "node1 alone, ").doesNotContain("kit replay", "seed");
         assertThat(page).content().contains(check).doesNotContain(Long.toString(NUMBER));
+    }
+
+    @Test
+    void aNewSecretIsWrittenIntoAFileThatCanBeUsedAndIsNeverOverwritten() throws IOException {
+        Path file = folder.resolve("new seed.txt");
+
+        String said = KitRun.of("hidden-seed", "--out", file).ending(0);
+
+        String secret = Files.readString(file).strip();
+        assertThat(said).doesNotContain(secret);
+        KitRun.of("grade", "solution:versions", "--item", "compare", "--hidden-seed", file)
+                .ending(0);
+        assertMisuse("exists already", "hidden-seed", "--out", file.toString());
+        assertThat(file).hasContent(secret);
     }
 
     @Test

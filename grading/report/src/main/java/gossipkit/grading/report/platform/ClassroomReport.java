@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.JsonText;
-import gossipkit.grading.core.base.ShellWord;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -34,7 +34,7 @@ final class ClassroomReport {
 
     static String of(GradeReport report, String subject, int hintSteps) {
         ItemText texts = new ItemText(subject, hintSteps);
-        String command = "grading/kit grade " + ShellWord.of(subject)
+        String command = KitCommand.IN_FILES.line("grade", subject)
                 + (report.seed().isPresent() ? " --seed " + report.seed().getAsLong() : "");
         String json = write(report, texts, command, MESSAGE_CHARS);
         // JSON is ASCII here, and needs up to six bytes for a character.

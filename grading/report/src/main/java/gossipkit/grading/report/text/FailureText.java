@@ -1,7 +1,6 @@
 package gossipkit.grading.report.text;
 
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.ShellWord;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.Message;
@@ -66,8 +65,8 @@ public final class FailureText {
 
     /** The command that runs it again, if there is one. */
     List<String> replay(CheckReport check) {
-        return check.replayCommand(subject)
-                .map(command -> toBeCopied("    replay    " + command))
+        return check.replayCommand(paint.kit(), subject)
+                .map(command -> paint.kit().shell().lines("    replay    " + command, columns))
                 .orElse(List.of());
     }
 
@@ -79,18 +78,6 @@ public final class FailureText {
             diagram.text().lines().forEach(line -> lines.add("  " + line));
             lines.add("");
         });
-        return lines;
-    }
-
-    /** Not wrapped like a text: where the screen ends, a shell is told that the command goes on. */
-    private List<String> toBeCopied(String command) {
-        List<String> lines = new ArrayList<>();
-        String rest = command;
-        while (rest.length() > columns) {
-            lines.add(rest.substring(0, columns - 1) + "\\");
-            rest = rest.substring(columns - 1);
-        }
-        lines.add(rest);
         return lines;
     }
 
@@ -139,7 +126,7 @@ public final class FailureText {
 
     /** How to get a failure in full that is only shown in short. */
     public String howToUnfold() {
-        return paint.weak("  to see one in full: grading/kit replay CHECK " + ShellWord.of(subject));
+        return paint.weak("  to see one in full: " + paint.kit().line("replay", "CHECK", subject));
     }
 
     private static String name(CheckReport check) {

@@ -1,14 +1,25 @@
 package gossipkit.grading.report.text;
 
-/** Colours, or none. The words say everything without them. */
-public enum Paint {
-    /** For files and pipes. */
-    PLAIN,
-    /** For a terminal. */
-    COLOURED;
+import gossipkit.grading.core.base.KitCommand;
+
+/**
+ * How a text looks where it is read. The words say everything without colours.
+ *
+ * @param coloured whether it has colours
+ * @param kit how its commands call the kit
+ */
+public record Paint(boolean coloured, KitCommand kit) {
+
+    /** For files. */
+    public static final Paint PLAIN = new Paint(false, KitCommand.IN_FILES);
 
     private static final String ESCAPE = "\u001b[";
     private static final String RESET = ESCAPE + "0m";
+
+    /** For standard output: the commands fit the shell that started the kit. */
+    public static Paint onTerminal(boolean coloured) {
+        return new Paint(coloured, KitCommand.ON_TERMINAL);
+    }
 
     /** For what is as it should be. */
     public String good(String text) {
@@ -31,6 +42,6 @@ public enum Paint {
     }
 
     private String painted(String code, String text) {
-        return this == PLAIN || text.isEmpty() ? text : ESCAPE + code + "m" + text + RESET;
+        return !coloured || text.isEmpty() ? text : ESCAPE + code + "m" + text + RESET;
     }
 }

@@ -219,7 +219,7 @@ class ReportTest {
 
     @Test
     void coloursChangeNoWord() {
-        String coloured = TextReport.of(report(), Paint.COLOURED, "exercise", 1);
+        String coloured = TextReport.of(report(), Paint.onTerminal(true), "exercise", 1);
 
         assertThat(coloured).contains("\u001b[");
         assertThat(coloured.replaceAll("\u001b\\[\\d+m", ""))

@@ -1,0 +1,39 @@
+package gossipkit.grading.core.base;
+
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How the kit is called. Every text that names a command gets it from here.
+ *
+ * @param launcher the script, as it is typed
+ * @param shell the shell that reads the command
+ */
+public record KitCommand(String launcher, Shell shell) {
+
+    /** The launcher's path from the root of a checkout or a handout. */
+    public static final String SCRIPT = "grading/kit";
+
+    /** For files. They are read on other machines, and must be the same bytes wherever they are written. */
+    public static final KitCommand IN_FILES = new KitCommand(SCRIPT, Shell.POSIX);
+
+    /** For the terminal. The launcher tells its shell, and that of the package also how its user calls it. */
+    public static final KitCommand ON_TERMINAL =
+            started(System.getProperty("gossipkit.command", SCRIPT), Shell.ofUser());
+
+    /** The launcher at that path, called from that shell. */
+    public static KitCommand started(String path, Shell shell) {
+        return new KitCommand(shell.program(path), shell);
+    }
+
+    /** The command with these arguments, for a message on the terminal. */
+    public static String of(Object... arguments) {
+        return ON_TERMINAL.line(arguments);
+    }
+
+    /** The command with these arguments, each quoted if the shell needs that. */
+    public String line(Object... arguments) {
+        return Stream.concat(Stream.of(launcher), Stream.of(arguments).map(word -> shell.word(word.toString())))
+                .collect(Collectors.joining(" "));
+    }
+}
