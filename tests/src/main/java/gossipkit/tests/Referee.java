@@ -46,9 +46,9 @@ public final class Referee {
         return new Referee(null, Set.of(rules), 1);
     }
 
-    /** Whether it was made for that rule. */
+    /** Whether it was made for that rule, or for the rule of that clause. */
     public boolean isFor(String rule) {
-        return rules.contains(rule);
+        return rules.contains(RuleBroken.ruleOf(rule));
     }
 
     /** Whether {@link #stop} ends a run. */

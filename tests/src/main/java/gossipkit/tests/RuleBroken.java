@@ -7,14 +7,14 @@ public final class RuleBroken extends AssertionError {
 
     private static final long serialVersionUID = 1L;
 
-    private final String rule;
+    private final String clause;
     private final String expected;
     private final String found;
     private final String about;
     private final boolean symptom;
 
     /**
-     * @param rule the id of the rule that is broken
+     * @param rule the id of the clause that is broken, such as {@code G1.no-duplicate}, or that of its rule
      * @param expected what it demands here
      * @param found what happened instead, in one line; a drawing may follow in more lines
      */
@@ -31,7 +31,7 @@ public final class RuleBroken extends AssertionError {
 
     private RuleBroken(String rule, String expected, String found, String about, boolean symptom) {
         super(rule + ": expected " + expected + ", found " + found);
-        this.rule = rule;
+        this.clause = rule;
         this.expected = expected;
         this.found = found;
         this.about = about;
@@ -40,7 +40,7 @@ public final class RuleBroken extends AssertionError {
 
     /** The same, where what was found is the symptom of the classic mistake that lists this check in the card. */
     public RuleBroken asSymptom() {
-        return new RuleBroken(rule, expected, found, about, true);
+        return new RuleBroken(clause, expected, found, about, true);
     }
 
     /** Whether what was found is the symptom of a classic mistake. */
@@ -50,7 +50,18 @@ public final class RuleBroken extends AssertionError {
 
     /** The id of the rule that is broken. */
     public String rule() {
-        return rule;
+        return ruleOf(clause);
+    }
+
+    /** The id of the clause that is broken; that of the rule, if no clause was named. */
+    public String clause() {
+        return clause;
+    }
+
+    /** The id of the rule that a clause belongs to. */
+    public static String ruleOf(String clause) {
+        int dot = clause.indexOf('.');
+        return dot < 0 ? clause : clause.substring(0, dot);
     }
 
     /** What it demands here. */

@@ -1,6 +1,5 @@
 package gossipkit.tests;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,15 +7,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Shrinkable;
-import net.jqwik.api.ShrinkingDistance;
 
 /**
- * Lists of steps that a lab writes with plain code. Unlike jqwik's own lists, they shrink by leaving out steps anywhere,
- * so a long run becomes the few steps that matter. Each step must make sense after any others.
+ * Lists of steps that a lab writes with plain code. jqwik leaves them as they are, and the {@link Minimiser} drops
+ * steps anywhere, so a long run becomes the few steps that matter. Each step must make sense after any others.
  */
 public final class Scripts {
 
@@ -27,9 +24,6 @@ public final class Scripts {
     public static final int LARGE = 4;
 
     private static final int TAME = 12;
-
-    /** How many steps are played in all, at most, to shrink one script: a count, so that reports never depend on time. */
-    private static final int SHRINKING_STEPS_MAX = 20_000;
 
     private static final Map<String, List<?>> WRITTEN = new HashMap<>();
 
@@ -45,6 +39,14 @@ public final class Scripts {
      *
      * @param name tells them from other scripts
      * @param script writes the script for a try
+     */
+    public static <T> Arbitrary<List<T>> of(String name, Function<Draw, List<T>> script) {
+        return of(name, script, UnaryOperator.identity());
+    }
+
+    /**
+     * The same for steps that are not {@link Simplifiable}.
+     *
      * @param simpler returns a simpler step, or the same one if there is none
      */
     public static <T> Arbitrary<List<T>> of(String name, Function<Draw, List<T>> script, UnaryOperator<T> simpler) {
@@ -79,54 +81,7 @@ public final class Scripts {
         @SuppressWarnings("unchecked") // The scripts of one name have steps of one type.
         List<T> steps = (List<T>) WRITTEN.computeIfAbsent(
                 name + " " + number,
-                id -> List.copyOf(script.apply(new Draw(number, new SplittableRandom(Subject.seedFor(id))))));
-        return new Script<>(steps, simpler, steps.size() / 2, 0, SHRINKING_STEPS_MAX);
-    }
-
-    /**
-     * A script, and where shrinking goes on.
-     *
-     * @param gap how many steps to leave out next
-     * @param from where
-     * @param budget how many steps may still be played
-     */
-    private record Script<T>(List<T> value, UnaryOperator<T> simpler, int gap, int from, int budget)
-            implements Shrinkable<List<T>> {
-
-        @Override
-        public Stream<Shrinkable<List<T>>> shrink() {
-            List<Script<T>> smaller = new ArrayList<>();
-            for (int size = gap; size > 1; size /= 2) {
-                leaveOut(size, size == gap ? from : 0, value.size(), smaller);
-            }
-            int first = gap > 1 ? 0 : Math.min(from, value.size());
-            leaveOut(1, first, value.size(), smaller);
-            leaveOut(1, 0, first, smaller);
-            for (int index = 0; index < value.size() && budgetAfter(smaller) > 0; index++) {
-                List<T> steps = new ArrayList<>(value);
-                steps.set(index, simpler.apply(value.get(index)));
-                if (!steps.equals(value)) {
-                    smaller.add(new Script<>(steps, simpler, 1, 0, budgetAfter(smaller) - steps.size()));
-                }
-            }
-            return smaller.stream().map(script -> script);
-        }
-
-        private void leaveOut(int size, int first, int end, List<Script<T>> smaller) {
-            for (int start = first; start < end && budgetAfter(smaller) > 0; start += size) {
-                List<T> steps = new ArrayList<>(value);
-                steps.subList(start, Math.min(start + size, steps.size())).clear();
-                smaller.add(new Script<>(steps, simpler, size, start, budgetAfter(smaller) - steps.size()));
-            }
-        }
-
-        private int budgetAfter(List<Script<T>> tried) {
-            return tried.isEmpty() ? budget : tried.get(tried.size() - 1).budget;
-        }
-
-        @Override
-        public ShrinkingDistance distance() {
-            return ShrinkingDistance.of(value.size());
-        }
+                id -> new Script<>(script.apply(new Draw(number, new SplittableRandom(Subject.seedFor(id)))), simpler));
+        return Shrinkable.unshrinkable(steps);
     }
 }

@@ -3,7 +3,6 @@ package gossipkit.tests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -26,9 +25,9 @@ class ScriptsTest {
     }
 
     private static List<Integer> shrunk(Shrinkable<List<Integer>> script, Predicate<List<Integer>> fails) {
-        Optional<Shrinkable<List<Integer>>> smaller =
-                script.shrink().filter(one -> fails.test(one.value())).findFirst();
-        return smaller.isPresent() ? shrunk(smaller.get(), fails) : script.value();
+        return Minimiser.minimise(script.value(), fails, () -> false).steps().stream()
+                .map(Integer.class::cast)
+                .toList();
     }
 
     @Example

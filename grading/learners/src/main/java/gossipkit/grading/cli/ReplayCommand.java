@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.PrintedOutput;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.Replay;
+import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteResult;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckReport;
@@ -152,9 +153,10 @@ final class ReplayCommand implements Callable<Integer> {
         }
         return (subjects, where) -> {
             try (LoadedSubject loaded = subjects.load(subject.sources())) {
-                SuiteResult result =
-                        equipment.suite(subject.lab()).run(loaded, seed.value(), List.of(check), Progress.NONE);
-                return List.of(new Told(result.checks().get(0), result.printed(), seed.hidden()));
+                Suite suite = equipment.suite(subject.lab());
+                SuiteResult result = suite.run(loaded, seed.value(), List.of(check), Progress.NONE);
+                return List.of(
+                        new Told(suite.minimised(loaded, result.checks()).get(0), result.printed(), seed.hidden()));
             }
         };
     }

@@ -75,10 +75,10 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
     /** A symptom is a kind of its own, so that shrinking neither loses nor finds a classic mistake. */
     private static Diagnosis ofRule(RuleBroken broken) {
         Mismatch texts = Mismatch.of(broken.expected(), broken.found()).within(CHARS_MAX, CHARS_MAX);
-        Failure failure = Failure.ofRule(broken.rule(), texts.expected(), texts.found(), broken.about());
+        Failure failure = Failure.ofRule(broken.clause(), texts.expected(), texts.found(), broken.about());
         return broken.isSymptom()
-                ? of(Outcome.FAILED, failure.asSymptom(), broken.rule() + " symptom")
-                : of(Outcome.FAILED, failure, broken.rule());
+                ? of(Outcome.FAILED, failure.asSymptom(), broken.clause() + " symptom")
+                : of(Outcome.FAILED, failure, broken.clause());
     }
 
     private static Diagnosis byOrigin(Throwable thrown) {
@@ -119,6 +119,13 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
     /** The same, found after so many calls. */
     Diagnosis after(int calls) {
         return new Diagnosis(outcome, failure.after(calls), kind, fault);
+    }
+
+    /** Whether that is of the same kind, and was thrown at the same place. */
+    boolean isSameMistake(Diagnosis other) {
+        return outcome == other.outcome
+                && kind.equals(other.kind)
+                && failure.place().equals(other.failure.place());
     }
 
     /** Whether the subject's process was lost: nothing is worth losing another one. */

@@ -122,8 +122,11 @@ public final class Grader {
                 return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.FORBIDDEN, impure.get());
             }
             BonusRun.Result bonus = item.isEmpty() ? bonusRun.of(subject, seed, progress) : alone(subject, item.get());
-            return graded(subject, seed, Rubric.items(catalogue.lab(), result.checks(), item), result.printed(), bonus)
-                    .withGuarantees(Rubric.guarantees(result.checks()));
+            List<CheckResult> checks = suite.minimised(subject, result.checks());
+            BonusRun.Result shownBonus =
+                    new BonusRun.Result(suite.minimised(subject, bonus.checks()), bonus.problem(), bonus.printed());
+            return graded(subject, seed, Rubric.items(catalogue.lab(), checks, item), result.printed(), shownBonus)
+                    .withGuarantees(Rubric.guarantees(checks));
         } catch (GraderFault fault) {
             String reason = told(fault);
             return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.GRADER_ERROR, reason);

@@ -77,10 +77,12 @@ public final class Replay {
                 ran.diagnosis().map(found -> found.failure().withState(ran.state())),
                 Optional.empty(),
                 Optional.of(ran.run()),
-                ran.prints());
+                ran.prints(),
+                List.of());
     }
 
-    private static Optional<Diagnosis> invoke(CheckInfo check, List<Object> arguments) {
+    /** One run of a check, for the worker thread. */
+    static Optional<Diagnosis> invoke(CheckInfo check, List<Object> arguments) {
         try {
             Constructor<?> constructor = check.type().getDeclaredConstructor();
             constructor.setAccessible(true);

@@ -43,6 +43,29 @@ public final class Suite {
         return runMore(subject, seed, checks, progress);
     }
 
+    /**
+     * The same results, each failure with its shortest run. This makes further calls, so ask for it only when all
+     * points are decided.
+     */
+    public List<CheckResult> minimised(LoadedSubject subject, List<CheckResult> results) {
+        return results.stream()
+                .map(result -> result.run().isPresent() ? minimised(subject, result) : result)
+                .toList();
+    }
+
+    private CheckResult minimised(LoadedSubject subject, CheckResult failed) {
+        Token token = failed.token().orElseThrow();
+        Failure failure = failed.failure().orElseThrow();
+        return Minimisation.of(subject, token.seed(), killSwitch, failed)
+                .map(shortest -> again(subject, token(failed.check(), token.seed(), shortest.arguments()))
+                        .withSample(shortest.arguments())
+                        .needing(shortest.awkward())
+                        .after(failure.calls()))
+                .filter(shorter -> shorter.outcome() == failed.outcome()
+                        && shorter.failure().flatMap(Failure::clause).equals(failure.clause()))
+                .orElse(failed);
+    }
+
     /** What comes next is another subject, which no earlier one's hanging counts against. */
     public void newSubject() {
         killSwitch.newSubject();
@@ -89,10 +112,11 @@ public final class Suite {
         }
         if (run.timeOut().isPresent()) {
             CheckResult result = timedOut(check, run.timeOut().get());
-            return settings.explain() ? result.withToken(token(check, seed, run)) : result;
+            return settings.explain() ? result.withToken(token(check, seed, run.sample())) : result;
         }
         if (run.failure().isPresent()) {
-            return failed(subject, check, run.failure().get(), token(check, seed, run));
+            return failed(subject, check, run.failure().get(), token(check, seed, run.sample()))
+                    .withSample(run.sample());
         }
         requireJqwikDidNotBreak(check, run);
         String why =
@@ -141,7 +165,7 @@ public final class Suite {
         });
     }
 
-    private static Token token(CheckInfo check, long seed, CheckRun run) {
-        return new Token(check.id(), seed, SampleJson.write(run.sample()));
+    private static Token token(CheckInfo check, long seed, List<Object> sample) {
+        return new Token(check.id(), seed, SampleJson.write(sample));
     }
 }

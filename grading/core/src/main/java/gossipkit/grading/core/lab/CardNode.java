@@ -64,6 +64,10 @@ public final class CardNode {
                 .toList();
     }
 
+    List<String> oneOrMoreTexts() {
+        return node instanceof ScalarNode ? List.of(text()) : texts();
+    }
+
     /** The value, which is not blank. */
     public String text() {
         if (!(node instanceof ScalarNode scalar) || scalar.getValue().isBlank()) {

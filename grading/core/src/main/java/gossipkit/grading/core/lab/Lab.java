@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * @param guarantees what nobody passes without, in the order of the instructions
  * @param classicMistakes the mistakes that nobody passes with, in the order of their letters
  * @param essential the ids of the checks without which an item is worth nothing
- * @param hints of each check, by its id: from a question to nearly the answer
+ * @param hints of the checks that have their own, by the check's id
+ * @param clauses the single demands of the rules, by their ids
  */
 public record Lab(
         String id,
@@ -38,7 +39,8 @@ public record Lab(
         List<Guarantee> guarantees,
         List<ClassicMistake> classicMistakes,
         Set<String> essential,
-        Map<String, List<String>> hints) {
+        Map<String, List<String>> hints,
+        Map<String, Clause> clauses) {
 
     /**
      * What learners need for a lab who know Java.
@@ -86,6 +88,11 @@ public record Lab(
     /** The rule with that id. */
     public Optional<Rule> rule(String ruleId) {
         return rules().stream().filter(rule -> rule.id().equals(ruleId)).findFirst();
+    }
+
+    /** The clause with that id. */
+    public Optional<Clause> clause(String clauseId) {
+        return Optional.ofNullable(clauses.get(clauseId));
     }
 
     /** What is kept of it in JSON. Whoever reads that gets the lab as it is today. */

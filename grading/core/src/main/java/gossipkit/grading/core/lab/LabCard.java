@@ -1,6 +1,7 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.tests.RuleBroken;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +22,7 @@ final class LabCard {
     private int rulesSoFar;
     private final Set<String> essential = new TreeSet<>();
     private final Map<String, List<String>> hints = new TreeMap<>();
+    private final Map<String, Clause> clauses = new TreeMap<>();
 
     private LabCard(CardNode card) {
         this.card = card;
@@ -48,7 +50,8 @@ final class LabCard {
                 card.find("guarantees").map(this::guarantees).orElse(List.of()),
                 mistakes(exercise),
                 Collections.unmodifiableSet(essential),
-                Collections.unmodifiableMap(hints));
+                Collections.unmodifiableMap(hints),
+                Collections.unmodifiableMap(clauses));
     }
 
     private Part part(CardNode part, boolean bonus) {
@@ -56,6 +59,7 @@ final class LabCard {
                 .map(rule ->
                         new Rule(rule.getKey(), ++rulesSoFar, rule.getValue().text()))
                 .toList();
+        part.find("clauses").map(CardNode::entries).orElse(Map.of()).forEach((id, node) -> addClause(id, node, rules));
         List<Item> items = new ArrayList<>();
         part.get("items").entries().forEach((id, item) -> {
             items.add(new Item(
@@ -65,7 +69,10 @@ final class LabCard {
                     item.get("category").text(),
                     item.get("points").number()));
             essential.add(id + "." + item.get("essential").text());
-            item.get("hints").entries().forEach((check, texts) -> hints.put(id + "." + check, texts.texts()));
+            item.find("hints")
+                    .map(CardNode::entries)
+                    .orElse(Map.of())
+                    .forEach((check, texts) -> hints.put(id + "." + check, texts.oneOrMoreTexts()));
         });
         CardNode constructor = part.get("constructor");
         Class<?> type = type(part.get("implements"), part.get("implements").text());
@@ -83,6 +90,17 @@ final class LabCard {
                 part.find("determinism").map(node -> determinism(node, rules)));
     }
 
+    private void addClause(String id, CardNode clause, List<Rule> rules) {
+        Rule rule = rules.stream()
+                .filter(one -> one.id().equals(RuleBroken.ruleOf(id)))
+                .findFirst()
+                .orElseThrow(() -> clause.wrong("must begin with one of the rules above it, as in RULE.name"));
+        String sentence = id.equals(rule.id())
+                ? clause.find("says").map(CardNode::text).orElse(rule.sentence())
+                : clause.get("says").text();
+        clauses.put(id, new Clause(id, sentence, clause.get("hints").texts()));
+    }
+
     private static List<String> methods(CardNode names, Class<?> type) {
         for (String name : names.texts()) {
             if (Stream.of(type.getMethods()).map(Method::getName).noneMatch(name::equals)) {
@@ -92,14 +110,11 @@ final class LabCard {
         return names.texts();
     }
 
-    private Part.Determinism determinism(CardNode node, List<Rule> rules) {
+    private static Part.Determinism determinism(CardNode node, List<Rule> rules) {
         CardNode rule = node.get("rule");
         CardNode check = node.get("check");
-        if (rules.stream().map(Rule::id).noneMatch(rule.text()::equals)) {
+        if (rules.stream().map(Rule::id).noneMatch(RuleBroken.ruleOf(rule.text())::equals)) {
             throw rule.wrong("is not among the rules: " + rule.text());
-        }
-        if (!hints.containsKey(check.text())) {
-            throw check.wrong("is not among the checks that have hints: " + check.text());
         }
         return new Part.Determinism(rule.text(), check.text());
     }

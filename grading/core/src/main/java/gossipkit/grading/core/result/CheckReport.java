@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  * @param replay the token of the failing run
  * @param diagram the run that is told of
  * @param alone whether one member runs in it, among others that the check plays
+ * @param history whether that run was generated, and is no scene that was written for one purpose
  */
 public record CheckReport(
         String id,
@@ -42,18 +43,33 @@ public record CheckReport(
         List<String> hints,
         Optional<String> replay,
         Optional<Diagram> diagram,
-        boolean alone) {
+        boolean alone,
+        boolean history) {
 
     /** Makes the text safe to print. */
     public CheckReport {
         replay = replay.map(token -> Harmless.line(token, Harmless.CHARS_MAX));
     }
 
+    /** One of a scene. */
+    public CheckReport(
+            String id,
+            boolean essential,
+            boolean hidden,
+            List<Rule> rules,
+            Outcome outcome,
+            List<Rule> broken,
+            Optional<Message> message,
+            List<String> hints,
+            Optional<String> replay,
+            Optional<Diagram> diagram,
+            boolean alone) {
+        this(id, essential, hidden, rules, outcome, broken, message, hints, replay, diagram, alone, false);
+    }
+
     /** What a report says of that result. */
     public static CheckReport of(CheckResult result) {
         CheckInfo check = result.check();
-        boolean wrong = result.outcome() != Outcome.PASSED && result.outcome() != Outcome.NOT_RUN;
-        boolean unwritten = result.failure().flatMap(Failure::todo).isPresent();
         Optional<Story> story = result.run().map(Run::story);
         return new CheckReport(
                 check.id(),
@@ -63,12 +79,12 @@ public record CheckReport(
                 result.outcome(),
                 broken(result),
                 result.failure().map(failure -> Message.of(check.lab(), check.id(), failure)),
-                // A hint would look for a mistake in what is not there.
-                wrong && !unwritten ? check.hints() : List.of(),
+                Hints.of(check, result.outcome(), result.failure()),
                 result.token().map(Token::toString),
                 story.filter(run -> result.outcome() != Outcome.NOT_RUN)
                         .flatMap(run -> Diagram.of(run, result.failure().flatMap(Failure::about), result.prints())),
-                story.map(CheckReport::isAlone).orElse(false));
+                story.map(CheckReport::isAlone).orElse(false),
+                result.playsHistory());
     }
 
     private static List<Rule> broken(CheckResult result) {
@@ -134,7 +150,8 @@ public record CheckReport(
     /** The same in the words of that lab's card, which may have changed since the check ran. */
     public CheckReport toldBy(Lab lab) {
         Optional<Message> anew = message.map(told -> Message.of(lab, id, told.failure()));
-        return new CheckReport(id, essential, hidden, rules, outcome, broken, anew, hints, replay, diagram, alone);
+        return new CheckReport(
+                id, essential, hidden, rules, outcome, broken, anew, hints, replay, diagram, alone, history);
     }
 
     /** What the member held when the check failed, if the lab tells it. */
@@ -179,7 +196,8 @@ public record CheckReport(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                alone);
+                alone,
+                history);
     }
 
     /** The same without what holds the seed. */
@@ -195,19 +213,42 @@ public record CheckReport(
                 hints,
                 Optional.empty(),
                 diagram.map(Diagram::withoutSeed),
-                alone);
+                alone,
+                history);
     }
 
     /** The same with the name of the check in place of its token, for a command that is short enough to type. */
     public CheckReport replayedByName() {
         return new CheckReport(
-                id, essential, hidden, rules, outcome, broken, message, hints, replay.map(token -> id), diagram, alone);
+                id,
+                essential,
+                hidden,
+                rules,
+                outcome,
+                broken,
+                message,
+                hints,
+                replay.map(token -> id),
+                diagram,
+                alone,
+                history);
     }
 
     /** The same without the drawing of the run, for where there is no room for it. */
     public CheckReport withoutDiagram() {
         return new CheckReport(
-                id, essential, hidden, rules, outcome, broken, message, hints, replay, Optional.empty(), alone);
+                id,
+                essential,
+                hidden,
+                rules,
+                outcome,
+                broken,
+                message,
+                hints,
+                replay,
+                Optional.empty(),
+                alone,
+                history);
     }
 
     /** In words: what follows the item in its id. */

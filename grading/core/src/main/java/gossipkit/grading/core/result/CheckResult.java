@@ -2,6 +2,7 @@ package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.diagram.Print;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.tests.Minimiser;
 import gossipkit.tests.Run;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param token names the smallest failing run, if there is one
  * @param run what happened in it
  * @param prints what the subject printed in it, call by call
+ * @param sample the arguments of the failing run
  */
 public record CheckResult(
         CheckInfo check,
@@ -22,11 +24,13 @@ public record CheckResult(
         Optional<Failure> failure,
         Optional<Token> token,
         Optional<Run> run,
-        List<Print> prints) {
+        List<Print> prints,
+        List<Object> sample) {
 
     /** The check has that outcome, and there is nothing more to say. */
     public static CheckResult of(CheckInfo check, Outcome outcome) {
-        return new CheckResult(check, outcome, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+        return new CheckResult(
+                check, outcome, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of());
     }
 
     /** The check held. */
@@ -36,17 +40,33 @@ public record CheckResult(
 
     /** The check did not pass, and there is no run to show. */
     public static CheckResult of(CheckInfo check, Outcome outcome, Failure failure) {
-        return new CheckResult(check, outcome, Optional.of(failure), Optional.empty(), Optional.empty(), List.of());
+        return new CheckResult(
+                check, outcome, Optional.of(failure), Optional.empty(), Optional.empty(), List.of(), List.of());
     }
 
     /** This, with the name of its failing run. */
     public CheckResult withToken(Token name) {
-        return new CheckResult(check, outcome, failure, Optional.of(name), run, prints);
+        return new CheckResult(check, outcome, failure, Optional.of(name), run, prints, sample);
     }
 
     /** This, with its failure first found after so many calls. */
     public CheckResult after(int calls) {
-        return new CheckResult(check, outcome, failure.map(found -> found.after(calls)), token, run, prints);
+        return new CheckResult(check, outcome, failure.map(found -> found.after(calls)), token, run, prints, sample);
+    }
+
+    /** This, found with those arguments. */
+    public CheckResult withSample(List<Object> arguments) {
+        return new CheckResult(check, outcome, failure, token, run, prints, arguments);
+    }
+
+    /** This, in a run that needs those unusual values. */
+    public CheckResult needing(List<String> values) {
+        return new CheckResult(check, outcome, failure.map(found -> found.needing(values)), token, run, prints, sample);
+    }
+
+    /** Whether the failing run is a generated history, and not a scene that was written for one purpose. */
+    public boolean playsHistory() {
+        return sample.stream().anyMatch(Minimiser::isHistory);
     }
 
     /** Whether it earns points. */

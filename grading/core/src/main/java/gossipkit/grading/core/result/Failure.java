@@ -2,6 +2,8 @@ package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.ShortHashes;
+import gossipkit.tests.RuleBroken;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -17,6 +19,8 @@ import java.util.function.UnaryOperator;
  * @param calls how many calls the check made in the first try that failed; 0 if that is not known
  * @param state what the member held then, if the lab tells it
  * @param symptom whether the check has marked it as the symptom of a classic mistake
+ * @param clause the id of the clause that is broken, or of its rule if it has no clauses
+ * @param awkward the unusual values of the run without which it does not fail in this way
  */
 public record Failure(
         Optional<String> rule,
@@ -27,7 +31,9 @@ public record Failure(
         Optional<Place> place,
         int calls,
         Optional<StateTable> state,
-        boolean symptom) {
+        boolean symptom,
+        Optional<String> clause,
+        List<String> awkward) {
 
     /** A line of the subject. */
     public record Place(String file, int line) {
@@ -45,6 +51,10 @@ public record Failure(
                 ShortHashes.collideIn(expected.orElse("") + " " + found) ? UnaryOperator.identity() : ShortHashes::in;
         expected = expected.map(shortened).map(Harmless::block);
         found = Harmless.block(shortened.apply(found));
+        // Grades that earlier releases kept have no such part.
+        awkward = awkward == null
+                ? List.of()
+                : awkward.stream().map(Harmless::block).toList();
     }
 
     /** A failure that one text tells completely. */
@@ -55,13 +65,23 @@ public record Failure(
     /** The subject threw. */
     public static Failure thrown(String found, Optional<Todo> todo, Optional<Place> place) {
         return new Failure(
-                Optional.empty(), Optional.empty(), found, Optional.empty(), todo, place, 0, Optional.empty(), false);
+                Optional.empty(),
+                Optional.empty(),
+                found,
+                Optional.empty(),
+                todo,
+                place,
+                0,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                List.of());
     }
 
-    /** A rule is broken. */
-    public static Failure ofRule(String rule, String expected, String found, Optional<String> about) {
+    /** That clause is broken, or that rule. */
+    public static Failure ofRule(String clause, String expected, String found, Optional<String> about) {
         return new Failure(
-                Optional.of(rule),
+                Optional.of(RuleBroken.ruleOf(clause)),
                 Optional.of(expected),
                 found,
                 about,
@@ -69,7 +89,9 @@ public record Failure(
                 Optional.empty(),
                 0,
                 Optional.empty(),
-                false);
+                false,
+                Optional.of(clause),
+                List.of());
     }
 
     /** A guarantee is broken, as those figures show. */
@@ -83,26 +105,34 @@ public record Failure(
                 Optional.empty(),
                 0,
                 Optional.empty(),
-                false);
+                false,
+                Optional.empty(),
+                List.of());
     }
 
     /** This, as the symptom of a classic mistake. */
     public Failure asSymptom() {
-        return new Failure(rule, expected, found, about, todo, place, calls, state, true);
+        return new Failure(rule, expected, found, about, todo, place, calls, state, true, clause, awkward);
     }
 
     /** This, with a sentence added to what was found. */
     public Failure withNote(String note) {
-        return new Failure(rule, expected, found + "\n" + note, about, todo, place, calls, state, symptom);
+        return new Failure(
+                rule, expected, found + "\n" + note, about, todo, place, calls, state, symptom, clause, awkward);
     }
 
     /** This, found after so many calls. */
     public Failure after(int count) {
-        return new Failure(rule, expected, found, about, todo, place, count, state, symptom);
+        return new Failure(rule, expected, found, about, todo, place, count, state, symptom, clause, awkward);
+    }
+
+    /** This, in a run that needs those unusual values. */
+    public Failure needing(List<String> values) {
+        return new Failure(rule, expected, found, about, todo, place, calls, state, symptom, clause, values);
     }
 
     /** This, with what the member held. */
     public Failure withState(Optional<StateTable> table) {
-        return new Failure(rule, expected, found, about, todo, place, calls, table, symptom);
+        return new Failure(rule, expected, found, about, todo, place, calls, table, symptom, clause, awkward);
     }
 }

@@ -25,8 +25,9 @@ public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport>
             .thenComparing(failed -> !failed.check().showsClassicMistake())
             .thenComparing(failed -> failed.check().hidden());
 
-    /** The earliest task that checks a rule is the one that teaches it, and has the hints for it. */
+    /** A scene is easier to read than a history. The earliest task that checks a rule is the one that teaches it. */
     private static final Comparator<Failed> PLAINEST_FIRST = TELLING_FIRST
+            .thenComparing(failed -> failed.check().history())
             .thenComparing(failed -> failed.item().item())
             .thenComparing(failed -> !failed.check().essential())
             .thenComparing(failed -> failed.check().diagram().isEmpty())

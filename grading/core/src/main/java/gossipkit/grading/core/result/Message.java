@@ -1,6 +1,7 @@
 package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Clause;
 import gossipkit.grading.core.lab.Guarantee;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
@@ -16,15 +17,23 @@ import java.util.stream.Collectors;
  * @param failure all else
  * @param guarantee the sentence of the guarantee that the check is about, if it is about one
  * @param mistake the classic mistake whose symptom this is, as reports name it
+ * @param clause the sentence of the clause that is broken, if the card has one
  */
-public record Message(Optional<Rule> rule, Failure failure, Optional<String> guarantee, Optional<String> mistake) {
+public record Message(
+        Optional<Rule> rule,
+        Failure failure,
+        Optional<String> guarantee,
+        Optional<String> mistake,
+        Optional<String> clause) {
 
     /** So much of what was expected, and of what was found, is always told. */
     private static final int PART_CHARS_MIN = 40;
 
+    private static final int AWKWARD_MAX = 3;
+
     /** One about neither a guarantee nor a classic mistake. */
     public Message(Optional<Rule> rule, Failure failure) {
-        this(rule, failure, Optional.empty(), Optional.empty());
+        this(rule, failure, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** What the card of that lab makes of a failure of that check. */
@@ -36,7 +45,13 @@ public record Message(Optional<Rule> rule, Failure failure, Optional<String> gua
                 lab.classicMistakes().stream()
                         .filter(mistake -> shows(mistake, check, failure))
                         .findFirst()
-                        .map(ClassicMistake::toString));
+                        .map(ClassicMistake::toString),
+                failure.clause().flatMap(lab::clause).map(Clause::sentence));
+    }
+
+    /** The same about the rule alone: without guarantee and classic mistake. */
+    public Message ofRuleAlone() {
+        return new Message(rule, failure, Optional.empty(), Optional.empty(), clause);
     }
 
     /** A crash, a time-out and a TODO name no rule, and so are no symptom. */
@@ -49,7 +64,7 @@ public record Message(Optional<Rule> rule, Failure failure, Optional<String> gua
     /**
      * One part.
      *
-     * @param label {@code guarantee}, {@code mistake}, {@code rule S1}, {@code expected} or {@code found}
+     * @param label {@code guarantee}, {@code mistake}, {@code rule S1}, {@code expected}, {@code found} or {@code note}
      * @param text what it says, in one line or several
      */
     public record Part(String label, String text) {}
@@ -60,10 +75,20 @@ public record Message(Optional<Rule> rule, Failure failure, Optional<String> gua
         guarantee.ifPresent(sentence -> parts.add(new Part("guarantee", sentence)));
         mistake.ifPresent(
                 name -> parts.add(new Part("mistake", name + ": a classic mistake, with which nobody passes")));
-        rule.ifPresent(broken -> parts.add(new Part("rule " + broken, broken.sentence())));
+        rule.ifPresent(broken -> parts.add(new Part("rule " + broken, clause.orElse(broken.sentence()))));
         failure.expected().ifPresent(expected -> parts.add(new Part("expected", expected)));
         parts.add(new Part("found", found()));
+        if (!failure.awkward().isEmpty() && failure.todo().isEmpty()) {
+            parts.add(new Part("note", awkwardValues()));
+        }
         return parts;
+    }
+
+    private String awkwardValues() {
+        List<String> values = failure.awkward();
+        String more = values.size() > AWKWARD_MAX ? " and " + (values.size() - AWKWARD_MAX) + " more" : "";
+        return "with simpler values, this run does not fail in this way. It needs "
+                + values.stream().limit(AWKWARD_MAX).collect(Collectors.joining(", ")) + more;
     }
 
     /** What happened. What is not written yet has not failed: nobody needs to know what was thrown there. */

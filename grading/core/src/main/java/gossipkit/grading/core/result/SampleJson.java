@@ -25,12 +25,13 @@ import java.util.Optional;
 /**
  * The arguments of a check as one JSON array, records as arrays of their components. They are numbers, booleans,
  * strings, enums, and lists and records of these, or at most one of these; the types come from the check's method,
- * never from the text.
+ * never from the text. A record of a sealed interface begins with its name.
  */
 public final class SampleJson {
 
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .annotationIntrospector(new RecordsAsArrays())
+            .addModule(NamedSteps.module())
             .disable(MapperFeature.AUTO_DETECT_GETTERS, MapperFeature.AUTO_DETECT_IS_GETTERS)
             .visibility(PropertyAccessor.FIELD, Visibility.ANY)
             // Generated strings may hold half a surrogate pair, which UTF-8 cannot.

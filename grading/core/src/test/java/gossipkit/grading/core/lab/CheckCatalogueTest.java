@@ -37,6 +37,7 @@ class CheckCatalogueTest {
                 List.of(),
                 List.of(),
                 Set.of(),
+                Map.of(),
                 Map.of());
         assertThatThrownBy(() -> CheckCatalogue.of(lab))
                 .isInstanceOf(GraderFault.class)

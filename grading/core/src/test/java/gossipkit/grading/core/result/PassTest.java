@@ -167,6 +167,7 @@ class PassTest {
                 List.of(new Guarantee(GUARANTEE, "a crash is found")),
                 List.of(mistakes),
                 Set.of(),
+                Map.of(),
                 Map.of());
     }
 }

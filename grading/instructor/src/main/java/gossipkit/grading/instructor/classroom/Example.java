@@ -56,9 +56,7 @@ public record Example(String check, String message, Optional<Diagram> run, boole
     private static String message(CheckReport failure) {
         return switch (failure.outcome()) {
             case FAILED ->
-                failure.message()
-                        .map(told -> new Message(told.rule(), told.failure()).text())
-                        .orElse("");
+                failure.message().map(told -> told.ofRuleAlone().text()).orElse("");
             case CRASHED -> "the submission threw an exception";
             case TIMED_OUT -> "the submission did not return in time";
             default -> "the check did not run to its end";

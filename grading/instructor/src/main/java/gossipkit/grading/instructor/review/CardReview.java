@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.review;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Clause;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
@@ -11,6 +12,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
 import gossipkit.tests.Check;
+import gossipkit.tests.RuleBroken;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,6 +54,8 @@ final class CardReview {
         CardReview review = new CardReview(kit, checks);
         checks.lab().parts().forEach(review::reviewPart);
         review.reviewHints();
+        review.reviewClauses();
+        review.reviewDeterminism();
         review.reviewGuarantees();
         review.reviewClassicMistakes();
         return Finding.of("the card fits the checks", checks.checks().size() + " checks", review.flaws);
@@ -120,7 +124,7 @@ final class CardReview {
     private void reviewHints() {
         for (CheckInfo check : checks.checks()) {
             if (!check.hidden()) {
-                problemOfHints(check.hints())
+                problemOfOwnHints(check)
                         .ifPresent(what -> flaws.add(card.flaw(
                                 name(check.id()) + " " + what,
                                 key(check.item()),
@@ -136,7 +140,27 @@ final class CardReview {
         }
     }
 
-    private static Optional<String> problemOfHints(List<String> hints) {
+    /** With clauses for its rules, a check needs no hints, and may add one. */
+    private Optional<String> problemOfOwnHints(CheckInfo check) {
+        if (check.hints().size() > 1 || lab.clauses().isEmpty()) {
+            return problemOfHints(check.hints());
+        }
+        return check.rules().stream()
+                .filter(rule ->
+                        lab.clauses().keySet().stream().map(RuleBroken::ruleOf).noneMatch(rule.id()::equals))
+                .findFirst()
+                .map(rule -> "needs three hints, or the card needs a clause of the rule " + rule);
+    }
+
+    private void reviewClauses() {
+        for (Clause clause : lab.clauses().values()) {
+            problemOfEachHint(clause.hints())
+                    .ifPresent(what ->
+                            flaws.add(card.flaw(clause.id() + " " + what, " clauses:", " " + clause.id() + ":")));
+        }
+    }
+
+    private static Optional<String> problemOfEachHint(List<String> hints) {
         if (hints.size() != HINTS || Set.copyOf(hints).size() != HINTS) {
             return Optional.of(
                     "needs three different hints, and has " + Set.copyOf(hints).size());
@@ -151,12 +175,28 @@ final class CardReview {
                 return Optional.of("speaks of an exception in hint " + number + ", but a check can fail without one");
             }
         }
+        return Optional.empty();
+    }
+
+    /** Hints by check cannot know the clause, so they ask a question and name the rule. */
+    private static Optional<String> problemOfHints(List<String> hints) {
+        Optional<String> ofOne = problemOfEachHint(hints);
+        if (ofOne.isPresent()) {
+            return ofOne;
+        }
         if (!hints.get(0).contains("?")) {
             return Optional.of("needs a question as its first hint");
         }
         return RULE.matcher(hints.get(1)).find()
                 ? Optional.empty()
                 : Optional.of("must name a rule in its second hint");
+    }
+
+    private void reviewDeterminism() {
+        lab.parts().stream()
+                .flatMap(part -> part.determinism().stream())
+                .filter(named -> checks.check(named.check()).isEmpty())
+                .forEach(named -> flaws.add(card.flaw("there is no check " + named.check(), " determinism:")));
     }
 
     private void reviewGuarantees() {

@@ -175,7 +175,8 @@ class StaleLabTest {
                 LAB.guarantees(),
                 LAB.classicMistakes(),
                 LAB.essential(),
-                hints);
+                hints,
+                LAB.clauses());
     }
 
     @Test

@@ -1,0 +1,100 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.tests.Minimiser;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Plays the histories that the {@link Minimiser} tries for one failed check. */
+final class Minimisation {
+
+    /** Counted in calls, since a limit in seconds would give other reports on other machines. */
+    private static final int CALLS_MAX = 60_000;
+
+    /** What a run costs beside its calls, counted in calls. */
+    private static final int CALLS_OF_A_RUN = 5;
+
+    private final LoadedSubject subject;
+    private final KillSwitch killSwitch;
+    private final CheckInfo check;
+    private final List<Object> arguments;
+    private final List<String> awkward = new ArrayList<>();
+    private Diagnosis wanted;
+    private long callsLeft = CALLS_MAX;
+
+    /**
+     * The arguments of the shortest run.
+     *
+     * @param awkward what is awkward in them, and needed for the failure
+     */
+    record Shortest(List<Object> arguments, List<String> awkward) {}
+
+    private Minimisation(LoadedSubject subject, KillSwitch killSwitch, CheckResult failed) {
+        this.subject = subject;
+        this.killSwitch = killSwitch;
+        this.check = failed.check();
+        this.arguments = new ArrayList<>(failed.sample());
+    }
+
+    /** Empty if the check has no history, or its failure does not come again or is too costly to look for. */
+    static Optional<Shortest> of(LoadedSubject subject, long seed, KillSwitch killSwitch, CheckResult failed) {
+        if (!failed.playsHistory()) {
+            return Optional.empty();
+        }
+        // The points are decided by now, so these calls need not fit into what the grade has left.
+        subject.budget().renew();
+        PrintedOutput dropped = new PrintedOutput();
+        try (dropped) {
+            Binding binding = Binding.bind(subject, seed, new CallSample());
+            Optional<Shortest> shortest = new Minimisation(subject, killSwitch, failed).run();
+            binding.requireNoFault();
+            return shortest;
+        }
+    }
+
+    private Optional<Shortest> run() {
+        wanted = play(arguments).orElse(null);
+        if (wanted == null || wanted.isCostly()) {
+            return Optional.empty();
+        }
+        for (int index = 0; index < arguments.size(); index++) {
+            if (Minimiser.isHistory(arguments.get(index))) {
+                minimise(index, (List<?>) arguments.get(index));
+            }
+        }
+        return Optional.of(new Shortest(arguments, awkward));
+    }
+
+    private <T> void minimise(int index, List<T> history) {
+        Minimiser.Result result = Minimiser.minimise(
+                history,
+                candidate -> {
+                    List<Object> changed = new ArrayList<>(arguments);
+                    changed.set(index, candidate);
+                    return play(changed).filter(wanted::isSameMistake).isPresent();
+                },
+                () -> callsLeft <= 0);
+        arguments.set(index, result.steps());
+        awkward.addAll(result.awkward());
+    }
+
+    private Optional<Diagnosis> play(List<Object> candidate) {
+        long before = GuardedObject.calls();
+        try {
+            Optional<Diagnosis> found = killSwitch.call(() -> Replay.invoke(check, candidate));
+            subject.endRun();
+            callsLeft -= CALLS_OF_A_RUN + GuardedObject.calls() - before;
+            if (found.filter(Diagnosis::isCostly).isPresent()) {
+                callsLeft = 0;
+            }
+            return found;
+        } catch (TimedOut e) {
+            subject.abandonRun();
+            callsLeft = 0;
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package gossipkit.grading.core.result;
+
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Clause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Chooses the hints for a failure by what went wrong, and only then by the check that saw it. */
+final class Hints {
+
+    private static final List<String> EXCEPTION = List.of(
+            "Which value did your code not expect at the place that threw? The last call of the run brought it there.",
+            "Follow the run call by call, and write down what your fields hold before the last call.",
+            "Replay the run with a println before the place that throws: the diagram shows what each call prints.");
+
+    private static final List<String> ENDLESS = List.of(
+            "Which loop, recursion or wait of your code may not end, or may take very long, for this input?",
+            "Check the condition of each loop for an empty collection, for a single element, and for a huge number.",
+            "Each round of a loop must bring it nearer to its end. Never count up to a number that an input chooses.");
+
+    private Hints() {}
+
+    /** From a question to nearly the answer; none if the class has done nothing wrong that a hint could look for. */
+    static List<String> of(CheckInfo check, Outcome outcome, Optional<Failure> failure) {
+        if (outcome == Outcome.PASSED
+                || outcome == Outcome.NOT_RUN
+                || failure.flatMap(Failure::todo).isPresent()) {
+            return List.of();
+        }
+        // A card without clauses has hints by check, which are meant for every failure of the check.
+        if (check.lab().clauses().isEmpty() && !check.hints().isEmpty() && outcome != Outcome.TIMED_OUT) {
+            return check.hints();
+        }
+        return switch (outcome) {
+            case CRASHED -> failure.flatMap(Failure::place).isPresent() ? EXCEPTION : List.of();
+            case TIMED_OUT -> ENDLESS;
+            default ->
+                failure.flatMap(Failure::clause)
+                        .flatMap(check.lab()::clause)
+                        .map(clause -> withHintOfScene(clause, check))
+                        .orElse(check.hints());
+        };
+    }
+
+    /** A scene's one hint says what is special in it. */
+    private static List<String> withHintOfScene(Clause clause, CheckInfo check) {
+        List<String> hints = new ArrayList<>(clause.hints());
+        if (check.hints().size() == 1 && !hints.isEmpty()) {
+            hints.set(0, hints.get(0) + " " + check.hints().get(0));
+        }
+        return List.copyOf(hints);
+    }
+}

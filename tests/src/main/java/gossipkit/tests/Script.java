@@ -1,0 +1,37 @@
+package gossipkit.tests;
+
+import java.util.AbstractList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** A history that {@link Scripts} wrote. Its steps may be dropped even if they are not {@link Simplifiable}. */
+final class Script<T> extends AbstractList<T> {
+
+    private final List<T> steps;
+    private final UnaryOperator<T> simpler;
+
+    Script(List<T> steps, UnaryOperator<T> simpler) {
+        this.steps = List.copyOf(steps);
+        this.simpler = simpler;
+    }
+
+    /** What the minimiser may try for a step that offers no forms of its own. */
+    Simplifiable<T> forms(T step) {
+        return new Simplifiable<>() {
+            @Override
+            public List<T> simpler() {
+                return List.of(simpler.apply(step));
+            }
+        };
+    }
+
+    @Override
+    public T get(int index) {
+        return steps.get(index);
+    }
+
+    @Override
+    public int size() {
+        return steps.size();
+    }
+}
