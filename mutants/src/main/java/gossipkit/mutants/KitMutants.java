@@ -35,6 +35,11 @@ public final class KitMutants implements MutantModule {
         return ofKit;
     }
 
+    public MutantModule with(SortedMap<Path, String> ofCourse) {
+        List<MutantCatalogue> all = MutantCatalogue.withCourse(catalogues.get(), ofCourse);
+        return new KitMutants(() -> all);
+    }
+
     @Override
     public List<KnownMutant> list() {
         return catalogues.get().stream()

@@ -1,6 +1,7 @@
 package gossipkit.mutants;
 
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -56,6 +58,49 @@ record MutantCatalogue(Lab lab, List<MutantDiff> diffs) {
     }
 
     /**
+     * Those catalogues with the mutants of a course in them.
+     *
+     * @throws UsageError if a diff of the course is not as it must be, or another mutant has its id
+     */
+    static List<MutantCatalogue> withCourse(List<MutantCatalogue> ofKit, SortedMap<Path, String> ofCourse) {
+        SortedMap<String, List<MutantDiff>> byLab = new TreeMap<>();
+        Map<String, String> labsById = new HashMap<>();
+        for (MutantCatalogue catalogue : ofKit) {
+            byLab.put(catalogue.lab().id(), new ArrayList<>(catalogue.diffs()));
+            catalogue
+                    .diffs()
+                    .forEach(diff ->
+                            labsById.put(diff.header().id(), catalogue.lab().id()));
+        }
+        ofCourse.forEach((file, lab) -> {
+            MutantDiff diff = read(file);
+            String other = labsById.put(diff.header().id(), lab);
+            if (other != null) {
+                throw new UsageError(
+                        file + ": the lab " + other + " has a mutant with this id already: choose another");
+            }
+            byLab.computeIfAbsent(lab, first -> new ArrayList<>()).add(diff);
+        });
+        return byLab.entrySet().stream()
+                .map(lab -> sorted(Labs.of(lab.getKey()), lab.getValue()))
+                .toList();
+    }
+
+    private static MutantDiff read(Path file) {
+        String name = file.getFileName().toString();
+        try {
+            return MutantDiff.parse(name.substring(0, name.length() - EXTENSION.length()), TextFile.read(file));
+        } catch (BrokenMutant e) {
+            throw new UsageError(file + ": " + e.getMessage());
+        }
+    }
+
+    private static MutantCatalogue sorted(Lab lab, List<MutantDiff> diffs) {
+        diffs.sort(Comparator.comparing(MutantDiff::header, SHEET_FIRST));
+        return new MutantCatalogue(lab, diffs);
+    }
+
+    /**
      * The catalogue of the diffs in that folder.
      *
      * @throws UsageError if a diff is not as it must be
@@ -70,8 +115,7 @@ record MutantCatalogue(Lab lab, List<MutantDiff> diffs) {
                 throw e.in(file.getKey());
             }
         }
-        diffs.sort(Comparator.comparing(MutantDiff::header, SHEET_FIRST));
-        return new MutantCatalogue(lab, diffs);
+        return sorted(lab, diffs);
     }
 
     /** The diffs in that folder, by the ids of their mutants. */

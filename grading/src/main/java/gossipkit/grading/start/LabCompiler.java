@@ -1,6 +1,7 @@
 package gossipkit.grading.start;
 
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.start.LabBuild.Result;
 import java.io.File;
 import java.io.IOException;
@@ -86,7 +87,6 @@ final class LabCompiler {
         return names;
     }
 
-    /** With the options of the root pom, so that the same sources give the same classes. */
     private boolean javac(ModuleSources tree, Collection<Path> sources, Path classes) throws IOException {
         List<String> files = sources.stream()
                 .map(Path::toString)
@@ -100,12 +100,7 @@ final class LabCompiler {
             classPath.add(jars.current(checks.module()));
             classPath.addAll(jars.named(LIBRARY_OF_CHECKS));
         }
-        List<String> arguments = new ArrayList<>(
-                List.of("-g", "-parameters", "-proc:none", "-XDstringConcat=inline", "-encoding", "UTF-8", "-nowarn"));
-        // If Java 17 is told to compile for its own release, it is only slower.
-        if (Runtime.version().feature() != 17) {
-            arguments.addAll(List.of("--release", "17"));
-        }
+        List<String> arguments = ThisJava.compilerOptions();
         arguments.addAll(List.of("-d", classes.toString(), "-cp"));
         arguments.add(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
         arguments.addAll(files);

@@ -54,6 +54,17 @@ public final class Kit implements Runnable {
         System.setProperty(Grader.DEBUG_PROPERTY, Boolean.toString(on));
     }
 
+    /** Only for the help: {@link CourseLaunch} takes the option out of the command line. */
+    @CommandLine.Option(
+            names = CourseLaunch.OPTION,
+            paramLabel = "DIR",
+            scope = ScopeType.INHERIT,
+            description = "The folder of your course. Default: the environment variable " + CourseLaunch.VARIABLE + ".")
+    private void course(String folder) {
+        throw new ParameterException(
+                spec.commandLine(), CourseLaunch.OPTION + " " + folder + " must be on the command line itself");
+    }
+
     /** The command line of this kit. */
     public static CommandLine commandLine(Equipment equipment) {
         return commandLine(commands(equipment), equipment.kit());
@@ -150,6 +161,8 @@ public final class Kit implements Runnable {
         StandardOutput out = new StandardOutput();
         int status;
         try {
+            CourseLaunch.of(List.of(arguments), System.getenv(CourseLaunch.VARIABLE))
+                    .ifPresent(CourseLaunch::run);
             LauncherScript.follow();
             status = commandLineFor(arguments).setOut(out.writer()).execute(arguments);
         } catch (RuntimeException | Error e) {

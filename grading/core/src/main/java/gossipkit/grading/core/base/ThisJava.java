@@ -26,6 +26,17 @@ public final class ThisJava {
         return Path.of(System.getProperty("java.home"));
     }
 
+    /** What its compiler needs for labs: the options of the root pom, so that the same sources give the same classes. */
+    public static List<String> compilerOptions() {
+        List<String> options = new ArrayList<>(
+                List.of("-g", "-parameters", "-proc:none", "-XDstringConcat=inline", "-encoding", "UTF-8", "-nowarn"));
+        // If Java 17 is told to compile for its own release, it is only slower.
+        if (Runtime.version().feature() != 17) {
+            options.addAll(List.of("--release", "17"));
+        }
+        return options;
+    }
+
     /** The beginning of a command line, to be added to. {@code grading/kit} has the same flags. */
     public static List<String> command() {
         List<String> command =

@@ -3,6 +3,7 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -31,7 +32,7 @@ public final class Fingerprint {
     public static String of(Lab lab) {
         String card = Resource.text(Labs.class, "/gossipkit/tests/" + lab + "/lab.yaml");
         return new Sha256()
-                .addPart(sourceHash(lab.id()))
+                .addPart(sourceHash(lab, ""))
                 .addPart(card.replace("\r\n", "\n"))
                 .hex()
                 .substring(0, DIGITS);
@@ -39,13 +40,13 @@ public final class Fingerprint {
 
     /** A hash of that lab's checks and of all that they use, without the grader and the card. A handout has none. */
     public static String ofChecks(Lab lab) {
-        return sourceHash(lab + SourceHashes.CHECKS);
+        return sourceHash(lab, SourceHashes.CHECKS);
     }
 
     /** The text of {@link #RESOURCE} for a grader that has only those labs, with or without their hidden checks. */
     public static String resourceFor(Collection<Lab> labs, boolean withHiddenChecks) {
         SortedMap<String, String> chosen = new TreeMap<>();
-        labs.forEach(lab -> chosen.put(lab.id(), sourceHash(lab + (withHiddenChecks ? "" : SourceHashes.SHOWN))));
+        labs.forEach(lab -> chosen.put(lab.id(), sourceHash(lab, withHiddenChecks ? "" : SourceHashes.SHOWN)));
         return format(chosen);
     }
 
@@ -55,16 +56,33 @@ public final class Fingerprint {
                 .collect(Collectors.joining());
     }
 
-    private static synchronized String sourceHash(String key) {
+    /** A hash of the sources of all the kit's labs, and of the grader. A course is no part of it. */
+    public static String ofKit() {
+        return new Sha256().add(format(hashes())).hex();
+    }
+
+    /** A course's own lab may use any part of the kit. */
+    private static String sourceHash(Lab lab, String variant) {
+        String ofKit = ActiveCourse.owns(lab.id()) ? ofKit() : stored(lab + variant);
+        return ActiveCourse.sourceHash(lab.id(), !variant.equals(SourceHashes.SHOWN))
+                .map(ofCourse -> new Sha256().addPart(ofKit).addPart(ofCourse).hex())
+                .orElse(ofKit);
+    }
+
+    private static String stored(String key) {
+        if (!hashes().containsKey(key)) {
+            throw new GraderFault("the kit has no fingerprint for " + key + ": build it again with mvn package");
+        }
+        return hashes().get(key);
+    }
+
+    private static synchronized SortedMap<String, String> hashes() {
         if (hashes == null) {
             // An IDE builds without the step that stores them, but it has the sources.
             boolean stored = Fingerprint.class.getResource("/" + RESOURCE) != null;
             hashes = stored ? readStored() : SourceHashes.of(KitFolder.find().root());
         }
-        if (!hashes.containsKey(key)) {
-            throw new GraderFault("the kit has no fingerprint for " + key + ": build it again with mvn package");
-        }
-        return hashes.get(key);
+        return hashes;
     }
 
     private static SortedMap<String, String> readStored() {

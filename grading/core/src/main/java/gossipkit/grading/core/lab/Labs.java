@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.tests.Check;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +50,15 @@ public final class Labs {
             throw new UsageError("no lab \"" + id + "\": there are " + String.join(", ", names()));
         }
         return READ.computeIfAbsent(
-                id, name -> LabCard.read(name + CARD, Resource.text(Labs.class, "/" + FOLDER + name + CARD)));
+                id, name -> LabCard.read(cardFile(name), Resource.text(Labs.class, "/" + FOLDER + name + CARD)));
+    }
+
+    /** For errors. The card of a course's own lab is a file that its instructor edits. */
+    private static String cardFile(String id) {
+        return ActiveCourse.folder()
+                .filter(course -> ActiveCourse.owns(id))
+                .map(course -> course.card(id).toString())
+                .orElse(id + CARD);
     }
 
     /** All of them, in the order of the course. */
@@ -60,8 +69,15 @@ public final class Labs {
                 .toList();
     }
 
-    /** Each has a folder beside the checks of the others. */
     private static List<String> names() {
+        Stream<String> ofCourse = ActiveCourse.folder().stream().flatMap(course -> course.ownLabs().stream());
+        return Stream.concat(namesOfKit().stream(), ofCourse.filter(Labs::has))
+                .sorted()
+                .toList();
+    }
+
+    /** Without those of a course folder. Each has a folder beside the checks of the others. */
+    public static List<String> namesOfKit() {
         List<String> names = new ArrayList<>();
         try {
             CodeSources.read(CodeSources.of(Check.class), root -> {

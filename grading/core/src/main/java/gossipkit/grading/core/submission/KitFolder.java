@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.UserCache;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,14 @@ public record KitFolder(Path root) {
         return Files.isDirectory(folder.resolve("exercise")) && Files.isDirectory(folder.resolve("grading"));
     }
 
+    /** The folder with the four modules that have that lab: the root, unless the lab is a course's own. */
+    public Path rootOf(Lab lab) {
+        return ActiveCourse.folder()
+                .filter(course -> ActiveCourse.owns(lab.id()))
+                .map(course -> course.labs().resolve(lab.id()))
+                .orElse(root);
+    }
+
     /** Where the learner's class of that lab lives, below the root. */
     static String placeOf(Lab lab) {
         return "exercise/src/main/java/gossipkit/exercise/" + lab;
@@ -67,17 +76,17 @@ public record KitFolder(Path root) {
 
     /** Where the learner's class of that lab lives. */
     public Path exercise(Lab lab) {
-        return root.resolve(placeOf(lab));
+        return rootOf(lab).resolve(placeOf(lab));
     }
 
     /** The folder of what is written for learners of that lab. */
     public Path instructions(Lab lab) {
-        return root.resolve("exercise/" + lab);
+        return rootOf(lab).resolve("exercise/" + lab);
     }
 
     /** Where the reference lives; a learners' kit has no such folder. */
     public Path solution(Lab lab) {
-        return root.resolve("solution/src/main/java/gossipkit/solution/" + lab);
+        return rootOf(lab).resolve("solution/src/main/java/gossipkit/solution/" + lab);
     }
 
     /** Whether it was handed out to learners: there is no reference in it. */
@@ -128,17 +137,17 @@ public record KitFolder(Path root) {
 
     /** Where learners keep their own tests of that lab. */
     public Path ownTests(Lab lab) {
-        return root.resolve("exercise/src/test/java/gossipkit/exercise/" + lab);
+        return rootOf(lab).resolve("exercise/src/test/java/gossipkit/exercise/" + lab);
     }
 
     /** Right implementations unlike the reference, a folder each; a learners' kit has none. */
     public Path variants(Lab lab) {
-        return root.resolve("mutants/variants/" + lab);
+        return rootOf(lab).resolve("mutants/variants/" + lab);
     }
 
     /** Implementations that take no effort, a folder each, the emptiest first; a learners' kit has none. */
     public Path trivial(Lab lab) {
-        return root.resolve("mutants/trivial/" + lab);
+        return rootOf(lab).resolve("mutants/trivial/" + lab);
     }
 
     /** How many of the kit's checks kill each mutant; a learners' kit has no such file. */
@@ -148,32 +157,36 @@ public record KitFolder(Path root) {
 
     /** Which checks each mutant of that lab fails; it need not exist. */
     public Path failures(Lab lab) {
-        return root.resolve("mutants/failures/" + lab + ".txt");
+        return rootOf(lab).resolve("mutants/failures/" + lab + ".txt");
     }
 
     /** Where the mutants' diffs are; a learners' kit has none. */
     public Path diffs(Lab lab) {
-        return root.resolve("mutants/src/main/resources/gossipkit/mutants/" + lab);
+        return rootOf(lab).resolve("mutants/src/main/resources/gossipkit/mutants/" + lab);
     }
 
     /** The diff of that mutant. */
     public Path diff(KnownMutant mutant) {
-        return diffs(mutant.lab()).resolve(mutant.id() + ".diff");
+        String name = mutant.id() + ".diff";
+        return ActiveCourse.folder()
+                .map(course -> course.mutants().resolve(mutant.lab().id()).resolve(name))
+                .filter(Files::exists)
+                .orElse(diffs(mutant.lab()).resolve(name));
     }
 
     /** The source of that lab's card; only a checkout has it. */
     public Path card(Lab lab) {
-        return root.resolve("tests/src/main/resources/gossipkit/tests/" + lab + "/lab.yaml");
+        return rootOf(lab).resolve("tests/src/main/resources/gossipkit/tests/" + lab + "/lab.yaml");
     }
 
     /** The bugs of a hunt; a learners' kit has no such file. */
     public Path bugs(Lab lab) {
-        return root.resolve("mutants/hunt/" + lab + ".yaml");
+        return rootOf(lab).resolve("mutants/hunt/" + lab + ".yaml");
     }
 
     /** The test that learners of a hunt begin with, if that lab has its own. */
     public Path huntTest(Lab lab) {
-        return root.resolve("mutants/hunt/" + lab + "/HuntTest.java");
+        return rootOf(lab).resolve("mutants/hunt/" + lab + "/HuntTest.java");
     }
 
     /** What the exercise card says of that lab beyond its {@code lab.yaml}, if anything. */

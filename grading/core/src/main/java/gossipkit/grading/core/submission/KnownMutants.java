@@ -1,7 +1,10 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import java.io.IOException;
 import java.util.List;
@@ -19,13 +22,22 @@ public final class KnownMutants {
         this(
                 kit,
                 ServiceLoader.load(MutantModule.class, MutantModule.class.getClassLoader())
-                        .findFirst());
+                        .findFirst()
+                        .map(KnownMutants::withCourse));
     }
 
     /** @param module empty in a learner's kit */
     KnownMutants(KitFolder kit, Optional<MutantModule> module) {
         this.kit = kit;
         this.module = module;
+    }
+
+    private static MutantModule withCourse(MutantModule ofKit) {
+        return ActiveCourse.folder()
+                .map(CourseFolder::diffs)
+                .filter(diffs -> !diffs.isEmpty())
+                .map(ofKit::with)
+                .orElse(ofKit);
     }
 
     /**

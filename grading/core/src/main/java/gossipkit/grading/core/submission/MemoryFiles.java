@@ -3,6 +3,7 @@ package gossipkit.grading.core.submission;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.remote.host.SubmissionLoader;
+import gossipkit.net.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaFileObject;
@@ -42,7 +44,9 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
     static MemoryFiles vocabularyOnly(StandardJavaFileManager files, Lab lab) throws IOException {
         Class<?> type = lab.exercise().type();
         return new MemoryFiles(
-                files, List.of(CodeSources.of(type)), Set.of(type.getPackageName(), SubmissionLoader.SHARED)::contains);
+                files,
+                Stream.of(type, Bytes.class).map(CodeSources::of).distinct().toList(),
+                Set.of(type.getPackageName(), SubmissionLoader.SHARED)::contains);
     }
 
     @Override

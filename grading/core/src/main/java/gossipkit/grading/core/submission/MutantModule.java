@@ -28,6 +28,14 @@ public interface MutantModule {
     record Refreshed(List<String> same, List<String> rewritten, SortedMap<String, String> stuck) {}
 
     /**
+     * The same with the mutants of a course.
+     *
+     * @param ofCourse their diffs, each with the name of its lab
+     * @throws UsageError if a diff is not as it must be
+     */
+    MutantModule with(SortedMap<Path, String> ofCourse);
+
+    /**
      * The mutants of all labs, those of an exercise sheet first.
      *
      * @throws UsageError if their catalogue is broken

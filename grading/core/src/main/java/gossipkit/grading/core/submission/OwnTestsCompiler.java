@@ -1,6 +1,7 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
 import gossipkit.grading.remote.testrunner.Trap;
@@ -9,6 +10,8 @@ import gossipkit.sim.Cluster;
 import gossipkit.tests.purity.Gate;
 import gossipkit.tests.purity.Violation;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -116,7 +119,9 @@ public final class OwnTestsCompiler {
     }
 
     private static MemoryFiles world(StandardJavaFileManager files, Lab lab) throws IOException {
-        return new MemoryFiles(files, TestLibraries.toCompileWith(), name -> isVisible(name, lab));
+        List<Path> classPath = new ArrayList<>(TestLibraries.toCompileWith());
+        ActiveCourse.vocabularies().ifPresent(classPath::add);
+        return new MemoryFiles(files, classPath, name -> isVisible(name, lab));
     }
 
     private static boolean isVisible(String packageName, Lab lab) {

@@ -36,6 +36,11 @@ class KnownMutantsTest {
     private static final class TwoMutants implements MutantModule {
 
         @Override
+        public MutantModule with(SortedMap<Path, String> ofCourse) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public List<KnownMutant> list() {
             return List.of(FITS, BROKEN);
         }

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.remote.host.Host;
 import gossipkit.sim.Simulation;
@@ -32,6 +33,9 @@ public final class SuiteHash {
             CodeSources.addTo(
                     hash, CodeSources.of(module), LEFT_OUT.asMatchPredicate().negate());
         }
+        ActiveCourse.classes()
+                .forEach(jar ->
+                        CodeSources.addTo(hash, jar, LEFT_OUT.asMatchPredicate().negate()));
         return hash.hex();
     }
 }

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.publish;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.cluster.simulation.ClusterRunner;
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.engine.Fingerprint;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -30,10 +30,8 @@ import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import java.util.zip.ZipOutputStream;
 
 /**
  * The learners' part of the grader, built, with all that it runs with: a folder of jars that is a Maven repository too.
@@ -54,8 +52,6 @@ public final class BuiltGrader {
             "gossipkit-report", TextReport.class,
             "gossipkit-cluster", ClusterRunner.class,
             "gossipkit-learners", Kit.class));
-    /** Entries carry one time, so that the same classes always give the same jar. */
-    private static final LocalDateTime TIME = LocalDateTime.of(2026, 1, 1, 0, 0);
 
     private final SortedMap<String, SortedMap<String, byte[]>> modules = new TreeMap<>();
     private final SortedMap<String, byte[]> libraries;
@@ -126,7 +122,7 @@ public final class BuiltGrader {
         files.putAll(testLibraries);
         for (Map.Entry<String, SortedMap<String, byte[]>> module : modules.entrySet()) {
             String path = pathOf(module.getKey(), version);
-            files.put(path + ".jar", jar(module.getValue()));
+            files.put(path + ".jar", JarBytes.of(module.getValue()));
             files.put(path + ".pom", pom(module.getKey()).getBytes(StandardCharsets.UTF_8));
         }
         files.put(LAUNCHER, launcher(files.keySet()));
@@ -143,7 +139,7 @@ public final class BuiltGrader {
         SortedMap<String, byte[]> jars = files();
         jars.keySet().removeIf(path -> !path.endsWith(".jar"));
         for (Map.Entry<String, byte[]> library : libraries.entrySet()) {
-            jars.put(library.getKey(), jar(unpacked(library.getValue())));
+            jars.put(library.getKey(), JarBytes.of(unpacked(library.getValue())));
         }
         return jars;
     }
@@ -193,32 +189,6 @@ public final class BuiltGrader {
         return hash.hex();
     }
 
-    /** Not compressed: another Java may do that otherwise, and would give another jar. */
-    static byte[] jar(SortedMap<String, byte[]> entries) throws IOException {
-        ByteArrayOutputStream jar = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(jar)) {
-            zip.setLevel(Deflater.NO_COMPRESSION);
-            for (Map.Entry<String, byte[]> file : withFolders(entries).entrySet()) {
-                ZipEntry entry = new ZipEntry(file.getKey());
-                entry.setTimeLocal(TIME);
-                zip.putNextEntry(entry);
-                zip.write(file.getValue());
-            }
-        }
-        return jar.toByteArray();
-    }
-
-    /** Whoever looks for classes in a package finds none if its folder is not in the jar. */
-    private static SortedMap<String, byte[]> withFolders(SortedMap<String, byte[]> entries) {
-        SortedMap<String, byte[]> all = new TreeMap<>(entries);
-        for (String path : entries.keySet()) {
-            for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
-                all.put(path.substring(0, slash + 1), new byte[0]);
-            }
-        }
-        return all;
-    }
-
     /** The learners' module needs the others and all libraries; those need nothing of which it does not know. */
     private String pom(String module) {
         List<String> needed = new ArrayList<>();
@@ -265,6 +235,6 @@ public final class BuiltGrader {
         attributes.putValue("Enable-Native-Access", "ALL-UNNAMED");
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         manifest.write(text);
-        return jar(new TreeMap<>(Map.of("META-INF/MANIFEST.MF", text.toByteArray())));
+        return JarBytes.of(new TreeMap<>(Map.of("META-INF/MANIFEST.MF", text.toByteArray())));
     }
 }

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
@@ -49,7 +50,7 @@ final class SourceJars {
     SortedMap<String, byte[]> files() throws IOException {
         SortedMap<String, byte[]> files = new TreeMap<>();
         for (Map.Entry<String, SortedMap<String, byte[]>> jar : jars.entrySet()) {
-            files.put(jar.getKey(), BuiltGrader.jar(jar.getValue()));
+            files.put(jar.getKey(), JarBytes.of(jar.getValue()));
         }
         return files;
     }

@@ -1,23 +1,40 @@
-package gossipkit.grading.core.submission;
+package gossipkit.grading.core.base;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.ToIntFunction;
 
 /** What someone may have meant by a name that does not exist. */
-final class NearestNames {
+public final class NearestNames {
 
     private static final int SHOWN = 3;
 
     private NearestNames() {}
 
     /** The end of a sentence that names the nearest ones: {@code "; did you mean a or b?"}. */
-    static String suggest(String name, List<String> known) {
+    public static String suggest(String name, List<String> known) {
         List<String> nearest = known.stream()
                 .sorted(Comparator.comparingInt((String candidate) -> distance(name, candidate))
                         .thenComparing(Comparator.naturalOrder()))
                 .limit(SHOWN)
                 .toList();
         return nearest.isEmpty() ? "" : "; did you mean " + String.join(" or ", nearest) + "?";
+    }
+
+    /**
+     * The end of a sentence that names the nearest one if it may be a typo, and else all.
+     *
+     * @param lead the words before the list of all, such as {@code the labs are}
+     */
+    public static String orAll(String name, Collection<String> known, String lead) {
+        ToIntFunction<String> distance = one -> distance(name.toLowerCase(Locale.ROOT), one.toLowerCase(Locale.ROOT));
+        return known.stream()
+                .min(Comparator.comparingInt(distance))
+                .filter(nearest -> distance.applyAsInt(nearest) <= Math.max(2, nearest.length() / 3))
+                .map(nearest -> "; did you mean " + nearest + "?")
+                .orElse("; " + lead + " " + String.join(", ", known) + ".");
     }
 
     /** How many letters to insert, delete or replace to turn one name into the other. */

@@ -1,0 +1,45 @@
+package gossipkit.grading.core.base;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.LocalDateTime;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/** Packs files into a jar. The same files always give the same bytes. */
+public final class JarBytes {
+
+    private static final LocalDateTime TIME = LocalDateTime.of(2026, 1, 1, 0, 0);
+
+    private JarBytes() {}
+
+    /** Not compressed: another Java may do that otherwise, and would give another jar. */
+    public static byte[] of(SortedMap<String, byte[]> entries) throws IOException {
+        ByteArrayOutputStream jar = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(jar)) {
+            zip.setLevel(Deflater.NO_COMPRESSION);
+            for (Map.Entry<String, byte[]> file : withFolders(entries).entrySet()) {
+                ZipEntry entry = new ZipEntry(file.getKey());
+                entry.setTimeLocal(TIME);
+                zip.putNextEntry(entry);
+                zip.write(file.getValue());
+            }
+        }
+        return jar.toByteArray();
+    }
+
+    /** Whoever looks for classes in a package finds none if its folder is not in the jar. */
+    private static SortedMap<String, byte[]> withFolders(SortedMap<String, byte[]> entries) {
+        SortedMap<String, byte[]> all = new TreeMap<>(entries);
+        for (String path : entries.keySet()) {
+            for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
+                all.put(path.substring(0, slash + 1), new byte[0]);
+            }
+        }
+        return all;
+    }
+}

@@ -1,0 +1,88 @@
+package gossipkit.grading.core.course;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Resource;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/**
+ * The course on the class path of this process, if there is one. So each process that the kit starts with its own class
+ * path has the same course. A handout has the settings and the labs of its course in its own jars, and no folder.
+ */
+public final class ActiveCourse {
+
+    /** Where a jar has the text of {@code course.yaml}. */
+    public static final String SETTINGS = "gossipkit/course.yaml";
+
+    static final String INDEX = "META-INF/gossipkit/course.properties";
+    static final String FOLDER = "folder";
+    static final String VOCABULARIES = "vocabularies";
+    static final String CHECKS = "checks";
+
+    private static final Properties ENTRIES = read();
+
+    private ActiveCourse() {}
+
+    /** The folder that the user has named. */
+    public static Optional<CourseFolder> folder() {
+        return path(FOLDER).map(CourseFolder::new);
+    }
+
+    /** The text of its {@code course.yaml}. */
+    public static Optional<String> settings() {
+        return text(SETTINGS);
+    }
+
+    /** The jar with the vocabularies of its own labs. */
+    public static Optional<Path> vocabularies() {
+        return path(VOCABULARIES);
+    }
+
+    /** The jar with its hidden checks, and with the checks and cards of its own labs. */
+    public static Optional<Path> checks() {
+        return path(CHECKS);
+    }
+
+    /** Both jars, or none. */
+    public static List<Path> classes() {
+        return Stream.concat(vocabularies().stream(), checks().stream()).toList();
+    }
+
+    /** Whether the lab is one of the course's own. */
+    public static boolean owns(String lab) {
+        return sourceHash(lab, false).isPresent();
+    }
+
+    /** A hash of the sources that the course adds to a lab; empty if it adds none. */
+    public static Optional<String> sourceHash(String lab, boolean withHiddenChecks) {
+        return Optional.ofNullable(ENTRIES.getProperty(hashKey(lab, withHiddenChecks)));
+    }
+
+    static String hashKey(String lab, boolean withHiddenChecks) {
+        return (withHiddenChecks ? "all." : "shown.") + lab;
+    }
+
+    private static Optional<Path> path(String key) {
+        return Optional.ofNullable(ENTRIES.getProperty(key)).map(Path::of);
+    }
+
+    private static Optional<String> text(String resource) {
+        return Optional.ofNullable(ActiveCourse.class.getResource("/" + resource))
+                .map(found -> Resource.text(ActiveCourse.class, "/" + resource));
+    }
+
+    private static Properties read() {
+        Properties entries = new Properties();
+        try {
+            entries.load(new StringReader(text(INDEX).orElse("")));
+        } catch (IOException e) {
+            throw new GraderFault("cannot read " + INDEX, e);
+        }
+        return entries;
+    }
+}

@@ -1,0 +1,157 @@
+package gossipkit.grading.core.course;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.JarBytes;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.ShutdownHook;
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.CourseSources.Source;
+import gossipkit.net.Bytes;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Turns a course into three jars: its vocabularies, its checks, and its settings. Each is named by a hash of what it is
+ * made from, so an edit never changes a jar that another command is using, and only an edit of sources compiles.
+ */
+public final class CourseBuild {
+
+    private static final int DIGITS = 24;
+
+    private final CourseFolder course;
+    private final Path cache;
+
+    private CourseBuild(CourseFolder course, Path cache) {
+        this.course = course;
+        this.cache = cache;
+    }
+
+    /**
+     * What a kit must have to compile a course.
+     *
+     * @param classPath without any course
+     * @param labs the names of its labs
+     * @param hash another one for each kit whose classes differ
+     */
+    public record Kit(List<Path> classPath, List<String> labs, String hash) {}
+
+    /**
+     * The jars to add to the class path.
+     *
+     * @param cache where to keep them. If it cannot be written, they last as long as this process
+     * @throws UsageError if a file of the course is out of place or does not compile
+     */
+    public static List<Path> jars(CourseFolder course, Kit kit, Path cache) {
+        CourseLayout.check(course, kit.labs());
+        try {
+            return new CourseBuild(course, writable(cache)).jars(kit);
+        } catch (IOException e) {
+            throw new GraderFault("the course cannot be compiled into " + cache + ": " + FileErrors.reason(e), e);
+        }
+    }
+
+    /** Whether an entry of a class path is one of those jars. */
+    public static boolean isJarOfACourse(Path entry) {
+        return String.valueOf(entry.getFileName()).matches("[0-9a-f]{" + DIGITS + "}-(exercise|tests|course)\\.jar");
+    }
+
+    private static Path writable(Path cache) {
+        try {
+            return Files.isWritable(Files.createDirectories(cache)) ? cache : temporary();
+        } catch (IOException noHome) {
+            return temporary();
+        }
+    }
+
+    private static Path temporary() {
+        TemporaryFolder folder = TemporaryFolder.create("course");
+        new ShutdownHook(folder::close);
+        return folder.path();
+    }
+
+    private List<Path> jars(Kit kit) throws IOException {
+        CourseSources sources = new CourseSources(course);
+        Sha256 key = new Sha256()
+                .addPart(kit.hash())
+                .addPart(Runtime.version().toString())
+                .addPart(sources.hash(any -> true));
+        String stem = key.hex().substring(0, DIGITS);
+        Path vocabularies = cache.resolve(stem + "-exercise.jar");
+        if (!Files.exists(vocabularies)) {
+            write(vocabularies, CourseCompiler.compile(sources.vocabularies(), List.of(CodeSources.of(Bytes.class))));
+        }
+        Path checks = cache.resolve(stem + "-tests.jar");
+        if (!Files.exists(checks)) {
+            List<Path> classPath = new ArrayList<>(kit.classPath());
+            classPath.add(vocabularies);
+            write(checks, CourseCompiler.compile(sources.checks(), classPath));
+        }
+        return List.of(vocabularies, checks, settings(index(sources, vocabularies, checks)));
+    }
+
+    private String index(CourseSources sources, Path vocabularies, Path checks) throws IOException {
+        Properties index = new Properties();
+        index.setProperty(ActiveCourse.FOLDER, course.root().toString());
+        index.setProperty(ActiveCourse.VOCABULARIES, vocabularies.toString());
+        index.setProperty(ActiveCourse.CHECKS, checks.toString());
+        // Cards are not in these hashes, as they are not in those of the kit's labs.
+        for (Source source : sources.all()) {
+            String lab = source.lab();
+            for (boolean hidden : source.isHidden() ? List.of(true) : List.of(true, false)) {
+                index.computeIfAbsent(
+                        ActiveCourse.hashKey(lab, hidden),
+                        key -> sources.hash(one -> one.lab().equals(lab)
+                                && (hidden || !one.isHidden())
+                                && !one.name().endsWith("/lab.yaml")));
+            }
+        }
+        StringWriter text = new StringWriter();
+        index.store(text, null);
+        // Without the comment, which is the time.
+        return String.join("\n", text.toString().lines().skip(1).sorted().toList());
+    }
+
+    private Path settings(String index) throws IOException {
+        String settings = TextFile.read(course.settings());
+        String stem = new Sha256().addPart(index).addPart(settings).hex().substring(0, DIGITS);
+        Path jar = cache.resolve(stem + "-course.jar");
+        if (!Files.exists(jar)) {
+            write(
+                    jar,
+                    new TreeMap<>(Map.of(
+                            ActiveCourse.INDEX, index.getBytes(StandardCharsets.UTF_8),
+                            ActiveCourse.SETTINGS, settings.getBytes(StandardCharsets.UTF_8))));
+        }
+        return jar;
+    }
+
+    /** Whole or not at all. Only its owner can read a temporary file, which suits hidden checks. */
+    private void write(Path jar, SortedMap<String, byte[]> entries) throws IOException {
+        Path unfinished = Files.createTempFile(cache, "course", ".unfinished");
+        try {
+            Files.write(unfinished, JarBytes.of(entries));
+            Files.move(unfinished, jar, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            // Windows does not replace the same jar of another command that was quicker.
+            if (!Files.exists(jar)) {
+                throw e;
+            }
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
+    }
+}

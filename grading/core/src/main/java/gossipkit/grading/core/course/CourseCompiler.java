@@ -1,0 +1,139 @@
+package gossipkit.grading.core.course;
+
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.util.JavacTask;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.CourseSources.Source;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
+import javax.tools.ToolProvider;
+
+/** Compiles sources of a course with the JDK alone. */
+final class CourseCompiler {
+
+    private CourseCompiler() {}
+
+    /**
+     * The entries of a jar: the classes of the Java sources, and the other files as they are.
+     *
+     * @throws UsageError with the file and the line of the first error
+     */
+    static SortedMap<String, byte[]> compile(List<Source> sources, List<Path> classPath) throws IOException {
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        sources.stream().filter(one -> !one.isJava()).forEach(one -> entries.put(one.name(), one.content()));
+        List<Unit> units =
+                sources.stream().filter(Source::isJava).map(Unit::new).toList();
+        if (!units.isEmpty()) {
+            try (TemporaryFolder classes = TemporaryFolder.create("course")) {
+                javac(units, classPath, classes.path());
+                for (Map.Entry<String, Path> file :
+                        CodeSources.filesIn(classes.path()).entrySet()) {
+                    entries.put(file.getKey(), Files.readAllBytes(file.getValue()));
+                }
+            }
+        }
+        return entries;
+    }
+
+    private static void javac(List<Unit> units, List<Path> classPath, Path classes) throws IOException {
+        JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
+        if (javac == null) {
+            throw new UsageError("this Java has no compiler, which the sources of the course need: install a JDK");
+        }
+        DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
+        try (StandardJavaFileManager files = javac.getStandardFileManager(messages, Locale.ENGLISH, null)) {
+            files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
+            files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
+            files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
+            JavacTask task = (JavacTask)
+                    javac.getTask(Writer.nullWriter(), files, messages, ThisJava.compilerOptions(), null, units);
+            Iterable<? extends CompilationUnitTree> trees = task.parse();
+            requireNoError(messages, units);
+            trees.forEach(tree -> requirePackage(tree, sourceOf(tree.getSourceFile(), units)));
+            task.generate();
+            requireNoError(messages, units);
+        }
+    }
+
+    /** The kit finds checks by their package. */
+    private static void requirePackage(CompilationUnitTree tree, Source source) {
+        String name = source.name();
+        String wanted = name.substring(0, Math.max(0, name.lastIndexOf('/'))).replace('/', '.');
+        String found = Objects.toString(tree.getPackageName(), "");
+        if (!found.equals(wanted)) {
+            long line = 1
+                    + source.text()
+                            .lines()
+                            .takeWhile(one -> !one.strip().startsWith("package "))
+                            .count();
+            throw new UsageError(source.file() + ", line " + (found.isEmpty() ? 1 : line) + ": "
+                    + (found.isEmpty() ? "the file names no package" : "the package is " + found)
+                    + (wanted.isEmpty()
+                            ? ", so move the file into the folder of that package"
+                            : ". In this folder it must be: package " + wanted + ";"));
+        }
+    }
+
+    private static void requireNoError(DiagnosticCollector<JavaFileObject> messages, List<Unit> units) {
+        List<Diagnostic<? extends JavaFileObject>> errors = messages.getDiagnostics().stream()
+                .filter(message -> message.getKind() == Diagnostic.Kind.ERROR)
+                .toList();
+        if (errors.isEmpty()) {
+            return;
+        }
+        Diagnostic<? extends JavaFileObject> first = errors.get(0);
+        String place = first.getSource() == null
+                ? "the course"
+                : sourceOf(first.getSource(), units).file() + ", line " + first.getLineNumber();
+        String cause = first.getMessage(Locale.ENGLISH)
+                .lines()
+                .map(line -> line.strip().replaceAll(" +", " "))
+                .collect(Collectors.joining("; "));
+        throw new UsageError(place + ": does not compile: " + cause
+                + (errors.size() > 1 ? " (the first of " + errors.size() + " errors)" : ""));
+    }
+
+    /** The compiler hands out wrappers of the files that it got. */
+    private static Source sourceOf(JavaFileObject file, List<Unit> units) {
+        return units.stream()
+                .filter(unit -> unit.toUri().equals(file.toUri()))
+                .findFirst()
+                .orElseThrow()
+                .source;
+    }
+
+    /** The text that was hashed, even if the file is saved again meanwhile. */
+    private static final class Unit extends SimpleJavaFileObject {
+
+        private final Source source;
+
+        Unit(Source source) {
+            super(source.file().toUri(), Kind.SOURCE);
+            this.source = source;
+        }
+
+        @Override
+        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+            return source.text();
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package gossipkit.grading.core.course;
+
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.UsageError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The folder with all that an instructor changes or adds. It lies outside the kit, so it survives an upgrade.
+ *
+ * @param root the folder with {@code course.yaml} in it
+ */
+public record CourseFolder(Path root) {
+
+    /** The name of the file with the settings. */
+    public static final String SETTINGS = "course.yaml";
+
+    /** What git, editors and file managers leave behind. */
+    private static final Pattern LEFTOVER =
+            Pattern.compile("[.#].*|.*~|.*\\.iml|__MACOSX|Thumbs\\.db|desktop\\.ini", Pattern.CASE_INSENSITIVE);
+
+    /** The file with the settings. */
+    public Path settings() {
+        return root.resolve(SETTINGS);
+    }
+
+    /** The hidden checks, a folder for each lab. */
+    public Path checks() {
+        return root.resolve("checks");
+    }
+
+    /** The mutants, a folder of diffs for each lab. */
+    public Path mutants() {
+        return root.resolve("mutants");
+    }
+
+    /** The course's own labs. The folder of each has the four modules of a kit. */
+    public Path labs() {
+        return root.resolve("labs");
+    }
+
+    /** The card of one of them. */
+    public Path card(String lab) {
+        return labs().resolve(lab + "/tests/src/main/resources/gossipkit/tests/" + lab + "/lab.yaml");
+    }
+
+    /** The names of the course's own labs, sorted. */
+    public List<String> ownLabs() {
+        return labsIn(labs());
+    }
+
+    /** The diffs of all its mutants, each with the name of its lab. */
+    public SortedMap<Path, String> diffs() {
+        SortedMap<Path, String> diffs = new TreeMap<>();
+        for (String lab : labsIn(mutants())) {
+            entries(mutants().resolve(lab)).forEach(file -> diffs.put(file, lab));
+        }
+        for (String lab : ownLabs()) {
+            entries(labs().resolve(lab + "/mutants/src/main/resources/gossipkit/mutants/" + lab))
+                    .forEach(file -> diffs.put(file, lab));
+        }
+        diffs.keySet().removeIf(file -> !file.toString().endsWith(".diff"));
+        return diffs;
+    }
+
+    /** The names of the folders in {@link #checks}, {@link #mutants} or {@link #labs}, sorted. */
+    public static List<String> labsIn(Path folder) {
+        return entries(folder).stream()
+                .filter(Files::isDirectory)
+                .map(lab -> lab.getFileName().toString())
+                .toList();
+    }
+
+    /** What is in a folder, sorted, without the files of editors. None if there is no such folder. */
+    public static List<Path> entries(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.filter(entry ->
+                            !LEFTOVER.matcher(entry.getFileName().toString()).matches())
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new UsageError(folder + " cannot be read: " + FileErrors.reason(e), e);
+        }
+    }
+
+    /** The same for all files below a folder. */
+    public static List<Path> files(Path folder) {
+        List<Path> files = new ArrayList<>();
+        for (Path entry : entries(folder)) {
+            files.addAll(Files.isDirectory(entry) ? files(entry) : List.of(entry));
+        }
+        return files;
+    }
+
+    /** The path of a file as a jar has it, if that folder is the top of the jar. */
+    static String nameIn(Path folder, Path file) {
+        return folder.relativize(file).toString().replace('\\', '/');
+    }
+}

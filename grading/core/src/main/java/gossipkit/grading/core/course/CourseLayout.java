@@ -1,0 +1,147 @@
+package gossipkit.grading.core.course;
+
+import gossipkit.grading.core.base.NearestNames;
+import gossipkit.grading.core.base.UsageError;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.lang.model.SourceVersion;
+
+/** Refuses each file of a course that the kit would not use: a hidden check in the wrong place must not go unnoticed. */
+final class CourseLayout {
+
+    private static final List<String> TOP = List.of(CourseFolder.SETTINGS, "checks", "mutants", "labs");
+    private static final List<String> MODULES = List.of("exercise", "tests", "solution", "mutants");
+    private static final Pattern NOTES = Pattern.compile("(README|LICENSE)([.-].*)?", Pattern.CASE_INSENSITIVE);
+    private static final Pattern LAB_NAME = Pattern.compile("[a-z]+");
+
+    /** The names of packages below {@code gossipkit} and {@code gossipkit.tests} that are not labs. */
+    private static final List<String> SHARED =
+            List.of("exercise grading mutants net protocol purity sim simulation solution tests".split(" "));
+
+    private final CourseFolder course;
+    private final List<String> ofKit;
+
+    private CourseLayout(CourseFolder course, List<String> ofKit) {
+        this.course = course;
+        this.ofKit = ofKit;
+    }
+
+    /**
+     * @param ofKit the names of the kit's labs
+     * @throws UsageError about the first file that is out of place
+     */
+    static void check(CourseFolder course, List<String> ofKit) {
+        new CourseLayout(course, ofKit).check();
+    }
+
+    private void check() {
+        requireCourse();
+        requireOnly(course.root(), TOP);
+        foldersIn(course.labs(), "labs/NAME").forEach(this::checkOwnLab);
+        checkByLab(course.checks(), ".java", "a hidden check");
+        checkByLab(course.mutants(), ".diff", "a mutant");
+    }
+
+    private void requireCourse() {
+        Path root = course.root();
+        if (!Files.isDirectory(root)) {
+            throw new UsageError(
+                    Files.exists(root)
+                            ? root + " is a file: a course is the folder that holds " + CourseFolder.SETTINGS
+                            : "there is no course " + root + ": kit course new DIR writes one");
+        }
+        if (!Files.isRegularFile(course.settings())) {
+            throw new UsageError(CourseFolder.entries(root).stream()
+                    .filter(file -> nameOf(file).matches("(?i)course\\..*"))
+                    .findFirst()
+                    .map(file -> file + ": rename it to " + CourseFolder.SETTINGS)
+                    .orElse(root + " is not a course: it has no " + CourseFolder.SETTINGS
+                            + ". kit course new DIR writes one"));
+        }
+    }
+
+    private static void requireOnly(Path folder, List<String> known) {
+        for (Path entry : withoutNotes(folder)) {
+            if (!known.contains(nameOf(entry))) {
+                throw new UsageError(entry + ": the kit would not use this"
+                        + NearestNames.orAll(nameOf(entry), known, "this folder may hold")
+                        + " Keep other files outside the course");
+            }
+        }
+    }
+
+    private static List<Path> foldersIn(Path parent, String shape) {
+        if (Files.exists(parent) && !Files.isDirectory(parent)) {
+            throw new UsageError(parent + " must be a folder");
+        }
+        List<Path> folders = withoutNotes(parent);
+        for (Path folder : folders) {
+            if (!Files.isDirectory(folder)) {
+                throw new UsageError(folder + ": move it into the folder of its lab, " + shape);
+            }
+        }
+        return folders;
+    }
+
+    private void checkByLab(Path parent, String extension, String what) {
+        List<String> labs = new ArrayList<>(ofKit);
+        labs.addAll(course.ownLabs());
+        for (Path lab : foldersIn(parent, nameOf(parent) + "/LAB")) {
+            if (!labs.contains(nameOf(lab))) {
+                throw new UsageError(lab + ": there is no lab \"" + nameOf(lab) + "\""
+                        + NearestNames.orAll(nameOf(lab), labs, "the labs are"));
+            }
+            for (Path file : withoutNotes(lab)) {
+                if (!Files.isRegularFile(file) || !nameOf(file).endsWith(extension)) {
+                    throw new UsageError(file + ": the kit would not use this. The name of " + what + " ends in "
+                            + extension + ", and the file lies directly in " + CourseFolder.nameIn(course.root(), lab));
+                }
+            }
+        }
+    }
+
+    private void checkOwnLab(Path folder) {
+        String lab = nameOf(folder);
+        if (!LAB_NAME.matcher(lab).matches() || SourceVersion.isKeyword(lab)) {
+            throw new UsageError(folder + ": the name of a lab has only the letters a to z, and is no keyword of Java");
+        }
+        if (ofKit.contains(lab) || SHARED.contains(lab)) {
+            throw new UsageError(folder + ": the kit uses the name " + lab + " itself. Give your lab another name");
+        }
+        requireOnly(folder, MODULES);
+        Path card = course.card(lab);
+        if (!Files.isRegularFile(card)) {
+            throw new UsageError(folder + " is not a lab: there is no " + CourseFolder.nameIn(folder, card));
+        }
+        requireOwnPackages(folder, "exercise", List.of("gossipkit/" + lab, "gossipkit/exercise/" + lab));
+        for (String module : List.of("tests", "solution", "mutants")) {
+            requireOwnPackages(folder, module, List.of("gossipkit/" + module + "/" + lab));
+        }
+    }
+
+    /** A class in a package of the kit would lose against the kit's own. */
+    private static void requireOwnPackages(Path lab, String module, List<String> packages) {
+        for (String kind : List.of("java", "resources")) {
+            Path top = lab.resolve(module + "/src/main/" + kind);
+            for (Path file : CourseFolder.files(top.resolve("gossipkit"))) {
+                if (packages.stream().map(top::resolve).noneMatch(file::startsWith)) {
+                    throw new UsageError(file + ": the kit would not use this. The files of this lab belong in "
+                            + String.join(" or ", packages));
+                }
+            }
+        }
+    }
+
+    private static List<Path> withoutNotes(Path folder) {
+        return CourseFolder.entries(folder).stream()
+                .filter(entry -> !NOTES.matcher(nameOf(entry)).matches())
+                .toList();
+    }
+
+    private static String nameOf(Path file) {
+        return file.getFileName().toString();
+    }
+}

@@ -1,0 +1,105 @@
+package gossipkit.grading.core.course;
+
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** The files of a course that go onto the class path. Starters, references and mutants do not. */
+final class CourseSources {
+
+    /**
+     * A Java source or a resource.
+     *
+     * @param lab whose file it is
+     * @param name its path in a jar
+     * @param file where it is
+     * @param content for sources and cards in UTF-8, with the line ends of Unix
+     */
+    record Source(String lab, String name, Path file, byte[] content) {
+
+        boolean isJava() {
+            return name.endsWith(".java");
+        }
+
+        boolean isHidden() {
+            return name.startsWith("gossipkit/tests/" + lab + "/hidden/");
+        }
+
+        String text() {
+            return new String(content, StandardCharsets.UTF_8);
+        }
+    }
+
+    private final SortedMap<String, Source> vocabularies = new TreeMap<>();
+    private final SortedMap<String, Source> checks = new TreeMap<>();
+
+    CourseSources(CourseFolder course) {
+        for (String lab : course.ownLabs()) {
+            for (String kind : List.of("java", "resources")) {
+                addAll(vocabularies, lab, course.labs().resolve(lab + "/exercise/src/main/" + kind));
+                addAll(checks, lab, course.labs().resolve(lab + "/tests/src/main/" + kind));
+            }
+        }
+        vocabularies.keySet().removeIf(name -> name.startsWith("gossipkit/exercise/"));
+        for (String lab : CourseFolder.labsIn(course.checks())) {
+            CourseFolder.entries(course.checks().resolve(lab)).stream()
+                    .filter(file -> file.toString().endsWith(".java"))
+                    .forEach(
+                            file -> add(checks, lab, "gossipkit/tests/" + lab + "/hidden/" + file.getFileName(), file));
+        }
+    }
+
+    private static void addAll(SortedMap<String, Source> module, String lab, Path top) {
+        CourseFolder.files(top).forEach(file -> add(module, lab, CourseFolder.nameIn(top, file), file));
+    }
+
+    private static void add(SortedMap<String, Source> module, String lab, String name, Path file) {
+        Source earlier = module.put(name, new Source(lab, name, file, read(file)));
+        if (earlier != null) {
+            throw new UsageError(file + " has the same name and package as " + earlier.file() + ": rename one");
+        }
+    }
+
+    private static byte[] read(Path file) {
+        if (file.toString().matches("(?s).*\\.(java|yaml)")) {
+            return TextFile.read(file).replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8);
+        }
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw new UsageError(file + " cannot be read: " + FileErrors.reason(e), e);
+        }
+    }
+
+    /** What the module {@code exercise} has of the course's own labs. */
+    List<Source> vocabularies() {
+        return List.copyOf(vocabularies.values());
+    }
+
+    /** What the module {@code tests} has of them, and all hidden checks. */
+    List<Source> checks() {
+        return List.copyOf(checks.values());
+    }
+
+    List<Source> all() {
+        List<Source> all = new ArrayList<>(vocabularies.values());
+        all.addAll(checks.values());
+        return all;
+    }
+
+    String hash(Predicate<Source> wanted) {
+        Sha256 hash = new Sha256();
+        all().stream().filter(wanted).forEach(one -> hash.addPart(one.name()).addPart(one.content()));
+        return hash.hex();
+    }
+}

@@ -1,0 +1,119 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.UserCache;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.course.CourseBuild;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import java.io.File;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Starts the kit with a course on its class path. Java cannot add to the class path of a running program, so the kit is
+ * loaded once more, together with the course, by one new class loader.
+ *
+ * <p>The kit never searches for a course: a submission could bring its own.
+ *
+ * @param folder as the user has named it
+ * @param arguments the command line without the option
+ */
+record CourseLaunch(String folder, List<String> arguments) {
+
+    static final String OPTION = "--course";
+    static final String VARIABLE = "GOSSIPKIT_COURSE";
+
+    private static final String CLASS_PATH = "java.class.path";
+
+    /**
+     * Empty if the command line can run as it is.
+     *
+     * @param variable the value of {@link #VARIABLE}, or null
+     * @throws UsageError if the option has no value, or is there twice
+     */
+    static Optional<CourseLaunch> of(List<String> line, String variable) {
+        List<String> folders = new ArrayList<>();
+        List<String> rest = new ArrayList<>();
+        for (int index = 0; index < line.size(); index++) {
+            String word = line.get(index);
+            if (rest.contains("--") || !word.equals(OPTION) && !word.startsWith(OPTION + "=")) {
+                rest.add(word);
+            } else if (word.equals(OPTION)) {
+                folders.add(++index < line.size() ? line.get(index) : "");
+            } else {
+                folders.add(word.substring(OPTION.length() + 1));
+            }
+        }
+        if (folders.size() > 1) {
+            throw new UsageError(OPTION + " is given twice: a command has one course");
+        }
+        if (folders.stream().anyMatch(folder -> folder.isBlank() || folder.startsWith("-"))) {
+            throw new UsageError(OPTION + " needs the folder of a course");
+        }
+        return folders.stream()
+                .findFirst()
+                .or(() -> Optional.ofNullable(variable).filter(named -> !named.isBlank() && needsCourse(rest)))
+                .map(folder -> new CourseLaunch(folder, rest));
+    }
+
+    /** A process that the kit has started has its course already. A handout carries its own. */
+    private static boolean needsCourse(List<String> line) {
+        return ActiveCourse.folder().isEmpty()
+                && !line.equals(List.of("--version"))
+                && !String.join(" ", line).matches("(archive|course new)( .*)?")
+                && !KitFolder.find().isLearners();
+    }
+
+    /**
+     * Runs the command, which ends the process.
+     *
+     * @throws UsageError if the course has a mistake
+     */
+    void run() {
+        if (KitFolder.find().isLearners()) {
+            throw new UsageError("this kit was handed out with its course, so it takes no " + OPTION);
+        }
+        List<Path> classPath = new ArrayList<>(kitAlone());
+        CourseFolder course = new CourseFolder(Path.of(folder).toAbsolutePath().normalize());
+        CourseBuild.Kit kit = new CourseBuild.Kit(List.copyOf(classPath), Labs.namesOfKit(), Fingerprint.ofKit());
+        classPath.addAll(CourseBuild.jars(course, kit, UserCache.folder().resolve("courses")));
+        System.setProperty(
+                CLASS_PATH, classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        ClassLoader loader = new URLClassLoader(
+                classPath.stream().map(CourseLaunch::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+        Thread.currentThread().setContextClassLoader(loader);
+        try {
+            Class.forName(Kit.class.getName(), true, loader)
+                    .getMethod("main", String[].class)
+                    .invoke(null, (Object) arguments.toArray(String[]::new));
+        } catch (ReflectiveOperationException e) {
+            throw new GraderFault("the kit cannot be started with the course: " + e, e);
+        }
+    }
+
+    private static List<Path> kitAlone() {
+        return Stream.of(System.getProperty(CLASS_PATH).split(File.pathSeparator))
+                .map(entry -> Path.of(entry).toAbsolutePath())
+                .filter(entry -> !CourseBuild.isJarOfACourse(entry))
+                .toList();
+    }
+
+    private static URL url(Path entry) {
+        try {
+            return entry.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new GraderFault(entry + " cannot be on a class path", e);
+        }
+    }
+}
