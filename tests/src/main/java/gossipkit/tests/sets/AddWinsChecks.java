@@ -52,7 +52,8 @@ public class AddWinsChecks {
         SetState state = a.state();
         Dot first = new Dot("a", 1);
         if (!state.seen(first) || state.alive().containsKey(first)) {
-            throw new RuleBroken("E2", "a:1 dead in the state of a: seen, and not alive", state.toString());
+            throw new RuleBroken(
+                    "E2.old-dots-die", "a:1 dead in the state of a: seen, and not alive", state.toString());
         }
     }
 

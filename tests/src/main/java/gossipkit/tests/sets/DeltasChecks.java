@@ -69,14 +69,19 @@ public class DeltasChecks {
         a.add("milk");
         SetState delta = a.add("bread");
         demandEqual(
-                "D1",
+                delta.alive().containsValue("bread") ? "D1.nothing-else" : "D1.all-that-changed",
                 "elements alive in what add(bread) returned",
                 "[bread]",
                 "" + delta.alive().values());
         if (delta.seen(new Dot("a", 1))) {
-            throw new RuleBroken("D1", "nothing of a:1 from add(bread), which did not change it", delta.toString());
+            throw new RuleBroken(
+                    "D1.nothing-else", "nothing of a:1 from add(bread), which did not change it", delta.toString());
         }
-        demandEqual("D1", "counts that add(bread) changed", SetState.empty().increments(), delta.increments());
+        demandEqual(
+                "D1.nothing-else",
+                "counts that add(bread) changed",
+                SetState.empty().increments(),
+                delta.increments());
     }
 
     @Example
@@ -85,9 +90,9 @@ public class DeltasChecks {
         SetReplica a = Subject.make(SetReplica.class, "a");
         a.add("milk");
         if (a.remove("milk").equals(SetState.empty())) {
-            throw new RuleBroken("D1", "a:1 dead in what remove(milk) returned", "nothing");
+            throw new RuleBroken("D1.all-that-changed", "a:1 dead in what remove(milk) returned", "nothing");
         }
-        demandEqual("D1", "result of removing it once more", SetState.empty(), a.remove("milk"));
+        demandEqual("D1.nothing-else", "result of removing it once more", SetState.empty(), a.remove("milk"));
     }
 
     @Example

@@ -12,6 +12,7 @@ import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
+import gossipkit.tests.sets.harness.Clauses;
 import gossipkit.tests.sets.harness.History;
 import gossipkit.tests.sets.harness.Step;
 import gossipkit.tests.sets.harness.Step.Action;
@@ -91,7 +92,7 @@ public class MergeChecks {
         a.merge(tellsOfRemoval ? news : MILK_REMOVED);
         Set<String> found = a.elements();
         demandNoSymptom(
-                "M1",
+                "M1.dead-dot-dies",
                 found.contains("milk") && found.contains("bread"),
                 "only bread in a, after b has removed the milk and added bread",
                 "milk and bread");
@@ -99,12 +100,15 @@ public class MergeChecks {
             throw removalUntold(news);
         }
         if (found.contains("milk")) {
-            throw new RuleBroken("M1", "no milk in a after b has removed it", "it is still there");
+            throw new RuleBroken("M1.dead-dot-dies", "no milk in a after b has removed it", "it is still there");
         }
     }
 
     private static RuleBroken removalUntold(SetState ofB) {
-        return new RuleBroken("E4", "a:1 dead in the state of b: seen, and not alive", ofB.toString());
+        return new RuleBroken(
+                ofB.alive().containsKey(FIRST) ? "E4.element-is-gone" : "E4.dot-stays-seen",
+                "a:1 dead in the state of b: seen, and not alive",
+                ofB.toString());
     }
 
     @Example
@@ -148,7 +152,7 @@ public class MergeChecks {
         boolean usedAgain = Stream.of(delta, after)
                 .anyMatch(state -> state != null && "bread".equals(state.alive().get(FIRST)));
         demandNoSymptom("E3", usedAgain, "the dot a:2 for bread, since milk had a:1", "a:1 once more");
-        demandSeen("M1", a + " before it adds bread", before, FIRST);
+        demandSeen("M1.seen-dots-are-kept", a + " before it adds bread", before, FIRST);
         demandSeen("E3", a.toString(), after, SECOND);
     }
 
@@ -165,18 +169,28 @@ public class MergeChecks {
         SetReplica b = Subject.make(SetReplica.class, "b");
         a.add("milk");
         a.remove("milk");
+        demandAnswer(true, "a dot that is dead when it arrives", b.merge(a.state()));
+        demandAnswer(false, "the same state once more", b.merge(a.state()));
+        demandAnswer(false, "an empty state", b.merge(SetState.empty()));
+        a.decrement();
+        demandAnswer(true, "a new decrement", b.merge(a.state()));
+        a.increment();
+        demandAnswer(true, "a new increment", b.merge(a.state()));
         for (int i = 0; i < MANY; i++) {
             a.increment();
             a.decrement();
         }
         SetState news = a.state();
-        demandEqual("M3", "answer to the first merge", true, b.merge(news));
-        demandEqual("M3", "answer to the same once more", false, b.merge(news));
-        demandEqual("M3", "answer to a state that says nothing", false, b.merge(SetState.empty()));
+        demandAnswer(true, "higher counts", b.merge(news));
+        demandAnswer(false, "the same counts once more, both above " + MANY, b.merge(news));
         a.decrement();
-        demandEqual("M3", "answer to a new decrement", true, b.merge(a.state()));
+        demandAnswer(true, "a new decrement", b.merge(a.state()));
         a.increment();
-        demandEqual("M3", "answer to a new increment", true, b.merge(a.state()));
+        demandAnswer(true, "a new increment", b.merge(a.state()));
+    }
+
+    private static void demandAnswer(boolean changed, String merged, boolean answer) {
+        demandEqual(Clauses.ofAnswer(changed), "the result of the merge of " + merged, changed, answer);
     }
 
     @Property(tries = Scripts.TRIES)

@@ -10,6 +10,7 @@ import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
+import gossipkit.tests.sets.harness.Clauses;
 import gossipkit.tests.sets.harness.History;
 import gossipkit.tests.sets.harness.Meaning;
 import gossipkit.tests.sets.harness.Step;
@@ -60,7 +61,11 @@ public class NormalFormChecks {
     /** Whoever says the right thing in another form breaks no rule but that of the form. */
     private static void demandDelta(String call, SetState expected, SetState found) {
         boolean saysTheSame = Meaning.of(expected).equals(Meaning.of(found));
-        demandEqual(saysTheSame ? "N1" : "D1", "result of " + call, expected, found);
+        demandEqual(
+                saysTheSame ? "N1" : Clauses.ofDelta(Meaning.of(expected), Meaning.of(found)),
+                "result of " + call,
+                expected,
+                found);
     }
 
     @Example

@@ -1,7 +1,7 @@
 package gossipkit.tests.versions;
 
-import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandNoSymptom;
+import static gossipkit.tests.versions.harness.Demands.demandAnswer;
 import static gossipkit.tests.versions.harness.Demands.demandValue;
 import static gossipkit.tests.versions.harness.Demands.demandValues;
 import static gossipkit.tests.versions.harness.Values.NOTHING;
@@ -61,7 +61,7 @@ public class AnswerChecks {
     /** The client has seen nothing, so only the register can have put an event of another replica into its answer. */
     private static void demandNoEventOf(String replica, Context answer) {
         demandNoSymptom(
-                "A1",
+                "A1.nothing-unseen",
                 answer != null && answer.upTo(replica) > 0,
                 "an answer without " + replica + ":1, which this client was never shown",
                 answer);
@@ -72,9 +72,8 @@ public class AnswerChecks {
     void anAnswerHasNoGap() {
         Register a = Subject.make(Register.class, "a");
         a.write(NOTHING, ONE);
-        demandEqual("A1", "answer to a client that has not seen a:1", NOTHING, a.write(NOTHING, TWO));
-        demandEqual(
-                "A1",
+        demandAnswer("answer to a client that has not seen a:1", NOTHING, a.write(NOTHING, TWO));
+        demandAnswer(
                 "answer to a client that has seen all",
                 upTo("a", 3),
                 a.write(a.read().context(), THREE));

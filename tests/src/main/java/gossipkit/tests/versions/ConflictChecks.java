@@ -15,6 +15,7 @@ import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
+import gossipkit.tests.versions.harness.Clauses.After;
 import gossipkit.tests.versions.harness.History;
 import gossipkit.tests.versions.harness.Step;
 import gossipkit.tests.versions.harness.Step.Action;
@@ -44,9 +45,9 @@ public class ConflictChecks {
         register.write(NOTHING, ONE);
         Context seen = register.read().context();
         register.write(NOTHING, TWO);
-        demandValues("V1", register, lastWins(ONE, TWO), ONE, TWO);
+        demandValues(After.WRITE, register, lastWins(ONE, TWO), ONE, TWO);
         register.write(seen, THREE);
-        demandValues("V1", register, TWO, THREE);
+        demandValues(After.WRITE, register, TWO, THREE);
     }
 
     @Example
@@ -57,7 +58,7 @@ public class ConflictChecks {
         Context seen = register.read().context();
         register.write(seen, TWO);
         register.write(seen, THREE);
-        demandValues("V1", register, lastWins(TWO, THREE), TWO, THREE);
+        demandValues(After.WRITE, register, lastWins(TWO, THREE), TWO, THREE);
     }
 
     /** Of two writes that have not seen each other, only the later one is left. */
@@ -78,11 +79,11 @@ public class ConflictChecks {
         for (int turn = 1; turn <= turns; turn++) {
             int client = turn % 2;
             register.write(seen[client], value(turn));
-            demandValue("V1", register, value(turn));
+            demandValue("V1.write-keeps", register, value(turn));
             Read read = register.read();
             if (read.values().size() > 2) {
                 RuleBroken broken = new RuleBroken(
-                        "V1",
+                        "V1.write-replaces",
                         "at most 2 values after turn " + turn,
                         read.values().toString());
                 List<Bytes> ofAllTurns = IntStream.rangeClosed(1, turn)
@@ -101,9 +102,9 @@ public class ConflictChecks {
         register.write(NOTHING, ONE);
         Context seen = register.read().context();
         register.write(NOTHING, ONE);
-        demandValues("V1", register, ONE, ONE);
+        demandValues(After.WRITE, register, ONE, ONE);
         register.write(seen, TWO);
-        demandValues("V1", register, ONE, TWO);
+        demandValues(After.WRITE, register, ONE, TWO);
     }
 
     @Example
@@ -115,7 +116,7 @@ public class ConflictChecks {
         for (Bytes value : values) {
             register.write(NOTHING, value);
         }
-        demandValues("V1", register, values);
+        demandValues(After.WRITE, register, values);
         demandEqual(
                 "E1",
                 "context after 200 writes",
@@ -127,12 +128,12 @@ public class ConflictChecks {
     @Check(rules = "V2")
     void readingChangesNothing() {
         Register register = Subject.make(Register.class, "a");
-        demandEqual("V2", "read() of a new register", new Read(List.of(), NOTHING), register.read());
+        demandEqual("V2.read", "read() of a new register", new Read(List.of(), NOTHING), register.read());
         register.write(NOTHING, TWO);
         register.write(NOTHING, ONE);
         Read expected = new Read(List.of(ONE, TWO), upTo("a", 2));
-        demandEqual("V2", "read()", expected, register.read());
-        demandEqual("V2", "read() once more", expected, register.read());
+        demandEqual("V2.read", "read()", expected, register.read());
+        demandEqual("V2.read", "read() once more", expected, register.read());
     }
 
     @Property(tries = Scripts.TRIES)

@@ -2,6 +2,7 @@ package gossipkit.tests.versions;
 
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandRefused;
+import static gossipkit.tests.versions.harness.Demands.demandAnswer;
 import static gossipkit.tests.versions.harness.Demands.demandValues;
 import static gossipkit.tests.versions.harness.Values.NOTHING;
 import static gossipkit.tests.versions.harness.Values.ONE;
@@ -15,6 +16,7 @@ import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.Trial;
+import gossipkit.tests.versions.harness.Clauses.After;
 import gossipkit.tests.versions.harness.History;
 import gossipkit.tests.versions.harness.Step;
 import gossipkit.tests.versions.harness.Step.Action;
@@ -42,12 +44,12 @@ public class DeleteChecks {
         RegisterState old = a.state();
         b.merge(old);
         a.delete(a.read().context());
-        demandValues("V1", a);
+        demandValues(After.DELETE, a);
         a.merge(old);
-        demandValues("V1", a);
+        demandValues(After.MERGE, a);
         a.write(NOTHING, TWO);
         b.merge(a.state());
-        demandValues("V1", b, TWO);
+        demandValues(After.MERGE, b, TWO);
     }
 
     @Example
@@ -58,9 +60,9 @@ public class DeleteChecks {
         Context seen = a.read().context();
         a.write(NOTHING, TWO);
         a.delete(NOTHING);
-        demandValues("V1", a, ONE, TWO);
+        demandValues(After.DELETE, a, ONE, TWO);
         a.delete(seen);
-        demandValues("V1", a, TWO);
+        demandValues(After.DELETE, a, TWO);
     }
 
     @Example
@@ -69,11 +71,11 @@ public class DeleteChecks {
         Register a = Subject.make(Register.class, "a");
         Register b = Subject.make(Register.class, "b");
         a.write(NOTHING, Bytes.of());
-        demandValues("V1", a, Bytes.of());
+        demandValues(After.WRITE, a, Bytes.of());
         b.merge(a.state());
-        demandValues("V1", b, Bytes.of());
+        demandValues(After.MERGE, b, Bytes.of());
         a.delete(a.read().context());
-        demandValues("V1", a);
+        demandValues(After.DELETE, a);
         demandEqual(
                 "E1",
                 "context after a write and a delete",
@@ -85,10 +87,10 @@ public class DeleteChecks {
     @Check(rules = {"E1", "A1"})
     void aDeleteIsAnEventAlsoWhereNothingIs() {
         Register a = Subject.make(Register.class, "a");
-        demandEqual("A1", "answer to the first delete", upTo("a", 1), a.delete(NOTHING));
-        demandEqual("A1", "answer to a client that has not seen it", NOTHING, a.delete(NOTHING));
+        demandAnswer("answer to the first delete", upTo("a", 1), a.delete(NOTHING));
+        demandAnswer("answer to a client that has not seen it", NOTHING, a.delete(NOTHING));
         a.write(NOTHING, THREE);
-        demandEqual("E1", "read()", new Read(List.of(THREE), upTo("a", 3)), a.read());
+        demandEqual("E1", "read() after two deletes and a write", new Read(List.of(THREE), upTo("a", 3)), a.read());
     }
 
     @Example

@@ -12,6 +12,7 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
+import gossipkit.tests.versions.harness.Clauses.After;
 import gossipkit.tests.versions.harness.History;
 import gossipkit.tests.versions.harness.Step;
 import gossipkit.tests.versions.harness.Step.Action;
@@ -42,15 +43,18 @@ public class MergeChecks {
         RegisterState old = b.state();
         b.merge(a.state());
         a.merge(old);
-        demandValues("V1", a, ONE, TWO);
-        demandValues("V1", b, ONE, TWO);
+        demandValues(After.MERGE, a, ONE, TWO);
+        demandValues(After.MERGE, b, ONE, TWO);
         a.write(a.read().context(), THREE);
         b.merge(a.state());
-        demandValues("V1", b, THREE);
+        demandValues(After.MERGE, b, THREE);
         a.merge(old);
-        demandValues("V1", a, THREE);
+        demandValues(After.MERGE, a, THREE);
         demandEqual(
-                "M1", "events that a knows, as b", b.read().context(), a.read().context());
+                "M1",
+                "events that a knows, the same as b",
+                b.read().context(),
+                a.read().context());
     }
 
     @Example
@@ -65,7 +69,7 @@ public class MergeChecks {
         b.merge(told);
         // If a still tells of the first value, the mistake is not in the merge.
         boolean isReplaced = !told.values().containsValue(ONE);
-        demandValues("V1", b, found -> isReplaced && found.containsAll(List.of(ONE, TWO)), TWO);
+        demandValues(After.MERGE, b, found -> isReplaced && found.containsAll(List.of(ONE, TWO)), TWO);
     }
 
     /** The second write has seen the first, and the third has seen neither. */
@@ -83,7 +87,7 @@ public class MergeChecks {
         List<RegisterState> states = List.of(first, second, a.state());
         Register c = Subject.make(Register.class, "c");
         order.forEach(number -> c.merge(states.get(number)));
-        demandValues("V1", c, TWO, THREE);
+        demandValues(After.MERGE, c, TWO, THREE);
         Context all = new Context(Map.of("a", 2L, "b", 1L));
         demandEqual("M1", "events that c knows", all, c.read().context());
     }
@@ -103,7 +107,7 @@ public class MergeChecks {
         a.write(a.read().context(), TWO);
         b.merge(a.state());
         b.merge(late);
-        demandValues("V1", b, TWO);
+        demandValues(After.MERGE, b, TWO);
     }
 
     @Example
@@ -114,7 +118,7 @@ public class MergeChecks {
         b.write(NOTHING, ONE);
         a.write(b.read().context(), TWO);
         a.merge(b.state());
-        demandValues("V1", a, TWO);
+        demandValues(After.MERGE, a, TWO);
         demandEqual(
                 "E2",
                 "events that a knows",

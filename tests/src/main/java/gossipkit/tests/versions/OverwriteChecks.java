@@ -12,6 +12,7 @@ import gossipkit.net.Bytes;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Subject;
+import gossipkit.tests.versions.harness.Clauses.After;
 import gossipkit.versions.Context;
 import gossipkit.versions.Read;
 import gossipkit.versions.Register;
@@ -34,7 +35,7 @@ public class OverwriteChecks {
         Register register = Subject.make(Register.class, "a");
         register.write(NOTHING, ONE);
         register.write(register.read().context(), TWO);
-        demandValues("V1", register, TWO);
+        demandValues(After.WRITE, register, TWO);
     }
 
     @Example
@@ -43,7 +44,7 @@ public class OverwriteChecks {
         Register register = Subject.make(Register.class, "a");
         register.write(NOTHING, ONE);
         register.write(register.read().context(), ONE);
-        demandValues("V1", register, ONE);
+        demandValues(After.WRITE, register, ONE);
         demandKnown("E1", register, upTo("a", 2));
     }
 
@@ -54,7 +55,7 @@ public class OverwriteChecks {
         for (int turn = 1; turn <= TURNS; turn++) {
             Bytes value = Bytes.utf8("turn " + turn);
             register.write(register.read().context(), value);
-            demandValues("V1", register, value);
+            demandValues(After.WRITE, register, value);
         }
         demandKnown("E1", register, upTo("a", TURNS));
     }

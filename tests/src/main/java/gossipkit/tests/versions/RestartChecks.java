@@ -1,6 +1,7 @@
 package gossipkit.tests.versions;
 
 import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.versions.harness.Demands.demandAnswer;
 import static gossipkit.tests.versions.harness.Demands.demandValues;
 import static gossipkit.tests.versions.harness.Values.NOTHING;
 import static gossipkit.tests.versions.harness.Values.ONE;
@@ -36,7 +37,7 @@ public class RestartChecks {
         Register after = Subject.make(Register.class, "a");
         after.merge(before.state());
         after.write(NOTHING, TWO);
-        demandValues("E1", after, ONE, TWO);
+        demandValues("E1.name-is-new", after, ONE, TWO);
     }
 
     @Example
@@ -57,7 +58,7 @@ public class RestartChecks {
                 upTo("a", 3),
                 a.read().context());
         b.merge(a.state());
-        demandValues("E1", b, TWO, THREE);
+        demandValues("E1.name-is-new", b, TWO, THREE);
     }
 
     @Example
@@ -66,7 +67,7 @@ public class RestartChecks {
         Register lost = Subject.make(Register.class, "a");
         Context ann = lost.write(lost.write(NOTHING, ONE), TWO);
         Register a = Subject.make(Register.class, "a");
-        demandEqual("A1", "answer to a client that has seen {a=2}", upTo("a", 3), a.write(ann, THREE));
+        demandAnswer("answer to a client that has seen {a=2}", upTo("a", 3), a.write(ann, THREE));
         demandEqual("E1", "events that a knows", upTo("a", 3), a.read().context());
     }
 

@@ -9,7 +9,7 @@ hours: {pass: 3, all: 5}
 # In percent of the points. Nobody passes with a broken guarantee or a classic mistake.
 passMark: 70
 
-# 100 points. Each check has three hints, from a question to nearly the answer.
+# 100 points. Each clause has three hints, from a question to nearly the answer. A scene may add one.
 exercise:
   class: VersionedRegister
   implements: gossipkit.versions.Register
@@ -28,6 +28,126 @@ exercise:
     A1: write and delete return the greatest context that covers nothing but what seen covers and the new event
     M1: after a merge, the register knows what it knew before and what the context of the other one covers
     R1: no call throws for well-formed arguments; a null argument throws NullPointerException and changes nothing
+  clauses:
+    C1:
+      hints:
+        - Does compare look at every replica of both contexts, also one that only one side names, and compare the
+          numbers as long values?
+        - "Ask two questions: has left an event that right lacks, and has right one that left lacks? The four pairs of
+          answers are the four constants."
+        - Go through the replicas of both sides, and take upTo for each, which is 0 for a missing one. Use no field of
+          the register, no sum and no == on Long.
+    E1:
+      hints:
+        - How do write and delete choose the number of their new event? Do they look at the register's context and at
+          seen?
+        - "The number of an own event can come from three places: an earlier call, a merge, or seen. Check that none is
+          left out, and that each call counts."
+        - Unite seen with your context first. The new number is upTo(own id) + 1, as a long. Keep no separate counter.
+    E1.name-is-new:
+      says: a new event gets a number that this replica has never used, also after a restart
+      hints:
+        - Where does the number of a new event come from after a restart? If two writes get the same name, one of their
+          values is lost.
+        - A new object learns of its old events by merge, or from seen. Look at the entry for your own id in both.
+        - Take the next number from the context, not from a counter of this object. Merge your own id like any other.
+    E2:
+      hints:
+        - Does a write or a delete add all that seen covers to the register's context, and keep what was in it?
+        - The client may have seen events of other replicas that this register has never heard of. Compare the two
+          contexts entry by entry.
+        - For each replica, keep the larger of the two numbers. Then add the new event.
+    V1.write-keeps:
+      says: a write stores its value, and removes no value whose write seen does not cover
+      hints:
+        - Does write store each value under its own new event, and remove only the values that seen covers?
+        - Take the missing value and the name of its write. Does seen of the later write cover that name? What the
+          register knows does not matter here.
+        - Keep a map from Dot to value, also for equal or empty values. Remove an entry only if its number is at most
+          seen.upTo of its replica.
+    V1.write-replaces:
+      says: a write removes each value whose write seen covers
+      hints:
+        - Which values does write remove? Does it test each value against seen, also one from another replica?
+        - Take the value that should be gone, and the name of its write. A context with a=2 covers a:1 and a:2.
+        - Remove every entry whose number is at most seen.upTo of its replica. One context for all values cannot tell
+          them apart.
+    V1.delete-keeps:
+      says: a value lives until an event has seen its write, and a delete has seen only what seen covers
+      hints:
+        - Does delete remove only the values that seen covers, and does the register keep its context?
+        - "Compare delete with write: both are events, and both remove the same values. An empty value is a value like
+          any other."
+        - Let delete do all that write does, except to store a value.
+    V1.delete-removes:
+      says: a value is gone for good once a delete has seen its write
+      hints:
+        - Does delete remove each value that seen covers, store no value, and keep the context, so that an old state
+          cannot bring it back?
+        - "Compare delete with write: both are events, and both remove the same values. Only the context tells a later
+          merge that a value is dead."
+        - Let delete do all that write does, except to store a value. Never make the context smaller.
+    V1.merge-keeps:
+      says: after a merge, a value lives if both held it, or if one held it and the other did not know its write
+      hints:
+        - When does merge drop one of your values, and when does it take one of the other state? It decided wrongly for
+          the missing value.
+        - For the missing value, ask who held it, and whether the other side's context covered its write before the
+          merge.
+        - Decide for all values first, and unite the contexts last. Otherwise every new value looks known and dead.
+    V1.merge-removes:
+      says: after a merge, a value is dead if one side knew its write and did not hold it
+      hints:
+        - Does merge remove your values that the other state knows and does not hold? Does it skip values that you know
+          and do not hold?
+        - For the value that is too many, ask who held it, and whether the other side's context covered its write before
+          the merge.
+        - Remove your value if the other context covers its write and the other values lack it. Take a value only if
+          your old context does not cover it.
+    V2.read:
+      says: read() returns all living values, one for each write, and the whole context; it changes nothing
+      hints:
+        - Does read() return all values, also equal ones, with the register's whole context? Does it change a field?
+        - Compare what read() returns with your fields. If they agree, look at the call that set the fields.
+        - Return a list of all stored values, not a set, and the context as it is.
+    V2.state:
+      says: state() returns the whole context, and each living value under the name of its write
+      hints:
+        - Which names and which context does state() return? Is each value stored under the event that wrote it?
+        - read() was right here, and it does not show names. Look at the Dot under which write and merge store a value.
+        - Store a value under the Dot of its own write, and keep that Dot in merge. Return all entries and the whole
+          context.
+    A1:
+      hints:
+        - What do write and delete return? The client of this run passed that answer to its next call.
+        - The answer must cover the client's own write where that leaves no gap, and nothing that the client was not
+          shown.
+        - Return seen with the new event if seen covers all earlier events of this replica, else seen as it was.
+    A1.nothing-unseen:
+      says: the answer covers nothing but what seen covers and the new event
+      hints:
+        - Does the answer of write or delete come from seen, or from what the register knows? Does it add the new event
+          across a gap?
+        - "A context has no gaps: {a=2} also covers a:1. If the client has not seen a:1, the answer cannot have a:2."
+        - Return seen with the new event if seen covers all earlier events of this replica, else seen as it was.
+    A1.all-seen:
+      says: the answer covers all that seen covers, and the new event if that leaves no gap
+      hints:
+        - Does the answer of write or delete keep all entries of seen? When does it add the new event?
+        - Compare the number of the new event with seen.upTo of your own id. There is no gap if they differ by one.
+        - Return seen with the new event if seen covers all earlier events of this replica, else seen as it was.
+    M1:
+      hints:
+        - Does merge keep the larger number for every replica of both contexts, also for your own id, and also when no
+          value changes?
+        - Compare the two contexts entry by entry. A replica that only one side names counts too.
+        - For each entry of the other context, keep the larger of the two numbers. Do not leave merge before that.
+    R1:
+      hints:
+        - Does each method check all its arguments for null before it changes a field or returns?
+        - Look at the constructor, compare, write, delete and merge. An exception that comes late leaves half a change
+          behind.
+        - Begin each of them with Objects.requireNonNull for each argument.
   items:
 
     compare:
@@ -35,214 +155,46 @@ exercise:
       points: 10
       essential: each-answer-is-given
       hints:
-        each-answer-is-given:
-          - Does the left set have an event that the right one lacks? And the other way round?
-          - Two questions have four pairs of answers, and there are four constants in Order. Read C1 again.
-          - "{a=2} has a:2, which {a=1} lacks, and {a=1} has nothing that {a=2} lacks: so it is AFTER."
-        contexts-are-compared-as-sets:
-          - Which events of a replica are in a context that does not name it?
-          - Look at how you treat a replica that only one of the two contexts names. C1 speaks of sets of events.
-          - "{a=1} has no event of b, as if it said b=0. So {a=1} is BEFORE {a=1, b=1}, and upTo gives 0 for b."
-        large-numbers-are-compared-exactly:
-          - What does == compare when both sides are Long objects? And what is left of a large long in an int?
-          - Look at the types in your comparison. C1 holds for every number that a context can hold.
-          - Compare long values, not Long objects, and convert them to nothing smaller. upTo returns a long.
-        null-is-refused:
-          - What does your method do with null if it finds the answer before it looks at that argument?
-          - Rule R1 wants a NullPointerException for each of the two arguments, whatever the other one is.
-          - Objects.requireNonNull at the beginning of the method throws the right exception.
-        any-replica-may-make-the-difference:
-          - The two contexts differ in one or two entries only. Does your code look at each of them?
-          - C1 holds for any names and any number of replicas. Look at how you go through both contexts, and how you
-            compare two numbers.
-          - Go through the replicas of both sides, and take 0 for one that is missing. Compare the numbers as long
-            values, not as objects.
-        any-history-of-comparisons:
-          - Would a new register give the same answer for these two contexts?
-          - C1 uses nothing of the register. Look for a field that compare reads or writes.
-          - "Let the answer follow from left and right alone: not from the own id, the own context, or an earlier call."
+        large-numbers-are-compared-exactly: This check uses numbers that neither an int nor a double holds exactly.
+        any-replica-may-make-the-difference: This check uses many replicas, unusual names and large numbers.
 
     overwrite:
       category: Basic
       points: 10
       essential: who-has-read-a-value-replaces-it
       hints:
-        who-has-read-a-value-replaces-it:
-          - The client has read the first value. What does it expect to be there after it has written another one?
-          - "V1 says when a value lives: look for an event that has seen the first write."
-          - The second write has seen the first, since seen covers it. So only the second value lives.
-        an-equal-value-is-a-new-event:
-          - Is it an event if a client writes what is there already?
-          - Look for a shortcut in write for equal values, and read E1 again.
-          - Every write is a new event with the next number, whatever it writes. So the context is {a=2} after two.
-        many-turns-leave-one-value:
-          - What is different after 128 or 256 events?
-          - Look at how you compare and store numbers. E1 counts them as long, without an end.
-          - Compare long values, not Long objects, and keep them as long.
-        what-a-client-saw-elsewhere-is-learnt:
-          - The client brings news of another replica. Does your register remember it?
-          - Look at what read() returns as context after that write. E2 names three things that must be in it.
-          - After a write, the context covers what it covered before, all that seen covers, and the new event.
-        null-is-refused-and-changes-nothing:
-          - What has your register changed already when it finds out that an argument is null?
-          - "Look at the order in write and in the constructor: R1 wants the exception before any change."
-          - Call Objects.requireNonNull for each argument at the beginning, in the constructor too.
+        an-equal-value-is-a-new-event: This check writes the same value twice.
+        many-turns-leave-one-value: This check plays up to 300 turns.
 
     conflict:
       category: Core
       points: 20
       essential: a-write-replaces-only-what-it-has-seen
       hints:
-        a-write-replaces-only-what-it-has-seen:
-          - Two clients have written without having read anything. Whose work may be lost?
-          - Go through the values one by one, and ask for each whether the new write has seen it. V1 decides.
-          - Keep the name of its write with each value. A new write removes the values whose names seen covers, no
-            others.
-        two-who-have-read-the-same-both-write:
-          - Both have seen the first value, and neither has seen what the other one wrote. What should be there?
-          - Does your write remove a value that is newer than what the client has seen? See V1.
-          - Both new values live. A write removes only what seen covers, and nothing because it is older.
-        clients-in-turns-leave-two-values-at-most:
-          - Each client has seen all but the last write of the other one. Why do old values stay?
-          - How do you decide what a write replaces, if it has seen some of the values and not others? V1 asks for each
-            value.
-          - One context for all values cannot tell them apart. Each value needs the name of its own write.
-        equal-values-of-two-writes-are-two:
-          - Two clients wrote the same value, and a third has seen one of these writes. What may it replace?
-          - Look at the collection that holds your values. V1 speaks of writes, and not of what they write.
-          - Keep a value for each write, even if they are equal. Whoever replaces one leaves the other.
-        many-values-live-together:
-          - Is there a limit to how many values live in your register, or to your numbers?
-          - Two hundred clients have written, and none has seen another one. V1 knows no limit, and E1 counts each.
-          - All of them live, and the context is {a=200}.
-        reading-changes-nothing:
-          - Do two calls of read() in a row tell the same? And what does a new register tell?
-          - V2 says what read() returns. Look for anything that it removes, adds or merges.
-          - "read() returns all living values and the whole context, and leaves everything as it is: [] {} at first."
-        any-history-at-one-replica:
-          - "Look at the last call: which events has it seen, and which values were there before?"
-          - Write down what each write has seen. Then apply V1 to each value, and E1 to the number.
-          - A write gets the next number of its replica, removes the values whose writes seen covers, and adds its own.
-            A read changes nothing.
+        equal-values-of-two-writes-are-two: In this check, two writes have the same value.
+        many-values-live-together: In this check, 200 values live together.
 
     merge:
       category: Core
       points: 25
       essential: replicas-agree-on-a-conflict-and-on-its-end
-      hints:
-        replicas-agree-on-a-conflict-and-on-its-end:
-          - Two replicas have heard of the same events. Can they hold different values?
-          - Take each value that only one of the two holds. Does the other one know its write? See V1 and M1.
-          - A replica that knows a write and does not hold its value knows that it is dead. One that does not know it
-            has to learn it.
-        what-another-replica-has-replaced-is-removed:
-          - The other one held your value once, and does not hold it any more. What has happened there?
-          - You hold a value that is not in the state. Ask whether the context of the state covers its write (V1).
-          - If the other one knows the write of your value but does not hold it, some event has seen it. Remove it.
-        states-may-come-in-any-order:
-          - Is the result another one if a newer state comes before an older one, or if one comes twice?
-          - Look at each value in the state that you do not hold. Were you never told of it, or is it dead here? See V1.
-          - Take over a value only if your own context, as it was before the merge, does not cover its write.
-        what-is-overwritten-before-it-arrives-never-lives:
-          - An old state brings a value that you do not hold. How can you know whether it is new?
-          - Your register knows events whose values it has never held. M1 says which, and V1 what follows.
-          - If your context covers the write and you do not hold its value, the value is dead, although you never held
-            it.
-        what-a-client-replaced-from-elsewhere-stays-dead:
-          - A client read a value at b and replaced it at a. Then a hears of b for the first time. What does it know?
-          - "Look at what write does with events that only the client knew: E2 says that the register learns them."
-          - After that write, the context of a covers the event of b. So the value in the state of b is dead.
-        null-is-refused-and-nothing-is-no-news:
-          - What does a state without events change, and what does null?
-          - R1 wants a NullPointerException for null. And an empty state is well-formed.
-          - merge(null) throws before anything changes. The merge of an empty state changes nothing either.
-        any-history-of-three-replicas:
-          - "Look at the last call: which events did the register know before it, and which does it know now?"
-          - For each value, list the events that have seen its write. Then apply V1 to what the register knows (M1, E2).
-          - A value lives after a merge if both held it, or if one held it and the other did not know its write.
 
     answer:
       category: Core
       points: 10
       essential: a-client-replaces-its-own-write-and-no-other
-      hints:
-        a-client-replaces-its-own-write-and-no-other:
-          - A client has written without reading. Which values may its next write replace?
-          - The client passes on what you returned. A1 says what may be in it, and what must be in it.
-          - The answer has the client's own write, and nothing that the client was not shown. So its next write
-            replaces only its own.
-        an-answer-claims-nothing-that-was-not-shown:
-          - Whose events are in your answer? Has the client seen them?
-          - You may return more than seen and the new event, such as the context of the register. Read A1 again.
-          - Begin with seen, not with what the register knows. Then see whether the new event can be added.
-        an-answer-has-no-gap:
-          - "{a=2} covers two events. Has the client seen both?"
-          - Compare the number of the new event with what seen covers of your replica. A1 speaks of nothing but these.
-          - If seen lacks an earlier event of this replica, no context has the new one without it. So return seen.
-        a-client-goes-on-at-another-replica:
-          - The client has written here and goes on elsewhere. Can the other replica tell what it has seen?
-          - Look at your answer to somebody who has seen all earlier events of this replica. A1 wants the greatest.
-          - If the new event leaves no gap, it is in the answer. So the next write replaces it, at any replica.
-        any-history-of-answers:
-          - What did the client pass, and which event is new? Can you write both together as one context?
-          - Work out by hand what A1 demands for the last call, from its argument and the new number alone.
-          - Return seen with the new event if seen covers all earlier ones of this replica, else seen as it was.
 
     delete:
       category: Safety
       points: 15
       essential: deleted-stays-deleted-and-a-later-write-arrives
       hints:
-        deleted-stays-deleted-and-a-later-write-arrives:
-          - The register is empty now. How does it know that an old state brings nothing new?
-          - "Look at what delete leaves behind: E1 makes it an event, and V1 needs what the register knows."
-          - A delete removes the values that seen covers. The context stays, and grows by one event.
-        a-value-that-the-client-has-not-seen-lives:
-          - May a client delete what it has never seen?
-          - Look at which values your delete removes. V1 treats a delete like a write.
-          - Remove only the values whose writes seen covers. A delete that has seen nothing removes nothing.
-        an-empty-value-is-a-value:
-          - Is an empty value the same as no value?
-          - Look for a place where an empty value stands for a deletion. V1 makes no difference between values.
-          - Bytes.of() is a value like any other. It lives until an event has seen its write.
-        a-delete-is-an-event-also-where-nothing-is:
-          - Does a delete have a number, even if there is nothing to delete?
-          - "Compare your delete with your write: E1 and A1 hold for both."
-          - A delete takes the next number and answers like a write. It only adds no value.
-        null-is-refused-and-changes-nothing:
-          - What does delete(null) do, and what has it changed by then?
-          - R1 wants a NullPointerException, and everything as it was before.
-          - Call Objects.requireNonNull at the beginning of delete, before you count the event.
-        any-history-with-deletes:
-          - "Look at the last call: which events are known, and which of them are deletes?"
-          - Treat each delete as a write without a value. Then apply E1, V1 and A1 to the last call.
-          - Both take the next number, remove what seen covers, and answer. Only write adds a value.
-        any-careless-caller:
-          - Your class passes this run with a careful caller. This caller also passes null. What does that change?
-          - For R1, look at what each method does before it has looked at all its arguments.
-          - Begin each public method with Objects.requireNonNull for each argument.
+        an-empty-value-is-a-value: This check writes an empty value.
 
     restart:
       category: Edge
       points: 10
       essential: a-write-after-a-restart-replaces-nothing
-      hints:
-        a-write-after-a-restart-replaces-nothing:
-          - Which number does the first event after a restart get? Was it given before?
-          - "Look at where your next number comes from: E1 counts what the register knows, also from a merge."
-          - Take the next number from the context, not from a counter of this object. merge brings the old events back.
-        another-replica-replaces-a-lost-disk:
-          - The other replica knows events of yours. Does your register know them after the merge?
-          - Look at the entry for your own id when you merge (M1), and at the number of the next event (E1).
-          - Your own id is merged like any other. The next event is one above what came in.
-        only-a-client-knows-the-old-events:
-          - The register has forgotten its own events, but the client has seen them. Which number is free?
-          - E1 names two places where the greatest number may be. Look at both before you name the event.
-          - The number is one above what the register knows or seen covers, whichever is greater. A1 follows from that.
-        any-history-with-restarts:
-          - Was this number given before, by a process that is gone?
-          - Follow the context through the restart. M1 says what the new process knows, and E1 which number is next.
-          - A new process knows what it merges, its own old events included. The next number is one above the greatest.
 
 # All must hold for a pass.
 guarantees:

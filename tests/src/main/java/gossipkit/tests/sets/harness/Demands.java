@@ -36,7 +36,8 @@ public final class Demands {
         Set<String> expected = Set.of(elements);
         if (!expected.equals(found)) {
             Holdings.offer(() -> Holdings.of(replica.toString(), present(found), present(expected)));
-            RuleBroken broken = Contrast.broken(rule, "elements of " + replica, expected, found);
+            RuleBroken broken = Contrast.broken(
+                    Clauses.ofElements(rule, !found.containsAll(expected)), "elements of " + replica, expected, found);
             throw symptom.test(found) ? broken.asSymptom() : broken;
         }
     }

@@ -3,6 +3,7 @@ package gossipkit.tests.sets.harness;
 import gossipkit.sets.Dot;
 import gossipkit.sets.SetReplica;
 import gossipkit.sets.SetState;
+import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
@@ -177,7 +178,7 @@ public final class History {
             return new Parcel(changes, right, false);
         }
         if (delta == null) {
-            referee.note(Judge.DELTAS, new RuleBroken("D1", right.toString(), "null"));
+            referee.note(Judge.DELTAS, new RuleBroken("D1.all-that-changed", right.toString(), "null"));
         } else if (Meaning.of(delta).equals(changes)) {
             judge.compareForm(RESULT, right, delta);
             return new Parcel(changes, delta, false);
@@ -203,10 +204,11 @@ public final class History {
             referee.stop(task, Judge.wrongStage(rule, dot, name, expected, after.meaning()));
         });
         judge.compareCounts(COUNTER, "C3", name, expected, after.meaning());
-        compareViews(name, after, "M1", task);
+        compareViews(name, after, "M1.elements-follow", task);
         boolean changed = !after.meaning().equals(before);
-        String what = "answer to the last merge, which told " + name + (changed ? " news" : " nothing new");
-        referee.noteUnlessEqual(task, "M3", what, changed, answer);
+        String what = "the result of the last merge, which " + (changed ? "changed" : "did not change")
+                + " the state of " + name;
+        referee.noteUnlessEqual(task, Clauses.ofAnswer(changed), what, changed, answer);
         if (step.whole() && step.action() == Step.Action.MERGE) {
             boxes.put(step.box(), after);
         }
@@ -241,12 +243,12 @@ public final class History {
                     replica(name).counter());
         }
         if (looks && withElements) {
-            referee.noteUnlessEqual(
-                    task,
-                    rule,
-                    "elements of " + name,
-                    after.meaning().elements(),
-                    replica(name).elements());
+            Set<String> expected = after.meaning().elements();
+            Set<String> found = replica(name).elements();
+            if (!expected.equals(found)) {
+                String clause = Clauses.ofElements(rule, found == null || !found.containsAll(expected));
+                referee.note(task, Contrast.broken(clause, "elements of " + name, expected, found));
+            }
         }
     }
 

@@ -22,15 +22,32 @@ record Judge(Referee referee) {
     }
 
     static RuleBroken wrongStage(String rule, Dot dot, String where, Meaning expected, Meaning found) {
-        return new RuleBroken(rule, expected.stage(dot) + " in " + where, found.stage(dot));
+        return new RuleBroken(
+                Clauses.ofDot(rule, dot, expected, found), expected.stage(dot) + " in " + where, found.stage(dot));
     }
 
     void compareCounts(int task, String rule, String where, Meaning expected, Meaning found) {
         if (!expected.increments().equals(found.increments())) {
-            report(task, Contrast.broken(rule, "increments in " + where, expected.increments(), found.increments()));
+            report(
+                    task,
+                    Contrast.broken(
+                            clause(rule, expected, found),
+                            "increments in " + where,
+                            expected.increments(),
+                            found.increments()));
         } else if (!expected.decrements().equals(found.decrements())) {
-            report(task, Contrast.broken(rule, "decrements in " + where, expected.decrements(), found.decrements()));
+            report(
+                    task,
+                    Contrast.broken(
+                            clause(rule, expected, found),
+                            "decrements in " + where,
+                            expected.decrements(),
+                            found.decrements()));
         }
+    }
+
+    private static String clause(String rule, Meaning expected, Meaning found) {
+        return rule.equals("D1") ? Clauses.ofDelta(expected, found) : rule;
     }
 
     /** A wrong delta is replaced by a right one. A wrong state ends the run. */

@@ -3,10 +3,15 @@ package gossipkit.tests.sets.harness;
 import gossipkit.tests.Awkward;
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
+import gossipkit.tests.Simplifiable;
+import gossipkit.tests.Tame;
 import gossipkit.tests.Trial;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -23,8 +28,12 @@ import net.jqwik.api.Tuple;
  * @param box from which something is merged, and in which lies afterwards what the replica hands out
  * @param whole whether that is its whole state, and not only what a call returned
  */
-public record Step(Action action, String replica, String element, int box, boolean whole) {
+public record Step(Action action, String replica, String element, int box, boolean whole)
+        implements Simplifiable<Step> {
 
+    private static final List<String> TAME_REPLICAS = List.of("a", "b", "c");
+    private static final List<String> TAME_ELEMENTS = List.of("milk", "bread", "salt");
+    private static final int FEW = 3;
     private static final int LENGTH_MAX = 24;
     static final int BOXES = 5;
     private static final int CALLS = 4;
@@ -74,6 +83,51 @@ public record Step(Action action, String replica, String element, int box, boole
         }
     }
 
+    @Override
+    public List<Step> simpler() {
+        Step barely = new Step(Action.RESTART_BARELY, replica, element, box, whole);
+        if (action == Action.RESTART_LATER) {
+            return Stream.concat(Stream.of(barely, new Step(action, replica, element, box, false)), lower())
+                    .toList();
+        }
+        return action == Action.RESTART ? List.of(barely) : action.isLarge() ? lower().toList() : List.of();
+    }
+
+    private Stream<Step> lower() {
+        return Tame.below(box, 1).stream().map(number -> new Step(action, replica, element, number.intValue(), whole));
+    }
+
+    @Override
+    public List<UnaryOperator<Step>> tamings() {
+        List<UnaryOperator<Step>> tamings = new ArrayList<>(Tame.renamings(replica, TAME_REPLICAS, Step::withReplica));
+        if (hasElement()) {
+            tamings.addAll(Tame.renamings(element, TAME_ELEMENTS, Step::withElement));
+        }
+        return tamings;
+    }
+
+    private boolean hasElement() {
+        return action.edits() || action == Action.MANY_REPLICAS;
+    }
+
+    private Step withReplica(UnaryOperator<String> names) {
+        return new Step(action, names.apply(replica), element, box, whole);
+    }
+
+    private Step withElement(UnaryOperator<String> names) {
+        return new Step(action, replica, names.apply(element), box, whole);
+    }
+
+    @Override
+    public Optional<String> awkward() {
+        if (box > FEW && (action.isLarge() || action == Action.RESTART_LATER)) {
+            return Optional.of(
+                    action == Action.MANY_REPLICAS ? "a state with " + box + " replicas" : "numbers up to " + box);
+        }
+        return Tame.unlessTame("replica", replica, TAME_REPLICAS)
+                .or(() -> Tame.unlessTame("element", element, TAME_ELEMENTS).filter(any -> hasElement()));
+    }
+
     /** As {@link Scripts#growing}. In the tame runs, three replicas make those calls and tell each other their whole states. */
     public static Arbitrary<List<Step>> withStates(Action... calls) {
         return growing(histories(Arbitraries.just(true), calls));
@@ -91,7 +145,7 @@ public record Step(Action action, String replica, String element, int box, boole
 
     /** Only awkward runs. */
     public static Arbitrary<List<Step>> mixed() {
-        return Scripts.of("sets mixed", AwkwardRuns::awkward, UnaryOperator.identity());
+        return Scripts.of("sets mixed", AwkwardRuns::awkward);
     }
 
     /** Adds and removes at one replica, as {@link Scripts#growing}. */

@@ -4,7 +4,6 @@ import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitrary;
 
 /**
@@ -52,10 +51,7 @@ public final class Workload {
 
     /** The same workloads for all guarantees of a grade. */
     public static Arbitrary<List<Step>> any() {
-        return Scripts.of(
-                "sets workload",
-                draw -> new Workload(draw.number() % RUNS >= RACES).write(draw),
-                UnaryOperator.identity());
+        return Scripts.of("sets workload", draw -> new Workload(draw.number() % RUNS >= RACES).write(draw));
     }
 
     private List<Step> write(Draw draw) {

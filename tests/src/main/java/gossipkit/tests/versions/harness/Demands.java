@@ -4,11 +4,14 @@ import gossipkit.net.Bytes;
 import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.versions.harness.Clauses.After;
+import gossipkit.versions.Context;
 import gossipkit.versions.Read;
 import gossipkit.versions.Register;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** What a check insists on. */
@@ -26,12 +29,27 @@ public final class Demands {
         demandValues(rule, register, found -> false, values);
     }
 
+    /** The same for rule V1, after that call. */
+    public static void demandValues(After call, Register register, Bytes... values) {
+        demandValues(call, register, found -> false, values);
+    }
+
+    /** The same for rule V1, after that call, in a check that looks for a classic mistake. */
+    public static void demandValues(After call, Register register, Predicate<List<Bytes>> symptom, Bytes... values) {
+        compare(found -> call.clause(List.of(values), found), register, symptom, values);
+    }
+
     /**
      * The same, in a check that looks for a classic mistake.
      *
      * @param symptom whether wrong values show that mistake
      */
     public static void demandValues(String rule, Register register, Predicate<List<Bytes>> symptom, Bytes... values) {
+        compare(found -> rule, register, symptom, values);
+    }
+
+    private static void compare(
+            Function<List<Bytes>, String> clause, Register register, Predicate<List<Bytes>> symptom, Bytes... values) {
         List<Bytes> expected = Arrays.stream(values).sorted().toList();
         Holdings.offer(() -> {
             Read read = register.read();
@@ -40,7 +58,8 @@ public final class Demands {
         });
         List<Bytes> found = register.read().values();
         if (!expected.equals(found)) {
-            RuleBroken broken = Contrast.broken(rule, "values that read() returns", expected, found);
+            RuleBroken broken = Contrast.broken(
+                    clause.apply(found), "values that read() of " + register + " returns", expected, found);
             throw symptom.test(found) ? broken.asSymptom() : broken;
         }
     }
@@ -54,6 +73,13 @@ public final class Demands {
         List<Bytes> found = register.read().values();
         if (!found.contains(value)) {
             throw new RuleBroken(rule, value + " among the values that read() returns", found.toString());
+        }
+    }
+
+    /** Rule A1: write or delete should have returned that context. */
+    public static void demandAnswer(String what, Context expected, Context found) {
+        if (!expected.equals(found)) {
+            throw Contrast.broken(Clauses.ofAnswer(expected, found), what, expected, found);
         }
     }
 

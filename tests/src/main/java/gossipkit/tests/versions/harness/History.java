@@ -100,7 +100,7 @@ public final class History {
                     register.compare(Values.upTo("a", 1), Values.upTo("a", 2)));
         } else {
             register.write(Values.NOTHING, Values.ONE);
-            Demands.demandValue("V1", register, Values.ONE);
+            Demands.demandValue("V1.write-keeps", register, Values.ONE);
         }
     }
 
@@ -165,7 +165,16 @@ public final class History {
             look(replica);
         }
         int task = reborn.contains(replica) ? RESTART : value.isPresent() ? ANSWER : DELETE;
-        referee.noteUnlessEqual(task, "A1", "answer", rightAnswer.vector(), answer == null ? null : answer.vector());
+        if (!rightAnswer.equals(answer)) {
+            String what = "the answer of " + (value.isPresent() ? "write" : "delete");
+            referee.note(
+                    task,
+                    Contrast.broken(
+                            Clauses.ofAnswer(rightAnswer, answer),
+                            what,
+                            rightAnswer.vector(),
+                            answer == null ? null : answer.vector()));
+        }
         if (step.goesOn()) {
             seen.put(step.client(), rightAnswer);
         }

@@ -5,8 +5,10 @@ import static gossipkit.tests.versions.harness.History.MERGE;
 import static gossipkit.tests.versions.harness.History.RESTART;
 
 import gossipkit.net.Bytes;
+import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
+import gossipkit.tests.versions.harness.Clauses.After;
 import gossipkit.versions.Context;
 import gossipkit.versions.Read;
 import gossipkit.versions.Register;
@@ -35,7 +37,7 @@ record Inspection(Referee referee, String replica, Register register, RegisterSt
         boolean ownAreLost = !Objects.equals(known.get(replica), found.get(replica));
         int ownTask = ownAreLost && reborn ? RESTART : Objects.requireNonNullElse(last, CONFLICT);
         if (last == null) {
-            referee.stopUnlessEqual(CONFLICT, "V2", what, known, found);
+            referee.stopUnlessEqual(CONFLICT, "V2.read", what, known, found);
         } else if (last == MERGE) {
             referee.stopUnlessEqual(ownTask, "M1", what, known, found);
         } else {
@@ -49,12 +51,16 @@ record Inspection(Referee referee, String replica, Register register, RegisterSt
             referee.stopUnlessEqual(MERGE, "E2", what, known, found);
         }
         List<Bytes> values = right.values().values().stream().sorted().toList();
-        referee.stopUnlessEqual(
-                last == null ? CONFLICT : last,
-                last == null ? "V2" : "V1",
-                "values in " + replica,
-                values,
-                read.values());
+        if (!values.equals(read.values())) {
+            String clause = last == null ? "V2.read" : call(last).clause(values, read.values());
+            referee.stop(
+                    last == null ? CONFLICT : last,
+                    Contrast.broken(clause, "values in " + replica, values, read.values()));
+        }
+    }
+
+    private static After call(int task) {
+        return task == MERGE ? After.MERGE : task == CONFLICT ? After.WRITE : After.DELETE;
     }
 
     /** What it tells other replicas. */
@@ -63,11 +69,11 @@ record Inspection(Referee referee, String replica, Register register, RegisterSt
         String of = " in the state of " + replica;
         referee.stopUnlessEqual(
                 MERGE,
-                "V2",
+                "V2.state",
                 "events" + of,
                 right.context().vector(),
                 state.context().vector());
-        referee.stopUnlessEqual(MERGE, "V2", "values" + of, right.values(), state.values());
+        referee.stopUnlessEqual(MERGE, "V2.state", "values" + of, right.values(), state.values());
         return state;
     }
 

@@ -3,9 +3,12 @@ package gossipkit.tests.versions.harness;
 import gossipkit.tests.Awkward;
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
+import gossipkit.tests.Simplifiable;
+import gossipkit.tests.Tame;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
@@ -21,8 +24,9 @@ import net.jqwik.api.RandomDistribution;
  * @param client who asks for it, if a client does
  * @param from where a state comes from, if one does
  */
-public record Step(Action action, String replica, int client, String from) {
+public record Step(Action action, String replica, int client, String from) implements Simplifiable<Step> {
 
+    private static final List<String> TAME_REPLICAS = List.of("a", "b", "c");
     private static final int CLIENTS = 2;
     private static final int LENGTH_MAX = 20;
 
@@ -31,6 +35,9 @@ public record Step(Action action, String replica, int client, String from) {
 
     /** The clients of histories that all checks share. */
     private static final List<Integer> SHARED_CLIENTS = List.of(3, 4, GOING_ON + 3, GOING_ON + 4);
+
+    /** The lowest count of a large step: a lower one would be taken for a tame client. */
+    private static final int FEW = CLIENTS + 1;
 
     private static final int FIRST_OF_MANY = 10;
     private static final List<Long> MANY_EVENTS = Stream.concat(Awkward.NUMBERS.stream(), Stream.of((1L << 62) - 1_000))
@@ -91,6 +98,54 @@ public record Step(Action action, String replica, int client, String from) {
         }
     }
 
+    @Override
+    public List<Step> simpler() {
+        return switch (action) {
+            case WRITE_SAME, WRITE_ODD -> List.of(as(Action.WRITE, client));
+            case WRITE_AFTER_MANY ->
+                Stream.concat(Stream.of(as(Action.WRITE, SHARED_CLIENTS.get(0))), lower(FIRST_OF_MANY))
+                        .toList();
+            case READ_MORE -> List.of(as(Action.READ, client));
+            case MERGE_OLD -> List.of(as(Action.MERGE, client));
+            case MERGE_OLDER -> List.of(as(Action.MERGE, client), as(Action.MERGE_OLD, client));
+            case RESTART_IN_STEPS -> List.of(as(Action.RESTART, client));
+            case MERGE_MANY_VALUES, MERGE_MANY_REPLICAS -> lower(FEW).toList();
+            default -> List.of();
+        };
+    }
+
+    private Step as(Action other, int otherClient) {
+        return new Step(other, replica, otherClient, from);
+    }
+
+    private Stream<Step> lower(int lowest) {
+        return Tame.below(client, lowest).stream().map(number -> as(action, number.intValue()));
+    }
+
+    @Override
+    public List<UnaryOperator<Step>> tamings() {
+        return Stream.of(replica, from)
+                .flatMap(name -> Tame.renamings(name, TAME_REPLICAS, Step::renamed).stream())
+                .toList();
+    }
+
+    private Step renamed(UnaryOperator<String> names) {
+        return new Step(action, names.apply(replica), client, names.apply(from));
+    }
+
+    @Override
+    public Optional<String> awkward() {
+        return switch (action) {
+            case WRITE_ODD -> Optional.of("an unusual value in a write");
+            case WRITE_AFTER_MANY -> Optional.of("a client that has seen " + manyEvents() + " events of the replica");
+            case MERGE_MANY_VALUES ->
+                Optional.of("a state with " + client + " values").filter(any -> client > FEW);
+            case MERGE_MANY_REPLICAS ->
+                Optional.of("a state with " + client + " replicas").filter(any -> client > FEW);
+            default -> Tame.unlessTame("replica", replica, TAME_REPLICAS);
+        };
+    }
+
     boolean goesOn() {
         return client >= GOING_ON;
     }
@@ -116,15 +171,15 @@ public record Step(Action action, String replica, int client, String from) {
      * @param actions what can happen in them
      */
     public static Arbitrary<List<Step>> histories(List<String> replicas, Action... actions) {
-        return Scripts.growing("versions", tame(replicas, actions), Step::awkward, Step::large);
+        return Scripts.growing("versions", tame(replicas, actions), Step::awkwardHistory, Step::large);
     }
 
     /** Only awkward histories. */
     public static Arbitrary<List<Step>> mixed() {
-        return Scripts.of("versions mixed", Step::awkward, UnaryOperator.identity());
+        return Scripts.of("versions mixed", Step::awkwardHistory);
     }
 
-    private static List<Step> awkward(Draw draw) {
+    private static List<Step> awkwardHistory(Draw draw) {
         if (draw.number() % 6 == 5) {
             return runningTogether(draw);
         }

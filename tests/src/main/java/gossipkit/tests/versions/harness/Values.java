@@ -30,7 +30,7 @@ public final class Values {
         return hasMore(right, left) ? Order.BEFORE : Order.EQUAL;
     }
 
-    private static boolean hasMore(Context one, Context other) {
+    static boolean hasMore(Context one, Context other) {
         return one.vector().entrySet().stream().anyMatch(entry -> entry.getValue() > other.upTo(entry.getKey()));
     }
 }

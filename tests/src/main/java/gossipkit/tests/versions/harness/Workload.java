@@ -8,7 +8,6 @@ import static gossipkit.tests.versions.harness.Workload.Action.WRITE;
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitrary;
 
 /**
@@ -46,7 +45,7 @@ public final class Workload {
 
     /** The same workloads for all guarantees of a grade. */
     public static Arbitrary<List<Step>> any() {
-        return Scripts.of("versions workload", Workload::write, UnaryOperator.identity());
+        return Scripts.of("versions workload", Workload::write);
     }
 
     private static List<Step> write(Draw draw) {

@@ -19,14 +19,17 @@ import java.util.stream.Stream;
  */
 public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport> repeats) {
 
+    private static final int SCENE_CALLS_MAX = 100;
+
     /** A classic mistake prevents the pass, and so comes first. Failures that say nothing about the class's code come last. */
     private static final Comparator<Failed> TELLING_FIRST = Comparator.comparing(
                     (Failed failed) -> failed.check().outcome() == Outcome.NOT_RUN)
             .thenComparing(failed -> !failed.check().showsClassicMistake())
             .thenComparing(failed -> failed.check().hidden());
 
-    /** A scene is easier to read than a history. The earliest task that checks a rule is the one that teaches it. */
+    /** A short scene is easier to read than a history. The earliest task that checks a rule is the one that teaches it. */
     private static final Comparator<Failed> PLAINEST_FIRST = TELLING_FIRST
+            .thenComparing(Failed::isLongScene)
             .thenComparing(failed -> failed.check().history())
             .thenComparing(failed -> failed.item().item())
             .thenComparing(failed -> !failed.check().essential())
@@ -42,6 +45,11 @@ public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport>
                     .map(told -> told.failure().calls())
                     .filter(calls -> calls > 0)
                     .orElse(Integer.MAX_VALUE);
+        }
+
+        /** No scene is minimised. */
+        boolean isLongScene() {
+            return !check.history() && calls() > SCENE_CALLS_MAX && calls() != Integer.MAX_VALUE;
         }
 
         /** A rule, a line, or that calls do not end; any other failure stands alone. */
