@@ -8,7 +8,7 @@ hours: {pass: 1, all: 1}
 # In percent of the points. A pass also needs all guarantees, and none of the classic mistakes.
 passMark: 70
 
-# 100 points. Each check has three hints, from a question to nearly the answer.
+# 100 points.
 exercise:
   class: @Class@
   implements: gossipkit.@lab@.@Lab@
@@ -20,39 +20,30 @@ exercise:
   rules:
     H1: highest() returns the highest level that the member has heard of, and 0 if there was none yet
     N1: a level that is higher than all before is sent once to each other member except its sender; nothing else is sent
+  # Three hints for each demand, from a question to nearly the answer. A rule with several demands has a clause for
+  # each, such as "N1.no-repeat", with its own sentence under "says".
+  clauses:
+    H1:
+      hints:
+        - What does highest() return before the first level, and after a lower level has followed a higher one?
+        - H1 asks for the highest level, not for the last one.
+        - Keep a long field that begins with 0, and takes over each level that is higher.
+    N1:
+      hints:
+        - When does your class send a level, and to whom? Is an equal level news?
+        - N1 says what news is, and who gets it. It holds also for a level that is only 1 cm higher.
+        - Compare long values with >, before you store the level. Send it to all members, except yourself and the sender.
   items:
 
     highest:
       category: Core
       points: 60
       essential: a-level-is-remembered
-      hints:
-        a-level-is-remembered:
-          - What does a member know after the first level, and what before it?
-          - Read H1 again. It speaks of the time before the first level, too.
-          - A field that begins with 0, and takes over a level that is higher.
-        any-history:
-          - Does a lower level that comes later change anything?
-          - H1 asks for the highest level, not for the last one.
-          - Compare each new level with the highest one so far, and keep the higher one.
 
     news:
       category: Safety
       points: 40
       essential: only-a-higher-level-is-news
-      hints:
-        only-a-higher-level-is-news:
-          - Would the others learn anything from this level?
-          - N1 says what news is. Is a level that comes again higher than all before?
-          - Compare the level with the highest one before you remember it.
-        any-history:
-          - Which of the levels in this run was higher than all before it?
-          - N1 holds for every level, also for one that is only 1 cm higher.
-          - Compare long values, and use > and not >=. A double or an int loses digits.
-        news-reaches-the-whole-group:
-          - Who has not heard of the level yet, and when does the group stop talking?
-          - N1 says who gets the news, and H1 what they know afterwards.
-          - Send news to all members of the group, except yourself and the sender.
 
 # What the class is for. Each has a check of that name in Guarantees.java.
 guarantees:

@@ -21,7 +21,7 @@ public final class Steps {
     }
 
     private static Arbitrary<List<Step>> tame() {
-        Arbitrary<Long> levels = Arbitraries.longs().between(1, 9);
+        Arbitrary<Long> levels = Arbitraries.longs().between(1, Step.TAME_MAX);
         Arbitrary<Step> step =
                 Combinators.combine(Arbitraries.of(KINDS), levels).as(Step::new);
         return step.list().ofMinSize(1).ofMaxSize(10);

@@ -1,11 +1,19 @@
 package gossipkit.tests.@lab@.harness;
 
+import gossipkit.tests.Simplifiable;
+import gossipkit.tests.Tame;
+import java.util.List;
+import java.util.Optional;
+
 /**
- * One input of a history. It must make sense after any other steps, because shrinking leaves steps out.
+ * One input of a history. It must make sense after any other steps, because the minimiser drops steps.
  *
  * @param level in centimetres; some kinds take their level from the run instead
  */
-public record Step(Kind kind, long level) {
+public record Step(Kind kind, long level) implements Simplifiable<Step> {
+
+    /** The highest level of a short history. */
+    static final long TAME_MAX = 9;
 
     /** What can happen to a member. */
     public enum Kind {
@@ -20,5 +28,15 @@ public record Step(Kind kind, long level) {
     /** The member hears that level. */
     public static Step hear(long level) {
         return new Step(Kind.HEAR, level);
+    }
+
+    @Override
+    public List<Step> simpler() {
+        return Tame.below(level, 1).stream().map(lower -> new Step(kind, lower)).toList();
+    }
+
+    @Override
+    public Optional<String> awkward() {
+        return Optional.of("the level " + level).filter(words -> level > TAME_MAX);
     }
 }
