@@ -1,5 +1,6 @@
 package gossipkit.tests;
 
+import gossipkit.net.TimerRequest;
 import gossipkit.sim.Trace;
 import gossipkit.sim.TraceEvent;
 import gossipkit.tests.story.Event;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,10 +20,36 @@ import java.util.stream.Stream;
  *
  * @param trace what has happened so far
  * @param words how the lab tells it
+ * @param alone the only member that is the class under test, if the check plays all others
  */
-public record TracedRun(Trace trace, Words words) implements Run {
+public record TracedRun(Trace trace, Words words, Optional<String> alone) implements Run {
 
     private static final Pattern ROUTINE = Pattern.compile("(tick|handleTimer)\\(.*", Pattern.DOTALL);
+
+    /** A run in which each member is the class under test. */
+    public TracedRun(Trace trace, Words words) {
+        this(trace, words, Optional.empty());
+    }
+
+    /** The same run, in which the check plays all members but that one. */
+    public TracedRun withAlone(String member) {
+        return new TracedRun(trace, words, Optional.of(member));
+    }
+
+    /** In a trace, as the action of a {@link TraceEvent.Told}: a call has returned at most those timers. */
+    public record OnlyTimers(List<TimerRequest> timers) {
+
+        private String text() {
+            String each = timers.stream()
+                    .map(timer -> "the timer \"" + timer.name() + "\" (" + timer.delay() + ")")
+                    .sorted()
+                    .collect(Collectors.joining(", "));
+            return timers.isEmpty() ? "nothing" : "only " + each;
+        }
+    }
+
+    /** In a trace, as a message: the check hands the member this one, from the member's own address. */
+    public record FromItself(Object message) {}
 
     /** What a lab says of its messages, and of what members tell their applications. */
     public interface Words {
@@ -73,7 +101,8 @@ public record TracedRun(Trace trace, Words words) implements Run {
                 events.stream().flatMap(this::told).toList(),
                 trace.dropped(),
                 trace.endMillis(),
-                trace.dropped() == 0 ? words.prelude(events) : Story.Prelude.NONE);
+                trace.dropped() == 0 ? words.prelude(events) : Story.Prelude.NONE,
+                alone.isPresent());
     }
 
     @Override
@@ -89,8 +118,8 @@ public record TracedRun(Trace trace, Words words) implements Run {
         }
         List<TraceEvent> before = trace.events().subList(0, (int) kept);
         long untold = before.stream()
-                .filter(event -> event instanceof TraceEvent.Told told
-                        && words.told(told).isEmpty())
+                .filter(event -> event instanceof TraceEvent.Told
+                        && told(event).findAny().isEmpty())
                 .count();
         return new Moment(
                 (int) (kept - untold),
@@ -98,7 +127,21 @@ public record TracedRun(Trace trace, Words words) implements Run {
     }
 
     private Stream<Event> told(TraceEvent event) {
-        return event instanceof TraceEvent.Told told ? words.told(told).stream() : Stream.of(toldOfCluster(event));
+        if (!(event instanceof TraceEvent.Told told)) {
+            return Stream.of(toldOfCluster(event));
+        }
+        return told.action() instanceof OnlyTimers only
+                ? Stream.of(new Event.Returned(told.atMillis(), only.text()))
+                : words.told(told).stream();
+    }
+
+    private Event sent(TraceEvent.Sent sent) {
+        Object message = sent.message() instanceof FromItself own ? own.message() : sent.message();
+        boolean input = sent.message() instanceof FromItself
+                || alone.filter(member -> !member.equals(sent.from())).isPresent()
+                        && sent.to().equals(alone);
+        return new Event.Sent(
+                sent.atMillis(), sent.number(), sent.from(), sent.to(), words.message(message, sent.from()), input);
     }
 
     private Event toldOfCluster(TraceEvent event) {
@@ -110,8 +153,7 @@ public record TracedRun(Trace trace, Words words) implements Run {
                     called.call(),
                     ROUTINE.matcher(called.call()).matches());
         } else if (event instanceof TraceEvent.Sent sent) {
-            return new Event.Sent(
-                    at, sent.number(), sent.from(), sent.to(), words.message(sent.message(), sent.from()));
+            return sent(sent);
         } else if (event instanceof TraceEvent.Arrived arrived) {
             return new Event.Arrived(at, arrived.number());
         } else if (event instanceof TraceEvent.Lost lost) {

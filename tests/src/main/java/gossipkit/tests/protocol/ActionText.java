@@ -40,9 +40,8 @@ record ActionText(String member, TracedRun.Words words, Function<Address, String
         for (Object action : actions.all()) {
             if (action instanceof Outgoing send) {
                 Message message = words.message(send.message(), member);
-                receivers
-                        .computeIfAbsent((message.label() + " " + message.text()).strip(), text -> new ArrayList<>())
-                        .add(names.apply(send.to()));
+                String told = message.text().isEmpty() ? message.label() : message.label() + " " + message.text();
+                receivers.computeIfAbsent(told, text -> new ArrayList<>()).add(names.apply(send.to()));
             } else if (!(action instanceof TimerRequest)) {
                 others.add(action.toString());
             }

@@ -36,7 +36,7 @@ public final class LoneTrace {
         this.member = member;
         this.peers = peers;
         this.trace = new Trace(member + " alone, " + seed + ", " + settings);
-        Subject.began(new TracedRun(trace, words));
+        Subject.began(new TracedRun(trace, words).withAlone(member));
     }
 
     /** The host calls the member. */
@@ -46,17 +46,23 @@ public final class LoneTrace {
 
     /** A message arrives at the member. */
     public void arrives(Duration now, Address from, Object message) {
-        sent(now, peers.apply(from).orElseGet(from::toString), Optional.of(member), message);
+        String sender = peers.apply(from).orElseGet(from::toString);
+        sent(now, sender, Optional.of(member), sender.equals(member) ? new TracedRun.FromItself(message) : message);
     }
 
     /** A call has returned those actions. */
     public void returned(Duration now, List<?> actions) {
+        long before = trace.count();
         for (Object action : actions) {
             if (action instanceof Outgoing send) {
                 sent(now, member, peers.apply(send.to()), send.message());
             } else if (!(action instanceof TimerRequest)) {
                 trace.add(new TraceEvent.Told(now.toMillis(), member, action));
             }
+        }
+        if (trace.count() == before) {
+            List<TimerRequest> timers = List.of(actions.toArray(new TimerRequest[0]));
+            trace.add(new TraceEvent.Told(now.toMillis(), member, new TracedRun.OnlyTimers(timers)));
         }
     }
 

@@ -21,8 +21,23 @@ public sealed interface Event {
      *
      * @param number tells messages apart
      * @param to the receiver, or empty when nobody has that address
+     * @param input whether the check hands it to the receiver at once, in a call of the class under test
      */
-    record Sent(long at, long number, String from, Optional<String> to, Message message) implements Event {}
+    record Sent(long at, long number, String from, Optional<String> to, Message message, boolean input)
+            implements Event {
+
+        /** One that goes through the network. */
+        public Sent(long at, long number, String from, Optional<String> to, Message message) {
+            this(at, number, from, to, message, false);
+        }
+    }
+
+    /**
+     * The last call has returned, and has neither sent a message nor told the application anything.
+     *
+     * @param what {@code nothing}, or the timers that it has asked for
+     */
+    record Returned(long at, String what) implements Event {}
 
     /** The message with that number was handed to its receiver. */
     record Arrived(long at, long number) implements Event {}

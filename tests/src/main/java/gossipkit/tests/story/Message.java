@@ -53,8 +53,16 @@ public record Message(
         claims.stream().filter(claim -> !claim.usual()).forEach(claim -> add(told, claim));
         claims.stream().filter(Claim::usual).forEach(claim -> add(told, claim));
         return told.entrySet().stream()
-                .map(same -> (Names.of(same.getValue()) + " " + same.getKey()).strip())
+                .map(same -> said(Names.of(same.getValue()), same.getKey()))
                 .collect(Collectors.joining("; "));
+    }
+
+    /** A space at the end of a name or of the words belongs to a value, and stays. */
+    private static String said(String names, String words) {
+        if (names.isEmpty()) {
+            return words.stripLeading();
+        }
+        return words.isEmpty() ? names : names + " " + words;
     }
 
     private static void add(Map<String, List<String>> told, Claim claim) {

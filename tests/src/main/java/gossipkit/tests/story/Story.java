@@ -10,13 +10,20 @@ import java.util.List;
  * @param events oldest first
  * @param earlier how many events before them were not recorded
  * @param end when the run ended, in that unit
- * @param prelude the events at the beginning that need not be shown
+ * @param prelude the events at the beginning that a long run need not show
+ * @param alone whether one member is the class under test, and the check plays all others
  */
-public record Story(String header, String unit, List<Event> events, long earlier, long end, Prelude prelude) {
+public record Story(
+        String header, String unit, List<Event> events, long earlier, long end, Prelude prelude, boolean alone) {
 
     /** Copies the list. */
     public Story {
         events = List.copyOf(events);
+    }
+
+    /** A run in which each member is the class under test. */
+    public Story(String header, String unit, List<Event> events, long earlier, long end, Prelude prelude) {
+        this(header, unit, events, earlier, end, prelude, false);
     }
 
     /**

@@ -8,11 +8,12 @@ enum Key {
     HINT('h'),
     NEXT('n'),
     PREVIOUS('p'),
+    MORE('m'),
     ALL('a'),
     QUIT('q');
 
     /** What each key does, in a line. */
-    static final String LEGEND = "q quit   h next hint   n/p next, previous failure   a grade all again";
+    static final String LEGEND = "q quit  h next hint  m more  n/p next, previous failure  a grade all again";
 
     private final char letter;
 

@@ -1,5 +1,6 @@
 package gossipkit.grading.watch;
 
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jline.terminal.Size;
+import org.jline.utils.AttributedString;
 
 /**
  * What there is to see, as lines: the items, then one failure in full or why there is no grade, then what is done now.
@@ -26,6 +28,10 @@ import org.jline.terminal.Size;
  */
 record Screen(String subject, Paint paint) {
 
+    /** The width of a usual terminal. */
+    static final int COLUMNS = 80;
+
+    private static final int COLUMNS_MIN = 20;
     private static final String EARLIER = "before this save";
 
     private static final List<String> STUCK = List.of(
@@ -33,58 +39,94 @@ record Screen(String subject, Paint paint) {
             "  The call that hung is still running and slows everything down: quit and start again.",
             "  From now on, each save runs in a separate process, which can be stopped.");
 
-    /** All that there is to say beside the items. */
+    /** All that there is to say beside the items, where no window tells its width. */
     List<String> afterItems(Standing standing) {
-        return joined(body(standing, Integer.MAX_VALUE), score(standing.grades()), foot(standing));
+        return wrapped(joined(body(standing, COLUMNS), score(standing.grades()), foot(standing)), COLUMNS);
     }
 
     /**
      * All of it, or as much of it as fits: full items go first, then all items but that of the failure and what is not
-     * written yet, then parts of the failure.
+     * written yet, then the beginning of the diagram. The key for more goes through all of it, page by page.
      *
      * @param size of the window
      */
     List<String> lines(Standing standing, Size size) {
         Grades grades = standing.grades();
-        List<String> foot = joined(foot(standing), List.of(paint.weak("  " + Key.LEGEND)));
+        int columns = size.getColumns();
+        List<String> foot = wrapped(joined(foot(standing), List.of(paint.weak("  " + Key.LEGEND))), columns);
         int room = Math.max(0, size.getRows() - foot.size());
-        List<String> body = body(standing, size.getColumns());
+        List<String> body = body(standing, columns);
+        List<String> whole = wrapped(joined(items(grades, grades.items()), body), columns);
+        List<String> all = joined(
+                whole.size() <= room
+                        ? whole
+                        : page(whole, standing.page(), room).orElseGet(() -> fitting(standing, columns, room)),
+                foot);
+        return all.subList(Math.max(0, all.size() - size.getRows()), all.size());
+    }
+
+    /** After the last page comes the short form again. */
+    private Optional<List<String>> page(List<String> whole, int presses, int room) {
+        int height = Math.max(1, room - 1);
+        int pages = (whole.size() + height - 1) / height;
+        int page = presses % (pages + 1);
+        if (page == 0) {
+            return Optional.empty();
+        }
+        List<String> shown = whole.subList((page - 1) * height, Math.min(whole.size(), page * height));
+        return Optional.of(joined(shown, List.of(paint.weak("  page " + page + " of " + pages + ": press m"))));
+    }
+
+    private List<String> fitting(Standing standing, int columns, int room) {
+        Grades grades = standing.grades();
         List<ItemReport> notFull =
                 grades.items().stream().filter(item -> !item.isFull()).toList();
-        List<String> least = inShort(standing, size.getColumns(), false);
-        List<String> fitting = Stream.of(
-                        joined(items(grades, grades.items()), body),
-                        joined(items(grades, notFull), body),
-                        inShort(standing, size.getColumns(), true))
+        return Stream.of(joined(items(grades, notFull), body(standing, columns)), inShort(standing, columns, true))
+                .map(lines -> wrapped(lines, columns))
                 .filter(lines -> lines.size() <= room)
                 .findFirst()
-                .or(() -> tight(standing, size.getColumns(), room))
-                .orElseGet(() -> least.size() <= room ? least : cut(least, room));
-        List<String> all = joined(fitting, foot);
-        return all.subList(Math.max(0, all.size() - size.getRows()), all.size());
+                .or(() -> tight(standing, columns, room))
+                .orElseGet(() -> beginning(standing, columns, room));
     }
 
     private Optional<List<String>> tight(Standing standing, int columns, int room) {
         Grades grades = standing.grades();
         return standing.shown().filter(check -> grades.refusal().isEmpty()).flatMap(check -> {
-            List<String> head = joined(List.of(title(grades) + position(standing, check)), score(grades));
-            List<String> replay =
-                    check
-                            .replayCommand(paint.kit(), subject)
-                            .filter(command -> command.length() + 2 <= columns)
-                            .stream()
-                            .map(command -> "  " + command)
-                            .toList();
+            List<String> head =
+                    wrapped(joined(List.of(title(grades) + position(standing, check)), score(grades)), columns);
             return new TightFailure(check, standing.hints(), paint, columns)
-                    .lines(room - head.size() - replay.size())
-                    .map(failure -> joined(head, failure, replay));
+                    .lines(room - head.size())
+                    .map(failure -> joined(head, failure));
         });
     }
 
-    private List<String> cut(List<String> lines, int room) {
-        int kept = Math.max(0, room - 1);
-        String note = "  ... " + (lines.size() - kept) + " more lines: make the window taller";
-        return joined(lines.subList(0, kept), List.of(paint.weak(note)));
+    /** The failure without its diagram, as far as it fits. */
+    private List<String> beginning(Standing standing, int columns, int room) {
+        List<String> lines = wrapped(inShort(standing, columns, false), columns);
+        int kept = Math.min(lines.size(), Math.max(0, room - 1));
+        return joined(lines.subList(0, kept), List.of(paint.weak("  ... press m for more")));
+    }
+
+    /** Breaks the lines that are too long, at a space if there is one. They keep their colours. */
+    static List<String> wrapped(List<String> lines, int columns) {
+        int width = Math.max(COLUMNS_MIN, columns);
+        List<String> pieces = new ArrayList<>();
+        for (String line : lines) {
+            AttributedString rest = AttributedString.fromAnsi(line);
+            String margin = "";
+            while (margin.length() + rest.columnLength() > width) {
+                int room = rest.columnSubSequence(0, width - margin.length()).length();
+                int space = rest.toString().lastIndexOf(' ', room);
+                boolean atSpace = space > room / 2;
+                pieces.add(margin
+                        + Harmless.withoutCommands(
+                                rest.subSequence(0, atSpace ? space : room).toAnsi()));
+                rest = rest.subSequence(atSpace ? space + 1 : room, rest.length());
+                margin = "    ";
+            }
+            pieces.add(margin.isEmpty() ? line : margin + Harmless.withoutCommands(rest.toAnsi()));
+        }
+        return pieces;
     }
 
     private List<String> items(Grades grades, List<ItemReport> shown) {

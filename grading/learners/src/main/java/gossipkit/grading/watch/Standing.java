@@ -18,15 +18,16 @@ import java.util.function.UnaryOperator;
  * @param hints how many of its hints are shown
  * @param activity what is done now, in words
  * @param stuck whether runs of earlier saves go on in this process for ever
+ * @param page 0 for what fits into the window; from 1 on, which page of the whole text is shown
  */
-public record Standing(Grades grades, String chosen, int hints, String activity, boolean stuck) {
+public record Standing(Grades grades, String chosen, int hints, String activity, boolean stuck, int page) {
 
-    static final Standing START = new Standing(Grades.NONE, "", 1, "compiling", false);
+    static final Standing START = new Standing(Grades.NONE, "", 1, "compiling", false, 0);
 
     /** What there is to show after that event. */
     Standing after(Event event) {
         if (event instanceof Event.Saved || event.equals(new Event.Pressed(Key.ALL))) {
-            return new Standing(grades.saved(), chosen, hints, "compiling", stuck);
+            return new Standing(grades.saved(), chosen, hints, "compiling", stuck, 0);
         }
         if (event instanceof Event.Began began) {
             return doing(
@@ -41,6 +42,9 @@ public record Standing(Grades grades, String chosen, int hints, String activity,
             String graded = grades.refusal().isEmpty() ? "graded in " + seconds(finished.took()) + "; " : "";
             return doing(graded + "waiting for the next save");
         }
+        if (event.equals(new Event.Pressed(Key.MORE))) {
+            return new Standing(grades, chosen, hints, activity, stuck, page + 1);
+        }
         if (event instanceof Event.Pressed pressed) {
             return shown().map(check -> pressed(pressed.key(), check)).orElse(this);
         }
@@ -50,11 +54,11 @@ public record Standing(Grades grades, String chosen, int hints, String activity,
     /** The same with a changed report. */
     public Standing withReport(UnaryOperator<GradeReport> change) {
         Grades changed = new Grades(grades.newest().map(change), grades.fresh(), grades.refusal());
-        return new Standing(changed, chosen, hints, activity, stuck);
+        return new Standing(changed, chosen, hints, activity, stuck, page);
     }
 
     private Standing doing(String now) {
-        return new Standing(grades, chosen, hints, now, stuck);
+        return new Standing(grades, chosen, hints, now, stuck, page);
     }
 
     /** The user stays where he is as long as that check fails, and is led to the first failure if it does not. */
@@ -62,7 +66,12 @@ public record Standing(Grades grades, String chosen, int hints, String activity,
         Grades newer = grades.with(report);
         boolean stays = newer.failures().stream().anyMatch(check -> check.id().equals(chosen));
         return new Standing(
-                newer, stays ? chosen : "", stays ? hints : 1, activity, stuck || WatchedSubject.leavesThreads(report));
+                newer,
+                stays ? chosen : "",
+                stays ? hints : 1,
+                activity,
+                stuck || WatchedSubject.leavesThreads(report),
+                page);
     }
 
     private Standing pressed(Key key, CheckReport shown) {
@@ -71,12 +80,12 @@ public record Standing(Grades grades, String chosen, int hints, String activity,
                 lookingAt(shown, Math.min(hints + 1, Math.max(1, shown.hints().size())));
             case NEXT -> lookingAt(failure(position() + 1), 1);
             case PREVIOUS -> lookingAt(failure(position() - 1), 1);
-            case ALL, QUIT -> this;
+            case MORE, ALL, QUIT -> this;
         };
     }
 
     private Standing lookingAt(CheckReport check, int hintsShown) {
-        return new Standing(grades, check.id(), hintsShown, activity, stuck);
+        return new Standing(grades, check.id(), hintsShown, activity, stuck, 0);
     }
 
     /** After the last failure comes the first. */

@@ -3,6 +3,7 @@ package gossipkit.grading.watch;
 import gossipkit.grading.report.text.ItemTable;
 import gossipkit.grading.report.text.Paint;
 import java.io.PrintWriter;
+import java.util.List;
 
 /** What happens, as lines one after another: where no terminal can be drawn anew. */
 public final class Transcript implements Display {
@@ -28,7 +29,8 @@ public final class Transcript implements Display {
             out.print("\n  saved\n");
         } else if (event instanceof Event.Graded graded
                 && standing.grades().refusal().isEmpty()) {
-            out.print(table.lines(graded.report().items()));
+            List<String> rows = table.lines(graded.report().items()).lines().toList();
+            Screen.wrapped(rows, Screen.COLUMNS).forEach(line -> out.print(line + "\n"));
         } else if (event instanceof Event.Finished) {
             screen.afterItems(standing).forEach(line -> out.print(line + "\n"));
         }

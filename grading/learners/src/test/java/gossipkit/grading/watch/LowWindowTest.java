@@ -9,6 +9,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.report.text.Paint;
+import java.util.ArrayList;
 import java.util.List;
 import org.jline.terminal.Size;
 import org.junit.jupiter.api.Test;
@@ -24,13 +25,29 @@ class LowWindowTest {
         for (CheckReport check : standing.grades().failures()) {
             for (String hint : check.hints()) {
                 List<String> lines = new Screen("exercise", Paint.PLAIN).lines(standing, new Size(80, 24));
-                assertThat(lines).hasSizeLessThanOrEqualTo(24);
+                assertThat(lines).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 80);
                 assertThat(String.join(" ", lines).replaceAll(" +", " ")).contains(check.id(), "found", hint);
-                check.diagram().ifPresent(diagram -> assertThat(lines).contains("  " + lastLine(diagram.text())));
+                check.diagram().ifPresent(diagram -> assertThat(lines).contains("  " + lastLine(diagram.text(78))));
                 standing = standing.after(new Event.Pressed(Key.HINT));
             }
             standing = standing.after(new Event.Pressed(Key.NEXT));
         }
+    }
+
+    @Test
+    void theKeyForMoreShowsEveryLineThatATallWindowShows() throws Ungradable {
+        Standing standing = Reports.graded(grade("mutant:no-indirect-probe", "indirect_probe"));
+        Screen screen = new Screen("exercise", Paint.PLAIN);
+        List<String> tall = screen.lines(standing, new Size(80, 1_000));
+        List<String> seen = new ArrayList<>();
+
+        for (int page = 0; page < tall.size(); page++) {
+            standing = standing.after(new Event.Pressed(Key.MORE));
+            seen.addAll(screen.lines(standing, new Size(80, 16)));
+        }
+
+        assertThat(seen).containsAll(tall).allMatch(line -> line.length() <= 80);
+        assertThat(screen.afterItems(standing)).allMatch(line -> line.length() <= 80);
     }
 
     private static String lastLine(String text) {

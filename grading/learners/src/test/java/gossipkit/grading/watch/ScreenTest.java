@@ -96,9 +96,7 @@ class ScreenTest {
                 .noneMatch(line -> line.contains("leave"))
                 .last()
                 .isEqualTo("  " + Key.LEGEND);
-        assertThat(lines(TWO_FAIL, 10, 100))
-                .hasSize(10)
-                .anyMatch(line -> line.endsWith("more lines: make the window taller"));
+        assertThat(lines(TWO_FAIL, 10, 100)).hasSize(10).anyMatch(line -> line.endsWith("press m for more"));
     }
 
     @Test

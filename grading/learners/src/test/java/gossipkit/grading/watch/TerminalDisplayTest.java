@@ -75,7 +75,7 @@ class TerminalDisplayTest {
         try (TerminalDisplay display = TerminalDisplay.on(terminal, "exercise", Paint.PLAIN)) {
             display.show(new Event.Resized(), Reports.graded(Reports.failing(Swim.item("leave"), "c")));
         }
-        assertThat(text()).contains("make the window taller", "q quit");
+        assertThat(text()).contains("press m for more", "q quit");
     }
 
     @Test

@@ -89,7 +89,7 @@ class ReplayPageTest {
         String check = "merge.replicas-agree-on-a-conflict-and-on-its-end";
 
         assertThat(kit("replay", check, "solution:versions")).isZero();
-        assertThat(out.toString()).contains(check + "  PASSED", "|--merge--->|");
+        assertThat(out.toString()).contains(check + "  PASSED", "|--merge--->o");
 
         Path page = folder.resolve("calls.html");
         assertThat(kit("replay", check, "mutant:merge-keeps-everything", "--html", page.toString()))

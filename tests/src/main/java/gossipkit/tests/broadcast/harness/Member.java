@@ -62,7 +62,7 @@ public final class Member {
         group = BroadcastAdapter.group(settings, calm, roles, host).watch(step -> returned.add(step.actions()));
         cluster = group.cluster();
         words = new BroadcastWords(cluster);
-        Subject.began(words.run());
+        Subject.began(words.run().withAlone("node" + SELF));
         Holdings.offer(this::holdings);
         Arrays.stream(peers).forEach(this::up);
     }

@@ -4,14 +4,17 @@ import gossipkit.sim.TraceEvent;
 import gossipkit.sim.TraceEvent.Arrived;
 import gossipkit.sim.TraceEvent.Called;
 import gossipkit.sim.TraceEvent.Sent;
+import gossipkit.sim.TraceEvent.Told;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
+import gossipkit.tests.TracedRun;
 import gossipkit.tests.story.Names;
 import gossipkit.tests.story.Story;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +26,8 @@ import java.util.regex.Pattern;
 
 /**
  * The fair weather at the beginning of a run: members get to know each other as they were born, and answer each other's
- * Pings. A story begins where it ends, since nothing is open there: no message is under way, no Ping unanswered.
+ * Pings. A story begins where it ends, since nothing is open there: no message is under way, no Ping unanswered. If a
+ * suspicion ends it, the story begins with the last Ping to the suspect, even if that was answered.
  */
 final class Prelude {
 
@@ -35,8 +39,8 @@ final class Prelude {
     private final Set<Probe> open = new HashSet<>();
     private final Map<MemberId, Set<MemberId>> known = new TreeMap<>();
     private Optional<String> actor = Optional.empty();
-    private int length;
-    private String story = "";
+    private final Map<List<String>, Story.Prelude> beforeLastPing = new HashMap<>();
+    private Story.Prelude soFar = Story.Prelude.NONE;
 
     private Prelude() {}
 
@@ -46,20 +50,22 @@ final class Prelude {
         for (int i = 0; i < events.size(); i++) {
             prelude.mayEndBefore(events.get(i), i);
             if (!prelude.isFair(events.get(i))) {
-                return new Story.Prelude(prelude.length, prelude.story);
+                return Change.of(events.get(i))
+                        .map(change -> prelude.beforeLastPing.get(
+                                List.of(change.member().value(), change.about().value())))
+                        .orElse(prelude.soFar);
             }
         }
         return Story.Prelude.NONE;
     }
 
     private void mayEndBefore(TraceEvent next, int index) {
-        boolean goesOn = Change.of(next).isPresent()
+        boolean goesOn = next instanceof Told
                 || next instanceof Arrived
                 || next instanceof Sent sent && actor.equals(Optional.of(sent.from()));
         Optional<String> told = told();
         if (!goesOn && underWay.isEmpty() && open.isEmpty() && told.isPresent()) {
-            length = index;
-            story = told.get();
+            soFar = new Story.Prelude(index, told.get());
         }
     }
 
@@ -87,7 +93,9 @@ final class Prelude {
             arrive(underWay.remove(arrived.number()));
             return true;
         } else if (event instanceof Sent sent) {
-            return isFair(sent);
+            return sent.message() instanceof GossipMessage && isFair(sent);
+        } else if (event instanceof Told told && told.action() instanceof TracedRun.OnlyTimers) {
+            return true;
         }
         return Change.of(event).filter(this::isFair).isPresent();
     }
@@ -101,6 +109,7 @@ final class Prelude {
         underWay.put(sent.number(), sent);
         if (sent.message() instanceof Ping ping) {
             open.add(new Probe(sent.from(), ping.seq()));
+            sent.to().ifPresent(target -> beforeLastPing.put(List.of(sent.from(), target), soFar));
         }
         return sent.to().isPresent()
                 && !(sent.message() instanceof PingReq)

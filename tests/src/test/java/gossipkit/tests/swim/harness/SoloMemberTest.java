@@ -120,7 +120,7 @@ class SoloMemberTest {
         member.learns(Peer.numbers(2, 3));
         member.tick();
         assertThat(((TracedRun) Subject.lastRun().orElseThrow()).trace().events())
-                .hasSize(3)
+                .hasSize(5)
                 .first()
                 .isInstanceOf(TraceEvent.Sent.class);
     }

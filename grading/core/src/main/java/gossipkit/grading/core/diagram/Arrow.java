@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  * @param message what it says
  * @param fate what became of it, unless it arrived
  * @param arrivals when it arrived, if that was later than it was sent
+ * @param input whether the check hands it to its receiver
  */
-record Arrow(String from, List<String> to, Message message, String fate, List<Long> arrivals) {
+record Arrow(String from, List<String> to, Message message, String fate, List<Long> arrivals, boolean input) {
 
     private static final String LOST = "lost: ";
 
@@ -56,6 +57,8 @@ record Arrow(String from, List<String> to, Message message, String fate, List<Lo
         return from.equals(other.from)
                 && message.equals(other.message)
                 && fate.equals(other.fate)
+                && !input
+                && !other.input
                 && !isLost()
                 && !isToItself()
                 && !other.isToItself()
@@ -63,21 +66,35 @@ record Arrow(String from, List<String> to, Message message, String fate, List<Lo
     }
 
     Arrow and(Arrow other) {
-        return new Arrow(from, both(to, other.to), message, fate, both(arrivals, other.arrivals));
+        return new Arrow(from, both(to, other.to), message, fate, both(arrivals, other.arrivals), input);
     }
 
     private static <T> List<T> both(List<T> some, List<T> more) {
         return new ArrayList<>(Stream.concat(some.stream(), more.stream()).toList());
     }
 
+    /** Whether those columns suffice to draw it. */
+    boolean isSeenBy(List<String> columns) {
+        return columns.contains(from) && (to.isEmpty() || to.stream().anyMatch(columns::contains));
+    }
+
+    /** The arrow in words. */
+    String told() {
+        if (input) {
+            return "receives " + label() + " from " + (isToItself() ? "its own address" : from);
+        }
+        return "sends " + label() + " to " + (isToItself() ? "itself" : to.isEmpty() ? "nobody" : Names.of(to));
+    }
+
     /** What the drawing does not say, to a reader who sees the columns of those members. */
     String text(List<String> seen) {
+        boolean drawn = isSeenBy(seen) && !isToItself();
         List<String> unseen =
                 to.stream().filter(member -> !seen.contains(member)).toList();
         String arrived = arrivals.stream().map(Object::toString).collect(Collectors.joining(", "));
         return Row.joined(
-                isToItself() ? label() + " to itself" : "",
-                unseen.isEmpty() ? "" : "also to " + Names.of(unseen),
+                drawn ? "" : told(),
+                !drawn || unseen.isEmpty() ? "" : "also to " + Names.of(unseen),
                 fate,
                 arrived.isEmpty() ? "" : "arrives " + arrived,
                 message.text());

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.diagram;
 
 import gossipkit.grading.core.base.Harmless;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -11,6 +12,9 @@ final class Canvas {
     static final int WIDTH_MAX = 110;
 
     private static final int TEXT_WIDTH_MIN = 30;
+    private static final int BESIDE_WIDTH_MIN = 24;
+    private static final int ROW_CHARS_MAX = 300;
+    private static final int LAST_CHARS_MAX = 1_000;
     private static final int TIME_WIDTH = 10;
     private static final int PITCH_MIN = 12;
     private static final int PITCH_MAX = 20;
@@ -22,49 +26,97 @@ final class Canvas {
     private final String unit;
     private final List<String> members;
     private final int pitch;
+    private final int width;
 
     /**
      * @param unit what the numbers of time count
      * @param members from left to right, at most {@link #MEMBERS_MAX}
      * @param labelLengthMax of the longest label that is to fit between neighbours
+     * @param width of a line
      */
-    Canvas(String unit, List<String> members, int labelLengthMax) {
+    Canvas(String unit, List<String> members, int labelLengthMax, int width) {
+        this.width = width;
         this.unit = unit;
         this.members = members;
-        int room = (WIDTH_MAX - TEXT_WIDTH_MIN - TIME_WIDTH) / Math.max(1, members.size());
-        this.pitch = Math.min(room, Math.max(PITCH_MIN, Math.min(PITCH_MAX, labelLengthMax + 6)));
+        int room = Math.max(PITCH_MIN, (width - TEXT_WIDTH_MIN - TIME_WIDTH) / Math.max(1, members.size()));
+        int nameLengthMax = members.stream().mapToInt(String::length).max().orElse(0);
+        int wanted = Math.max(labelLengthMax + 6, nameLengthMax + 1);
+        this.pitch = Math.min(room, Math.max(PITCH_MIN, Math.min(PITCH_MAX, wanted)));
     }
 
-    String head() {
-        char[] line = blank();
-        put(line, TIME_WIDTH - 2 - unit.length(), unit);
+    /** The names of the columns. A name that does not fit has a number, and is told in a line of its own. */
+    List<String> head() {
+        StringBuilder line = new StringBuilder(String.format("%" + (TIME_WIDTH - 2) + "s", unit));
+        List<String> lines = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {
-            put(line, at(i), Harmless.line(ascii(members.get(i)), nameWidth(i)));
+            String name = members.get(i);
+            if (name.length() >= pitch) {
+                lines.addAll(wrapped("  ", "(" + (i + 1) + ") is " + name));
+                name = "(" + (i + 1) + ")";
+            }
+            line.append(" ".repeat(Math.max(1, at(i) - line.length()))).append(name);
         }
-        return new String(line).stripTrailing();
+        lines.add(0, line.toString());
+        return lines;
     }
 
-    private int nameWidth(int column) {
-        return Math.min(pitch - 1, blank().length - at(column) - 1);
-    }
-
-    String draw(DiagramRow row) {
-        char[] line = blank();
+    /** Text that does not fit goes on in further lines; where the columns leave little room, it stands below them. */
+    List<String> draw(DiagramRow row) {
+        char[] line = lifelines(row).toCharArray();
         String time = Long.toString(row.at());
         put(line, Math.max(0, TIME_WIDTH - 2 - time.length()), time);
-        for (int i = 0; i < members.size(); i++) {
-            line[at(i)] = row.down().contains(i) ? ' ' : DiagramRow.LIFE;
-        }
         row.column().ifPresent(column -> line[at(column)] = row.mark());
         boolean labelled = row.arrow().map(arrow -> drawArrow(line, arrow)).orElse(true);
         String label = labelled ? "" : row.arrow().map(DiagramArrow::label).orElse("");
-        String text = Row.joined(label, row.text());
-        return (new String(line) + Harmless.line(ascii(text), WIDTH_MAX - line.length)).stripTrailing();
+        String text = shortened(Row.joined(label, row.text()), row.lastCall() ? LAST_CHARS_MAX : ROW_CHARS_MAX);
+        String columns = new String(line);
+        int room = width - line.length;
+        if (text.length() <= room) {
+            return List.of((columns + text).stripTrailing());
+        }
+        if (room < BESIDE_WIDTH_MIN) {
+            List<String> lines = wrapped(" ".repeat(TIME_WIDTH + 2), text);
+            lines.add(0, columns.stripTrailing());
+            return lines;
+        }
+        List<String> lines = wrapped(lifelines(row), text);
+        lines.set(0, columns + lines.get(0).substring(line.length));
+        return lines;
+    }
+
+    private String lifelines(DiagramRow row) {
+        char[] line = blank();
+        for (int i = 0; i < members.size(); i++) {
+            line[at(i)] = row.down().contains(i) ? ' ' : DiagramRow.LIFE;
+        }
+        return new String(line);
+    }
+
+    private static String shortened(String text, int charsMax) {
+        return text.length() <= charsMax ? text : text.substring(0, charsMax) + "... (replay --html shows more)";
     }
 
     /** A printed line crosses the columns, and keeps its characters. */
-    static String draw(PrintedLine printed) {
-        return String.format("%" + (TIME_WIDTH - 2) + "s  > %s", printed.at(), printed.text());
+    List<String> draw(PrintedLine printed) {
+        String margin = String.format("%" + (TIME_WIDTH - 2) + "s  > ", printed.at());
+        List<String> lines = wrapped(" ".repeat(margin.length()), printed.text());
+        lines.set(0, margin + lines.get(0).substring(margin.length()));
+        return lines;
+    }
+
+    /** That text in lines that begin with that margin. */
+    List<String> wrapped(String margin, String text) {
+        int room = Math.max(PITCH_MIN, width - margin.length());
+        List<String> lines = new ArrayList<>();
+        String rest = text;
+        while (rest.length() > room) {
+            int space = rest.lastIndexOf(' ', room);
+            int end = space > 0 ? space : Harmless.endAt(rest, room);
+            lines.add(margin + rest.substring(0, end));
+            rest = rest.substring(end).stripLeading();
+        }
+        lines.add(margin + rest);
+        return lines;
     }
 
     /** Returns whether its label fits, or there is no need of one. */
@@ -82,7 +134,7 @@ final class Canvas {
                 .sorted(Comparator.comparingInt((Integer head) -> -Math.abs(head - from)))
                 .forEach(head -> drawShaft(line, from, head, arrow.lost() ? 'X' : head > from ? '>' : '<'));
         heads.forEach(head -> line[head] = before[head]);
-        return heads.stream().sorted().anyMatch(head -> putLabel(line, from, head, ascii(arrow.label())));
+        return heads.stream().sorted().anyMatch(head -> putLabel(line, from, head, arrow.label()));
     }
 
     private static void drawShaft(char[] line, int from, int head, char tip) {
@@ -123,9 +175,5 @@ final class Canvas {
 
     private static void put(char[] line, int at, String text) {
         text.getChars(0, Math.min(text.length(), line.length - at), line, at);
-    }
-
-    static String ascii(String text) {
-        return text.replaceAll("[^\\x20-\\x7e]", "?");
     }
 }

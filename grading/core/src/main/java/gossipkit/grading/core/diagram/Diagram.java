@@ -1,6 +1,7 @@
 package gossipkit.grading.core.diagram;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Legible;
 import gossipkit.tests.story.Story;
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * A run as a small space-time diagram, time downwards, before it is drawn: a column for each member, an arrow for each
- * message. It begins where the fair weather ends, and says what it leaves out. It holds words and numbers only, no part
+ * message. A short run is drawn whole; of a long one, it says what it leaves out. It holds words and numbers only, no part
  * of the subject, and all of them can be kept.
  *
  * @param header the seed and the settings of the run, or nothing
@@ -28,7 +29,10 @@ public record Diagram(
         int rowsInAll,
         List<PrintedLine> printed) {
 
-    /** How many lines a diagram has at most, drawn as text, apart from those that the subject printed. */
+    /** A run with at most so many rows is drawn whole. That is room for about 60 calls, and what they send. */
+    public static final int WHOLE_ROWS_MAX = 100;
+
+    /** A longer run is cut down to so many rows and notes. */
     public static final int LINES_MAX = 30;
 
     private static final Pattern SEED = Pattern.compile(", seed -?\\d+(, random stream -?\\d+)?");
@@ -38,9 +42,9 @@ public record Diagram(
 
     /** Makes the text safe to print. */
     public Diagram {
-        header = Harmless.part(header, CHARS_MAX);
-        members = members.stream().map(name -> Harmless.part(name, CHARS_MAX)).toList();
-        notes = notes.stream().map(note -> Harmless.part(note, CHARS_MAX)).toList();
+        header = legible(header);
+        members = members.stream().map(Diagram::legible).toList();
+        notes = notes.stream().map(Diagram::legible).toList();
         rows = List.copyOf(rows);
         // A stored grade may lack the field.
         printed = printed == null ? List.of() : List.copyOf(printed);
@@ -71,6 +75,18 @@ public record Diagram(
         return new DiagramReader(story, prints).read(about);
     }
 
+    static String legible(String text) {
+        return Harmless.part(Legible.line(text), CHARS_MAX);
+    }
+
+    /**
+     * The row of the last call, after which the check stopped; empty if nobody was called. Where a model judges each
+     * call, this is the call that failed, or a query or a timer that showed its mistake directly after it.
+     */
+    public Optional<DiagramRow> lastCall() {
+        return rows.stream().filter(DiagramRow::lastCall).findFirst();
+    }
+
     /** The same without what the subject printed. */
     public Diagram withoutPrinted() {
         return new Diagram(header, unit, members, notes, rows, rowsInAll);
@@ -93,12 +109,16 @@ public record Diagram(
 
     /** Drawn with ASCII characters, lines separated by {@code \n}. */
     public String text() {
-        return new DiagramText(this).draw();
+        return text(Canvas.WIDTH_MAX);
+    }
+
+    /** The same with its texts wrapped for a screen with so many columns. */
+    public String text(int columns) {
+        return new DiagramText(this, Math.min(columns, Canvas.WIDTH_MAX)).draw();
     }
 
     /** How many lines it has as text. */
     public int height() {
-        long gaps = rows.stream().filter(row -> row.leftOutBefore() > 0).count();
-        return (header.isBlank() ? 0 : 1) + 1 + notes.size() + (int) gaps + rows.size() + printed.size();
+        return (int) text().lines().count();
     }
 }

@@ -1,6 +1,5 @@
 package gossipkit.grading.core.diagram;
 
-import gossipkit.grading.core.base.Harmless;
 import java.util.List;
 
 /**
@@ -18,7 +17,7 @@ public record DiagramArrow(int from, List<Integer> to, boolean lost, List<Long> 
     public DiagramArrow {
         to = List.copyOf(to);
         arrivals = List.copyOf(arrivals);
-        label = Harmless.part(label, Diagram.CHARS_MAX);
+        label = Diagram.legible(label);
     }
 
     /** Whether the sender is the receiver. */

@@ -1,9 +1,12 @@
 package gossipkit.grading.core.diagram;
 
+import gossipkit.grading.core.base.ShortHashes;
 import gossipkit.tests.story.Story;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,14 +34,24 @@ final class DiagramReader {
         if (all.isEmpty()) {
             return Optional.empty();
         }
+        int rowsInAll = all.size() + (int) story.earlier();
+        if (Selection.fits(all, Diagram.WHOLE_ROWS_MAX)) {
+            return Optional.of(diagram(select(all, true, about), unknown(), rowsInAll));
+        }
         Story.Prelude prelude = story.prelude();
         List<Row> rest = RowReader.rows(story, prelude.events());
         int earlier = all.size() - rest.size();
-        boolean isCut = earlier >= PRELUDE_MIN;
-        int rowsMax = Diagram.LINES_MAX - HEAD_LINES;
-        Selection selection = new Selection(isCut ? rest : all, rowsMax, Canvas.MEMBERS_MAX, about);
-        String before = isCut ? earlier + " lines in which " + prelude.told() : unknown();
-        return Optional.of(diagram(selection, before, all.size() + (int) story.earlier()));
+        if (earlier < PRELUDE_MIN) {
+            return Optional.of(diagram(select(all, false, about), unknown(), rowsInAll));
+        }
+        boolean whole = story.alone() && Selection.fits(rest, Diagram.WHOLE_ROWS_MAX);
+        return Optional.of(
+                diagram(select(rest, whole, about), earlier + " lines in which " + prelude.told(), rowsInAll));
+    }
+
+    private static Selection select(List<Row> rows, boolean whole, Optional<String> about) {
+        int rowsMax = whole ? Diagram.WHOLE_ROWS_MAX : Diagram.LINES_MAX - HEAD_LINES;
+        return new Selection(rows, rowsMax, Canvas.MEMBERS_MAX, about);
     }
 
     private String unknown() {
@@ -49,11 +62,13 @@ final class DiagramReader {
         List<String> notes = Stream.concat(
                         note("before: ", before), note("left out: ", String.join(", ", selection.leftOut())))
                 .toList();
+        List<String> members = selection.members();
+        String texts = selection.rows().stream().map(row -> row.text(members)).collect(Collectors.joining(" "));
+        UnaryOperator<String> shortened = ShortHashes.collideIn(texts) ? UnaryOperator.identity() : ShortHashes::in;
         List<DiagramRow> rows = IntStream.range(0, selection.rows().size())
-                .mapToObj(i -> row(selection.rows().get(i), selection.gapBefore(i), selection.members()))
+                .mapToObj(i -> row(selection.rows().get(i), selection.gapBefore(i), members, shortened))
                 .toList();
-        return new Diagram(
-                story.header(), story.unit(), selection.members(), notes, rows, rowsInAll, printed(selection));
+        return new Diagram(story.header(), story.unit(), members, notes, rows, rowsInAll, printed(selection));
     }
 
     /** The last calls that printed, of the members that are drawn. */
@@ -85,15 +100,16 @@ final class DiagramReader {
         return text.isEmpty() ? Stream.empty() : Stream.of(label + text);
     }
 
-    private static DiagramRow row(Row row, int leftOutBefore, List<String> members) {
+    private static DiagramRow row(Row row, int leftOutBefore, List<String> members, UnaryOperator<String> shortened) {
         return new DiagramRow(
                 leftOutBefore,
                 row.at(),
-                row.member().map(members::indexOf),
+                row.member().filter(members::contains).map(members::indexOf),
                 row.mark(),
-                row.arrow().map(arrow -> arrow(arrow, members)),
+                row.arrow().filter(arrow -> arrow.isSeenBy(members)).map(arrow -> arrow(arrow, members)),
                 columns(row.down(), members),
-                row.text(members));
+                shortened.apply(row.text(members)),
+                row.lastCall());
     }
 
     private static DiagramArrow arrow(Arrow arrow, List<String> members) {

@@ -1,7 +1,5 @@
 package gossipkit.grading.core.diagram;
 
-import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.ShortHashes;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +13,7 @@ import java.util.Optional;
  * @param arrow the message that was sent, if one was
  * @param down the columns of those whose process is down
  * @param text what stands at the right
+ * @param lastCall whether it shows the last call of the run
  */
 public record DiagramRow(
         int leftOutBefore,
@@ -23,7 +22,8 @@ public record DiagramRow(
         char mark,
         Optional<DiagramArrow> arrow,
         List<Integer> down,
-        String text) {
+        String text,
+        boolean lastCall) {
 
     /** Nothing happens: the member lives on. */
     public static final char LIFE = '|';
@@ -36,9 +36,21 @@ public record DiagramRow(
     /** Something done to the cluster. */
     public static final char NOTE = '*';
 
-    /** Makes the text safe to print, and hashes in it short. */
+    /** Makes the text legible, and safe to print. */
     public DiagramRow {
         down = List.copyOf(down);
-        text = Harmless.part(ShortHashes.in(text), Diagram.CHARS_MAX);
+        text = Diagram.legible(text);
+    }
+
+    /** One that does not show the last call. */
+    public DiagramRow(
+            int leftOutBefore,
+            long at,
+            Optional<Integer> column,
+            char mark,
+            Optional<DiagramArrow> arrow,
+            List<Integer> down,
+            String text) {
+        this(leftOutBefore, at, column, mark, arrow, down, text, false);
     }
 }

@@ -11,33 +11,34 @@ import java.util.List;
 final class DiagramText {
 
     private final Diagram diagram;
+    private final Canvas canvas;
     private final List<String> lines = new ArrayList<>();
 
-    DiagramText(Diagram diagram) {
+    DiagramText(Diagram diagram, int width) {
         this.diagram = diagram;
+        this.canvas = new Canvas(diagram.unit(), diagram.members(), labelLengthMax(), width);
     }
 
     String draw() {
-        Canvas canvas = new Canvas(diagram.unit(), diagram.members(), labelLengthMax());
         if (!diagram.header().isBlank()) {
-            lines.add(Harmless.line(Canvas.ascii(diagram.header()), Canvas.WIDTH_MAX));
+            lines.addAll(canvas.wrapped("", diagram.header()));
         }
-        lines.add(canvas.head());
+        lines.addAll(canvas.head());
         diagram.notes().forEach(this::note);
         for (int number = 0; number < diagram.rows().size(); number++) {
             DiagramRow row = diagram.rows().get(number);
             if (row.leftOutBefore() > 0) {
                 note(row.leftOutBefore() + " more lines");
             }
-            diagram.printedBefore(number).forEach(line -> lines.add(Canvas.draw(line)));
-            lines.add(canvas.draw(row));
+            diagram.printedBefore(number).forEach(line -> lines.addAll(canvas.draw(line)));
+            lines.addAll(canvas.draw(row));
         }
-        diagram.printedBefore(diagram.rows().size()).forEach(line -> lines.add(Canvas.draw(line)));
-        return Harmless.block(String.join("\n", lines));
+        diagram.printedBefore(diagram.rows().size()).forEach(line -> lines.addAll(canvas.draw(line)));
+        return Harmless.withoutCommands(String.join("\n", lines));
     }
 
     private void note(String text) {
-        lines.add("  " + Harmless.line(Canvas.ascii("... " + text), Canvas.WIDTH_MAX - 2));
+        lines.addAll(canvas.wrapped("  ", "... " + text));
     }
 
     private int labelLengthMax() {

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  * @param call what was called, or what was done
  * @param done whether it is something that was done, and not what came of it
  * @param down whose process is down, so that no line is drawn for it
+ * @param outcome what its call came to, if that leads to no other row: {@code returned nothing}
+ * @param lastCall whether the last call of the run begins with it
  */
 record Row(
         int event,
@@ -32,7 +34,24 @@ record Row(
         List<Event.Changed> changes,
         String call,
         boolean done,
-        Set<String> down) {
+        Set<String> down,
+        String outcome,
+        boolean lastCall) {
+
+    /** The same with what its call came to. */
+    Row withOutcome(String text) {
+        return new Row(event, at, member, mark, arrow, changes, call, done, down, text, lastCall);
+    }
+
+    /** The same as the last call of the run. */
+    Row asLastCall() {
+        return new Row(event, at, member, mark, arrow, changes, call, done, down, outcome, true);
+    }
+
+    /** Whether it is a tick or a timer that has led to nothing. */
+    boolean isIdle() {
+        return !done && arrow.isEmpty() && !outcome.isEmpty();
+    }
 
     /**
      * This and another, if the other belongs to it: one call's message to one more, or one more belief of an instant.
@@ -51,7 +70,7 @@ record Row(
         Optional<Arrow> both = arrow.map(first -> first.and(next.arrow.orElseThrow()));
         List<Event.Changed> all = new ArrayList<>(changes);
         all.addAll(next.changes);
-        return new Row(event, at, member, mark, both, all, call, done, down);
+        return new Row(event, at, member, mark, both, all, call, done, down, outcome, lastCall || next.lastCall);
     }
 
     boolean isQuiet() {
@@ -69,10 +88,8 @@ record Row(
 
     /** Whether those columns suffice to draw it. */
     boolean isSeenBy(List<String> columns) {
-        boolean seen = arrow.map(
-                        sent -> sent.to().isEmpty() || sent.to().stream().anyMatch(columns::contains))
-                .orElse(true);
-        return seen && member.map(columns::contains).orElse(true);
+        return arrow.map(sent -> sent.isSeenBy(columns)).orElse(true)
+                && member.map(columns::contains).orElse(true);
     }
 
     /** What another row may repeat, at another time. */
@@ -83,6 +100,7 @@ record Row(
     /** Who acts, who is told alone, and of whom a belief changes. */
     Set<String> protagonists() {
         Set<String> few = new LinkedHashSet<>(member.stream().toList());
+        arrow.ifPresent(sent -> few.add(sent.from()));
         changes.forEach(change -> few.add(change.about()));
         arrow.filter(sent -> sent.to().size() == 1).ifPresent(sent -> few.addAll(sent.to()));
         return few;
@@ -92,13 +110,17 @@ record Row(
     Set<String> members() {
         Set<String> members = new LinkedHashSet<>();
         member.ifPresent(members::add);
+        arrow.ifPresent(sent -> members.add(sent.from()));
         arrow.ifPresent(sent -> members.addAll(sent.to()));
         return members;
     }
 
     /** What stands at the right, for a reader who sees the columns of those members. */
     String text(List<String> seen) {
-        return joined(believed(), call, arrow.map(sent -> sent.text(seen)).orElse(""));
+        String who = member.filter(one -> !seen.contains(one))
+                .map(one -> "at " + one + ": ")
+                .orElse("");
+        return who + joined(believed(), call, arrow.map(sent -> sent.text(seen)).orElse(""), outcome);
     }
 
     private String believed() {

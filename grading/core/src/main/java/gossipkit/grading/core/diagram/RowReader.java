@@ -3,9 +3,7 @@ package gossipkit.grading.core.diagram;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Story;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,16 +15,25 @@ import java.util.TreeSet;
 final class RowReader {
 
     private static final Event.Called NOTHING = new Event.Called(0, "", "", true);
+    private static final String NO_MESSAGE = "sends nothing";
 
+    private final Story story;
     private final Fates fates;
+    private final int lastCall;
     private final List<Row> rows = new ArrayList<>();
     private Set<String> down = Set.of();
     private Event.Called pending;
     private int pendingNumber;
     private int number;
 
-    private RowReader(Fates fates) {
-        this.fates = fates;
+    private RowReader(Story story) {
+        this.story = story;
+        this.fates = new Fates(story.events());
+        int last = story.events().size() - 1;
+        while (last >= 0 && !isCall(story.events().get(last))) {
+            last--;
+        }
+        this.lastCall = last > 0 && arrivesAtOnce(last) ? last - 1 : last;
     }
 
     /**
@@ -35,85 +42,120 @@ final class RowReader {
      * @param first the number of the first event to be read; before it nobody was down
      */
     static List<Row> rows(Story story, int first) {
-        RowReader reader = new RowReader(new Fates(story.events()));
+        RowReader reader = new RowReader(story);
         for (reader.number = first; reader.number < story.events().size(); reader.number++) {
             reader.read(story.events().get(reader.number));
         }
-        reader.settlePending(true);
+        reader.settlePending();
         reader.end(story.end());
         return reader.rows;
     }
 
+    /** Where the check plays the others, a message that arrives at one of them calls nobody. */
+    private boolean isCall(Event event) {
+        return event instanceof Event.Called
+                || (story.alone() ? event instanceof Event.Sent sent && sent.input() : event instanceof Event.Arrived);
+    }
+
+    private boolean arrivesAtOnce(int index) {
+        return story.events().get(index) instanceof Event.Arrived arrived
+                && story.events().get(index - 1) instanceof Event.Sent sent
+                && sent.number() == arrived.number()
+                && sent.at() == arrived.at();
+    }
+
     private void read(Event event) {
-        if (event instanceof Event.Sent sent) {
-            add(sent);
+        if (event instanceof Event.Sent sent && sent.input()) {
+            settlePending();
+            addInput(sent.at(), fates.arrow(sent));
+        } else if (event instanceof Event.Sent sent) {
+            Event.Called call = takePending(sent.from(), sent.at());
+            char mark = call == NOTHING ? DiagramRow.LIFE : DiagramRow.CALL;
+            add(row(call, sent.at(), sent.from(), mark, Optional.of(fates.arrow(sent)), List.of()));
         } else if (event instanceof Event.Changed changed) {
             Event.Called call = takePending(changed.member(), changed.at());
-            Optional<String> believer = Optional.of(changed.member());
-            add(new Row(
-                    firstNumber(call),
-                    changed.at(),
-                    believer,
-                    DiagramRow.BELIEF,
-                    Optional.empty(),
-                    List.of(changed),
-                    call.call(),
-                    !call.routine(),
-                    down));
+            add(row(call, changed.at(), changed.member(), DiagramRow.BELIEF, Optional.empty(), List.of(changed)));
+        } else if (event instanceof Event.Returned returned) {
+            addOutcome("returned " + returned.what());
+        } else if (event instanceof Event.Noted noted && pending != null && isAnswerToPending(noted)) {
+            addPending("");
+            addOther(event);
         } else {
-            settlePending(false);
+            settlePending();
             addOther(event);
         }
+    }
+
+    /** Some labs tell as a note what a call has told the application. */
+    private boolean isAnswerToPending(Event.Noted noted) {
+        return noted.at() == pending.at() && noted.member().equals(Optional.of(pending.member()));
     }
 
     private void addOther(Event event) {
         if (event instanceof Event.Called called) {
             pending = called;
             pendingNumber = number;
+        } else if (event instanceof Event.Arrived arrived && number == lastCall) {
+            addLastArrival(arrived);
         } else if (event instanceof Event.Crashed crashed) {
-            add(event, Optional.of(crashed.member()), DiagramRow.CRASH, "crashed");
+            add(note(event.at(), Optional.of(crashed.member()), DiagramRow.CRASH, "crashed"));
             markDown(crashed.member(), true);
         } else if (event instanceof Event.Noted noted) {
             noted.member().filter(m -> noted.restarts()).ifPresent(m -> markDown(m, false));
-            add(event, noted.member(), DiagramRow.NOTE, noted.what());
+            add(note(event.at(), noted.member(), DiagramRow.NOTE, noted.what()));
         }
     }
 
-    private void add(Event.Sent sent) {
-        Event.Called call = takePending(sent.from(), sent.at());
-        Arrow arrow = fates.arrow(sent);
-        char mark = call == NOTHING && !arrow.isToItself() ? DiagramRow.LIFE : DiagramRow.CALL;
-        add(new Row(
-                firstNumber(call),
-                sent.at(),
-                Optional.of(sent.from()),
-                mark,
-                Optional.of(arrow),
-                List.of(),
-                call.call(),
-                !call.routine(),
-                down));
+    private void addInput(long at, Arrow arrow) {
+        add(row(NOTHING, at, arrow.to().get(0), DiagramRow.CALL, Optional.of(arrow), List.of()));
     }
 
-    private void add(Event event, Optional<String> member, char mark, String text) {
-        add(new Row(number, event.at(), member, mark, Optional.empty(), List.of(), text, true, down));
+    /** Its arrow may be far above, or left out. */
+    private void addLastArrival(Event.Arrived arrived) {
+        fates.sent(arrived).ifPresent(sent -> {
+            Arrow arrow = new Arrow(sent.from(), sent.to().stream().toList(), sent.message(), "", List.of(), true);
+            Row row = note(
+                    arrived.at(),
+                    sent.to(),
+                    DiagramRow.CALL,
+                    Row.joined(arrow.told(), sent.message().text()));
+            add(number == story.events().size() - 1 ? row.withOutcome(NO_MESSAGE) : row);
+        });
     }
 
-    private void add(Row row) {
+    /** A message that leads to nothing is usual, so that is said of the last one only. */
+    private void addOutcome(String outcome) {
+        int last = rows.size() - 1;
+        if (pending != null) {
+            addPending(outcome);
+        } else if (last >= 0 && rows.get(last).lastCall()) {
+            rows.set(last, rows.get(last).withOutcome(outcome));
+        }
+    }
+
+    private Row row(
+            Event.Called call, long at, String member, char mark, Optional<Arrow> arrow, List<Event.Changed> changes) {
+        int first = call == NOTHING ? number : pendingNumber;
+        return new Row(
+                first, at, Optional.of(member), mark, arrow, changes, call.call(), !call.routine(), down, "", false);
+    }
+
+    private Row note(long at, Optional<String> member, char mark, String text) {
+        return new Row(number, at, member, mark, Optional.empty(), List.of(), text, true, down, "", false);
+    }
+
+    private void add(Row plain) {
+        Row row = plain.event() == lastCall || number == lastCall ? plain.asLastCall() : plain;
         int last = rows.size() - 1;
         Optional<Row> joined =
                 rows.isEmpty() ? Optional.empty() : rows.get(last).and(row);
         joined.ifPresentOrElse(both -> rows.set(last, both), () -> rows.add(row));
     }
 
-    private int firstNumber(Event.Called call) {
-        return call == NOTHING ? number : pendingNumber;
-    }
-
     /** The call of that member which has just been made, or {@link #NOTHING}. */
     private Event.Called takePending(String member, long at) {
         if (pending == null || !pending.member().equals(member) || pending.at() != at) {
-            settlePending(false);
+            settlePending();
             return NOTHING;
         }
         Event.Called call = pending;
@@ -121,37 +163,30 @@ final class RowReader {
         return call;
     }
 
-    /** A routine call that led to nothing is not worth a line, unless the run ended in it. */
-    private void settlePending(boolean last) {
-        if (pending != null && (last || !pending.routine())) {
-            Optional<String> called = Optional.of(pending.member());
-            add(new Row(
-                    pendingNumber,
-                    pending.at(),
-                    called,
-                    DiagramRow.CALL,
-                    Optional.empty(),
-                    List.of(),
-                    pending.call(),
-                    !pending.routine(),
-                    down));
+    /** In a cluster, a routine call that led to nothing is not worth a line, unless the run ended with it. */
+    private void settlePending() {
+        if (pending == null) {
+            return;
         }
+        if (!pending.routine()) {
+            addPending("");
+        } else if (story.alone() || pending.at() == story.events().get(lastCall).at()) {
+            addPending(NO_MESSAGE);
+        }
+        pending = null;
+    }
+
+    private void addPending(String outcome) {
+        Row row = row(pending, pending.at(), pending.member(), DiagramRow.CALL, Optional.empty(), List.of())
+                .withOutcome(outcome);
+        rows.add(pendingNumber == lastCall ? row.asLastCall() : row);
         pending = null;
     }
 
     /** What is not there at the end is as telling as what is. */
     private void end(long at) {
         if (!rows.isEmpty() && rows.get(rows.size() - 1).at() < at) {
-            rows.add(new Row(
-                    number,
-                    at,
-                    Optional.empty(),
-                    DiagramRow.NOTE,
-                    Optional.empty(),
-                    List.of(),
-                    "the run ends",
-                    true,
-                    down));
+            rows.add(note(at, Optional.empty(), DiagramRow.NOTE, "the run ends"));
         }
     }
 
@@ -163,31 +198,5 @@ final class RowReader {
             changed.remove(member);
         }
         down = changed;
-    }
-
-    /** What became of each message of a run. Looked up by number only, so the order of the maps does not matter. */
-    private static final class Fates {
-
-        private final Map<Long, Long> arrivals = new HashMap<>();
-        private final Map<Long, String> losses = new HashMap<>();
-
-        Fates(List<Event> events) {
-            for (Event event : events) {
-                if (event instanceof Event.Arrived arrived) {
-                    arrivals.put(arrived.number(), arrived.at());
-                } else if (event instanceof Event.Lost lost) {
-                    losses.put(lost.number(), lost.why());
-                }
-            }
-        }
-
-        Arrow arrow(Event.Sent sent) {
-            String lost = losses.get(sent.number());
-            Optional<Long> arrival = Optional.ofNullable(arrivals.get(sent.number()));
-            String fate = lost != null ? Arrow.lost(lost) : arrival.isEmpty() ? "still under way" : "";
-            List<Long> later = arrival.filter(at -> lost == null && at != sent.at()).stream()
-                    .toList();
-            return new Arrow(sent.from(), sent.to().stream().toList(), sent.message(), fate, later);
-        }
     }
 }

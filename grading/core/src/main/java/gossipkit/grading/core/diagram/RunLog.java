@@ -1,8 +1,6 @@
 package gossipkit.grading.core.diagram;
 
-import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.ShortHashes;
-import gossipkit.tests.story.Names;
 import gossipkit.tests.story.Story;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,15 +46,8 @@ public record RunLog(String unit, long leftOut, List<Line> lines) {
     }
 
     private static Line step(Row row, boolean last) {
-        String sent = row.arrow()
-                .filter(arrow -> !arrow.isToItself())
-                .map(arrow -> arrow.label() + " to " + (arrow.to().isEmpty() ? "nobody" : Names.of(arrow.to())))
-                .orElse("");
-        String text = ShortHashes.in(Row.joined(sent, row.text(List.copyOf(row.members()))));
-        return new Line(row.at(), safe(row.member().orElse("")), safe(text), false, last);
-    }
-
-    private static String safe(String text) {
-        return Harmless.part(text, Diagram.CHARS_MAX);
+        // With the acting member as the only column, each message is told in words.
+        String text = ShortHashes.in(row.text(row.member().stream().toList()));
+        return new Line(row.at(), Diagram.legible(row.member().orElse("")), Diagram.legible(text), false, last);
     }
 }

@@ -86,7 +86,11 @@ public record Step(
     }
 
     private static String title(Diagram diagram, DiagramRow row) {
-        String who = row.column().map(diagram.members()::get).orElse("");
+        String who = row.arrow()
+                .map(DiagramArrow::from)
+                .or(row::column)
+                .map(diagram.members()::get)
+                .orElse("");
         String sent = row.arrow()
                 .filter(arrow -> !arrow.isToItself())
                 .map(arrow -> " to " + receivers(diagram, arrow) + ", " + arrow.label())

@@ -152,7 +152,7 @@ final class CallStory implements Run {
         call.given().ifPresent(given -> {
             String told = given.value() + (call.isArrow() ? call.outcome() : "");
             Optional<String> to = Optional.of(call.object());
-            events.add(new Event.Sent(number, number, given.from(), to, message(call.method(), told)));
+            events.add(new Event.Sent(number, number, given.from(), to, message(call.method(), told), call.isArrow()));
             events.add(new Event.Arrived(number, number));
         });
         if (!call.isArrow()) {

@@ -2,6 +2,7 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Mismatch;
 import gossipkit.grading.core.result.Outcome;
@@ -64,7 +65,10 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
             return ofRule(broken);
         }
         if (thrown instanceof GuaranteeBroken broken) {
-            return of(Outcome.FAILED, Failure.ofGuarantee(safe(broken.getMessage()), broken.about()), "guarantee");
+            return of(
+                    Outcome.FAILED,
+                    Failure.ofGuarantee(safe(Legible.block(broken.getMessage())), broken.about()),
+                    "guarantee");
         }
         if (thrown instanceof InvariantBroken broken) {
             return of(Outcome.FAILED, Failure.of(safe(broken.getMessage())), broken.invariant());
@@ -85,7 +89,10 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         String kind = Thrown.typeOf(thrown);
         Optional<String> call = GuardedObject.callThatThrew(thrown);
         if (call.isPresent() || thrown instanceof VirtualMachineError || Thrown.comesFromSubject(thrown)) {
-            return of(Outcome.CRASHED, Thrown.of(thrown).failure(call.orElse("the submission")), kind);
+            return of(
+                    Outcome.CRASHED,
+                    Thrown.of(thrown).failure(call.map(Legible::line).orElse("the submission")),
+                    kind);
         }
         // The simulator stops runs that never end, and says so: that is about the subject, too.
         if (thrown instanceof AssertionError || isOfSimulator(thrown)) {
@@ -103,7 +110,7 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         if (cause == null) {
             return of(Outcome.CRASHED, Failure.of(Harmless.line(crash.getMessage(), CHARS_MAX)), "returned");
         }
-        String call = Harmless.line(crash.call() + " of " + crash.member(), CHARS_MAX);
+        String call = Harmless.line(Legible.line(crash.call() + " of " + crash.member()), CHARS_MAX);
         return of(Outcome.CRASHED, Thrown.of(cause).failure(call), Thrown.typeOf(cause));
     }
 

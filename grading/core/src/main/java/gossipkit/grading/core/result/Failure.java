@@ -1,6 +1,7 @@
 package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.base.ShortHashes;
 import gossipkit.tests.RuleBroken;
 import java.util.List;
@@ -49,12 +50,12 @@ public record Failure(
     public Failure {
         UnaryOperator<String> shortened =
                 ShortHashes.collideIn(expected.orElse("") + " " + found) ? UnaryOperator.identity() : ShortHashes::in;
-        expected = expected.map(shortened).map(Harmless::block);
-        found = Harmless.block(shortened.apply(found));
+        expected = expected.map(shortened).map(Legible::durations).map(Harmless::block);
+        found = Harmless.block(Legible.durations(shortened.apply(found)));
         // Grades that earlier releases kept have no such part.
         awkward = awkward == null
                 ? List.of()
-                : awkward.stream().map(Harmless::block).toList();
+                : awkward.stream().map(Legible::line).map(Harmless::block).toList();
     }
 
     /** A failure that one text tells completely. */

@@ -1,9 +1,7 @@
 package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.base.Harmless;
-import java.text.Normalizer;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import gossipkit.grading.core.base.Legible;
 
 /** What was expected and what was found, written so that a reader can see the difference. */
 public record Mismatch(String expected, String found) {
@@ -13,41 +11,13 @@ public record Mismatch(String expected, String found) {
     /** Two texts that share fewer characters than that share them by chance. */
     private static final int SHARED_MIN = 10;
 
-    private static final Pattern INVISIBLE = Pattern.compile("[^\\x20-\\x7e]|^ | (?= |$)");
-
-    /** Makes both texts safe to print. If they would then look alike, what cannot be seen is written as escapes. */
+    /** Makes both texts legible, and safe to print. Says so if they still look alike. */
     public static Mismatch of(String expected, String found) {
-        if (!lookAlike(expected, found)) {
-            return safe(expected, found);
-        }
-        return lookAlike(escaped(expected), escaped(found))
-                ? safe(expected, found + " (prints the same, but is not equal)")
-                : safe(escaped(expected), escaped(found));
-    }
-
-    private static Mismatch safe(String expected, String found) {
-        return new Mismatch(Harmless.block(expected, Integer.MAX_VALUE), Harmless.block(found, Integer.MAX_VALUE));
-    }
-
-    /** What is expected may begin with the name of what is compared. */
-    private static boolean lookAlike(String expected, String found) {
-        return (": " + look(expected)).endsWith(": " + look(found));
-    }
-
-    private static String look(String text) {
-        String printed = Harmless.block(text, Integer.MAX_VALUE);
-        return Normalizer.normalize(printed, Normalizer.Form.NFKC)
-                .replaceAll("\\s+", " ")
-                .strip();
-    }
-
-    private static String escaped(String text) {
-        return INVISIBLE
-                .matcher(text)
-                .replaceAll(match -> match.group()
-                        .chars()
-                        .mapToObj(unit -> String.format("\\\\u%04x", unit))
-                        .collect(Collectors.joining()));
+        String wanted = Legible.block(expected);
+        String got = Legible.block(found);
+        // What is expected may begin with the name of what is compared.
+        String note = (": " + wanted).endsWith(": " + got) ? " (prints the same, but is not equal)" : "";
+        return new Mismatch(Harmless.withoutCommands(wanted), Harmless.withoutCommands(got + note));
     }
 
     /** The same in at most so many characters each. Both keep their beginning, and the place where they part. */

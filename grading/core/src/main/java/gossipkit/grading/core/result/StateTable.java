@@ -1,6 +1,7 @@
 package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Legible;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.story.Names;
 import java.util.Collections;
@@ -94,6 +95,6 @@ public record StateTable(List<String> headings, List<Entry> entries, String more
     }
 
     private static String safe(String text) {
-        return Harmless.part(text, CHARS_MAX);
+        return Harmless.part(Legible.line(text), CHARS_MAX);
     }
 }

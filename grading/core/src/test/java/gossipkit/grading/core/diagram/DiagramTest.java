@@ -78,7 +78,7 @@ class DiagramTest {
                 seed 1, 3 members
                       ms  node1
                        5  |-Gossip--X lost: no such address; node2 DEAD@3
-                       6  o           Ping 2 to itself""");
+                       6  |           sends Ping 2 to itself""");
     }
 
     @Test
@@ -97,7 +97,7 @@ class DiagramTest {
     }
 
     @Test
-    void neverHasMoreThanThirtyLinesOf110Characters() {
+    void aLongRunHasAtMostThirtyRowsAndItsLinesAtMost110Characters() {
         for (int i = 1; i <= 500; i++) {
             MemberId from = new MemberId("member-number-" + i % 20);
             MemberId to = new MemberId("member-number-" + (i + 1) % 20);
@@ -106,8 +106,13 @@ class DiagramTest {
 
         List<String> lines = drawn().lines().toList();
 
-        assertThat(lines).hasSizeLessThanOrEqualTo(30).allMatch(line -> line.length() <= 110);
-        assertThat(lines.get(lines.size() - 1)).contains("500");
+        assertThat(lines).allMatch(line -> line.length() <= 110);
+        assertThat(lines)
+                .filteredOn(line -> line.matches(" +\\d+  .*"))
+                .hasSizeLessThanOrEqualTo(30)
+                .last()
+                .asString()
+                .contains("500");
     }
 
     @Test
@@ -115,7 +120,7 @@ class DiagramTest {
         trace.add(SwimTrace.changed(
                 1, NODE1, new MemberId("evil\u001b[2J\n\u202e"), Optional.empty(), MemberState.ALIVE));
 
-        assertThat(drawn()).matches("[\\x20-\\x7e\n]*").contains("evil?[2J??");
+        assertThat(drawn()).matches("[\\x20-\\x7e\n]*").contains("evil\\u001b[2J\\u000a\\u202e");
     }
 
     @Test
@@ -191,20 +196,20 @@ class DiagramTest {
     }
 
     @Test
-    void theFairWeatherBeforeTheStoryIsOneLine() {
-        meet();
+    void theFairWeatherBeforeALongStoryIsOneLine() {
+        meetAndPing();
         trace.add(SwimTrace.crashed(3_000, NODE2));
 
         assertThat(drawn()).isEqualTo("""
                 seed 1, 3 members
                       ms  node2
-                  ... before: 6 lines in which node1, node2 get to know each other
+                  ... before: 204 lines in which node1, node2 get to know each other
                     3000  #           crashed""");
     }
 
     @Test
     void theStoryBeginsBeforeWhatIsStillOpen() {
-        meet();
+        meetAndPing();
         trace.add(SwimTrace.called(2_900, NODE1, "tick()"));
         trace.add(SwimTrace.sent(2_900, ++number, NODE1, Optional.of(NODE2), new Ping(2, NODE1, List.of())));
         trace.add(SwimTrace.crashed(3_000, NODE2));
@@ -212,32 +217,67 @@ class DiagramTest {
 
         assertThat(drawn().lines().skip(2))
                 .containsExactly(
-                        "  ... before: 6 lines in which node1, node2 get to know each other",
+                        "  ... before: 204 lines in which node1, node2 get to know each other",
                         "    2900  o--Ping 2--X|       tick(); lost: crashed",
                         "    3000  |           #       crashed");
     }
 
     @Test
-    void aRunThatIsNothingButFairWeatherIsDrawn() {
+    void aShortRunIsDrawnWithItsBeginning() {
         meet();
+        trace.add(SwimTrace.crashed(3_000, NODE2));
 
-        assertThat(drawn().lines().skip(2)).hasSize(6).noneMatch(line -> line.contains("..."));
+        assertThat(drawn().lines().skip(2)).hasSize(7).noneMatch(line -> line.contains("..."));
     }
 
     @Test
-    void theStoryOfOneMemberLeavesOutTheOthers() {
+    void theAnsweredPingBeforeASuspicionIsNoFairWeather() {
+        meetAndPing();
+        trace.add(SwimTrace.changed(2_500, NODE1, NODE2, Optional.of(MemberState.ALIVE), MemberState.SUSPECT));
+
+        assertThat(drawn()).contains("Ping 100-", "Ack 100-").doesNotContain("Ping 99-");
+    }
+
+    @Test
+    void theLastCallStaysHoweverManyRowsFollowIt() {
+        IntStream.range(0, 80).forEach(i -> trace.add(SwimTrace.noted(i, Optional.empty(), "before " + i)));
+        trace.add(SwimTrace.called(90, NODE1, "leave()"));
+        IntStream.range(0, 80).forEach(i -> trace.add(SwimTrace.noted(100 + i, Optional.empty(), "after " + i)));
+
+        Diagram diagram =
+                Diagram.of(SwimWords.run(trace).story(), Optional.empty()).orElseThrow();
+
+        assertThat(diagram.lastCall().map(DiagramRow::text)).contains("leave()");
+        assertThat(diagram.rows().stream()
+                        .mapToInt(row -> 1 + row.leftOutBefore())
+                        .sum())
+                .isEqualTo(161);
+    }
+
+    @Test
+    void aLastMessageThatWasLongUnderWayHasARowWhereItArrives() {
+        trace.add(SwimTrace.sent(1, 1, NODE1, Optional.of(NODE2), new Ping(7, NODE1, List.of())));
+        trace.add(SwimTrace.crashed(2, NODE3));
+        trace.add(new Arrived(9, 1));
+
+        assertThat(drawn()).endsWith("receives Ping 7 from node1; sends nothing");
+    }
+
+    @Test
+    void theStoryOfOneMemberLeavesOutTheOthersIfItIsLong() {
+        IntStream.range(0, 100).forEach(i -> lost(5, "loss", NODE1, NODE2, new Ping(i, NODE1, List.of())));
         arrives(10, 10, NODE1, NODE2, new Gossip(List.of(claim(NODE1, MemberState.ALIVE, 1))));
         trace.add(SwimTrace.changed(10, NODE2, NODE3, Optional.of(MemberState.ALIVE), MemberState.SUSPECT));
         trace.add(SwimTrace.changed(11, NODE2, NODE1, Optional.of(MemberState.ALIVE), MemberState.SUSPECT));
         arrives(12, 12, NODE1, NODE2, new PingReq(4, NODE1, NODE3, List.of()));
-        arrives(13, 13, NODE1, NODE2, new Ping(5, NODE1, List.of()));
+        lost(13, "loss", NODE1, NODE2, new Ping(5, NODE1, List.of()));
         trace.add(SwimTrace.crashed(14, NODE1));
 
         assertThat(drawn(Diagram.of(SwimWords.run(trace).story(), Optional.of("node3")))
                         .lines()
                         .skip(2))
                 .containsExactly(
-                        "  ... left out: 3 lines about others",
+                        "  ... left out: 103 lines about others",
                         "      10  |                   !       node3: ALIVE -> SUSPECT",
                         "      12  |-PingReq 4 node3-->|",
                         "      14  #                   |       crashed");
@@ -245,14 +285,14 @@ class DiagramTest {
 
     @Test
     void whatIsToldAgainAndAgainIsToldOnceAndAtTheEnd() {
-        for (int i = 1; i <= 100; i++) {
+        for (int i = 0; i <= 100; i++) {
             lost(1_000L * i, "crashed", NODE1, NODE2, new Ping(i, NODE1, List.of()));
         }
 
         assertThat(drawn().lines().skip(2).map(line -> line.replaceAll(" +lost.*", "")))
                 .containsExactly(
-                        "  ... left out: 95 repetitions",
-                        "    1000  |---Ping 1---X|",
+                        "  ... left out: 96 repetitions",
+                        "       0  |---Ping 0---X|",
                         "   97000  |--Ping 97---X|",
                         "   98000  |--Ping 98---X|",
                         "   99000  |--Ping 99---X|",
@@ -261,7 +301,7 @@ class DiagramTest {
 
     @Test
     void theMiddleOfALongStoryIsLeftOut() {
-        for (int i = 1; i <= 100; i++) {
+        for (int i = 1; i <= 101; i++) {
             trace.add(SwimTrace.noted(i, Optional.empty(), "note " + i));
         }
 
@@ -269,8 +309,8 @@ class DiagramTest {
 
         assertThat(lines).hasSizeLessThanOrEqualTo(30);
         assertThat(lines.get(2)).endsWith("note 1");
-        assertThat(lines).filteredOn(line -> line.contains("...")).containsExactly("  ... 75 more lines");
-        assertThat(lines.get(lines.size() - 1)).endsWith("note 100");
+        assertThat(lines).filteredOn(line -> line.contains("...")).containsExactly("  ... 76 more lines");
+        assertThat(lines.get(lines.size() - 1)).endsWith("note 101");
     }
 
     @Test
@@ -291,10 +331,16 @@ class DiagramTest {
     }
 
     private static String drawn(Optional<Diagram> diagram) {
-        String text = diagram.map(Diagram::text).orElse("");
-        assertThat(diagram.map(Diagram::height).orElse(0))
-                .isEqualTo((int) text.lines().count());
-        return text;
+        return diagram.map(Diagram::text).orElse("");
+    }
+
+    private void meetAndPing() {
+        meet();
+        for (int seq = 2; seq <= 100; seq++) {
+            trace.add(SwimTrace.called(2_000, NODE1, "tick()"));
+            arrives(2_000, 2_000, NODE1, NODE2, new Ping(seq, NODE1, List.of()));
+            arrives(2_000, 2_000, NODE2, NODE1, new Ack(seq, NODE2, List.of()));
+        }
     }
 
     /** Two members know each other, and one has pinged the other. */

@@ -38,7 +38,7 @@ class CallStoryTest {
                 call  a           b
                    1  o           |       write(7)
                    2  o           |       state() -> Optional[7]
-                   3  |--merge--->|       Optional[7]""");
+                   3  |--merge--->o       Optional[7]""");
     }
 
     @Test
@@ -62,7 +62,7 @@ class CallStoryTest {
         assertThat(drawn(story)).isEqualTo("""
                 call  a           b
                    1  o           |       state() -> Optional[7]
-                   2  |--learn--->|       Optional[7] -> true
+                   2  |--learn--->o       Optional[7] -> true
                    3  |--write--->|       Optional[7]
                    3  |           o       write(Optional[7], 8)""");
     }
@@ -75,7 +75,7 @@ class CallStoryTest {
         story.add("b", Register.class.getDeclaredMethod("state"), null, constant);
         story.add("c", Register.class.getDeclaredMethod("merge", Object.class), new Object[] {constant}, null);
 
-        assertThat(drawn(story)).contains("|           |--merge--->|");
+        assertThat(drawn(story)).contains("|           |--merge--->o");
     }
 
     @Test

@@ -12,12 +12,12 @@ class MismatchTest {
 
     @Test
     void textsThatLookDifferentStayAsTheyAre() {
-        assertThat(Mismatch.of("no second delivery of café", "café"))
-                .isEqualTo(new Mismatch("no second delivery of café", "café"));
+        assertThat(Mismatch.of("no second delivery of tea", "tea"))
+                .isEqualTo(new Mismatch("no second delivery of tea", "tea"));
     }
 
     @Test
-    void whatCannotBeSeenIsEscapedIfNothingElseDiffers() {
+    void whatCannotBeSeenIsEscaped() {
         assertThat(Mismatch.of("name: a", "a ")).isEqualTo(new Mismatch("name: a", "a\\u0020"));
         assertThat(Mismatch.of("\1", "\2")).isEqualTo(new Mismatch("\\u0001", "\\u0002"));
         assertThat(Mismatch.of("é", Normalizer.normalize("é", Normalizer.Form.NFD)))

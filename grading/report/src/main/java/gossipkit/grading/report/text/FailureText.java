@@ -75,7 +75,7 @@ public final class FailureText {
         List<String> lines = new ArrayList<>();
         check.diagram().ifPresent(diagram -> {
             lines.add("");
-            diagram.text().lines().forEach(line -> lines.add("  " + line));
+            diagram.text(columns - 2).lines().forEach(line -> lines.add("  " + line));
             lines.add("");
         });
         return lines;

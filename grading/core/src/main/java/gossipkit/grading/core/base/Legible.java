@@ -1,0 +1,73 @@
+package gossipkit.grading.core.base;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Text with the values of a run in it, written so that different values look different on every terminal. The result is
+ * ASCII, with Java's escapes for all else. Applying a method twice changes nothing.
+ */
+public final class Legible {
+
+    private static final Pattern NOT_ASCII = Pattern.compile("[^\\x20-\\x7e]");
+
+    /** A space that begins or ends a value. One that follows punctuation separates values. */
+    private static final Pattern OUTER_SPACE =
+            Pattern.compile("^ |(?<![,:;>]) (?=[ ,:;)\\]}]|$)|(?<=[,:;>] |[(\\[{]) ");
+
+    private static final Pattern LONG_RUN = Pattern.compile("([^ ])\\1{199,}+");
+    private static final Pattern DURATION = Pattern.compile("\\bPT(?:-?[0-9.]{1,30}[HMS]){1,3}\\b");
+    private static final int MILLIS_DIGITS = 3;
+    private static final int NANOS_DIGITS = 9;
+
+    private Legible() {}
+
+    /** A name or a sentence: a line end in it is part of a value. */
+    public static String line(String text) {
+        return escaped(OUTER_SPACE, characters(text));
+    }
+
+    /** A sentence that a drawing may follow. The lines of the drawing keep their spaces. */
+    public static String block(String text) {
+        String[] lines = text.split("\n", -1);
+        for (int i = 0; i < lines.length; i++) {
+            lines[i] = i == 0 ? line(lines[i]) : characters(lines[i]);
+        }
+        return String.join("\n", lines);
+    }
+
+    /** {@code 1500 ms} in place of Java's {@code PT1.5S}. */
+    public static String durations(String text) {
+        return DURATION.matcher(text).replaceAll(match -> millis(match.group()));
+    }
+
+    private static String millis(String text) {
+        try {
+            Duration time = Duration.parse(text);
+            BigDecimal seconds =
+                    BigDecimal.valueOf(time.getSeconds()).add(BigDecimal.valueOf(time.getNano(), NANOS_DIGITS));
+            return seconds.movePointRight(MILLIS_DIGITS).stripTrailingZeros().toPlainString() + " ms";
+        } catch (DateTimeParseException otherText) {
+            return text;
+        }
+    }
+
+    private static String characters(String text) {
+        String counted = LONG_RUN.matcher(text)
+                .replaceAll(run -> Matcher.quoteReplacement(
+                        "<" + run.group().length() / run.group(1).length() + " times " + run.group(1) + ">"));
+        return escaped(NOT_ASCII, durations(counted));
+    }
+
+    private static String escaped(Pattern which, String text) {
+        return which.matcher(text)
+                .replaceAll(match -> match.group()
+                        .chars()
+                        .mapToObj(unit -> String.format("\\\\u%04x", unit))
+                        .collect(Collectors.joining()));
+    }
+}
