@@ -1,8 +1,10 @@
 package gossipkit.tests;
 
 import gossipkit.sim.ProtocolCrash;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -19,10 +21,17 @@ public final class Referee {
 
     private static final Pattern TODO = Pattern.compile("TODO (\\d{1,2})\\b");
 
+    private static final int NO_SCENE = -1;
+
+    private record Finding(int task, RuleBroken broken) {}
+
     private final IntPredicate tasks;
     private final Set<String> rules;
     private final int gap;
     private final Set<Integer> blamed = new HashSet<>();
+    private final List<Finding> deferred = new ArrayList<>();
+    private int sceneTask = NO_SCENE;
+    private boolean lost;
     private RuleBroken thrown;
     private int playing;
     private boolean looks = true;
@@ -44,6 +53,34 @@ public final class Referee {
     /** One for which those rules count, whatever their tasks are. No other finding ends the run. */
     public static Referee ofRules(String... rules) {
         return new Referee(null, Set.of(rules), 1);
+    }
+
+    /**
+     * One for a scene of that task. Those rules count, unless a later task is blamed. So does each mistake of this or an
+     * earlier task that would end a run. After such a mistake of a later task, which the learner need not have begun,
+     * the scene goes on and the referee {@linkplain #isLost is lost}.
+     */
+    public static Referee ofScene(int task, String... rules) {
+        Referee referee = ofRules(rules);
+        referee.sceneTask = task;
+        return referee;
+    }
+
+    /** Plays a run once, and returns the tasks that it blames. It throws instead if that task is among them. */
+    public static Set<Integer> watchTask(int task, Consumer<Referee> run) {
+        return new Referee(other -> other == task, 1).watch(run);
+    }
+
+    /** The number of the task that an exception of the starter waits for; empty if it is no TODO. */
+    public static OptionalInt todoOf(Throwable thrown) {
+        Matcher todo = TODO.matcher(
+                thrown instanceof UnsupportedOperationException ? String.valueOf(thrown.getMessage()) : "");
+        return todo.find() ? OptionalInt.of(Integer.parseInt(todo.group(1))) : OptionalInt.empty();
+    }
+
+    /** Whether the model of a scene no longer knows what the class holds, and can judge no more. */
+    public boolean isLost() {
+        return lost;
     }
 
     /** Whether it was made for that rule, or for the rule of that clause. */
@@ -76,15 +113,41 @@ public final class Referee {
 
     /** Reports a mistake after which the model still knows what the class holds. The run goes on, unless it counts. */
     public void note(int task, RuleBroken broken) {
-        if (endsRuns() ? tasks.test(task) : isFor(broken.rule())) {
+        if (endsRuns() ? tasks.test(task) : isFor(broken.rule()) && (sceneTask == NO_SCENE || task <= sceneTask)) {
             thrown = broken;
             throw broken;
         }
         blamed.add(task);
     }
 
+    /** As {@link #note}, but only at {@link #endCall}, and only if the call has no mistake of an earlier task. */
+    public void defer(int task, RuleBroken broken) {
+        if (!lost) {
+            deferred.add(new Finding(task, broken));
+        }
+    }
+
+    /** Notes the deferred mistakes of the earliest task. Those of later tasks may follow from them. */
+    public void endCall() {
+        if (!deferred.isEmpty()) {
+            int earliest = deferred.stream().mapToInt(Finding::task).min().orElseThrow();
+            List<Finding> findings = deferred.stream()
+                    .filter(finding -> finding.task() == earliest)
+                    .toList();
+            deferred.clear();
+            findings.forEach(finding -> note(earliest, finding.broken()));
+        }
+    }
+
     /** Reports a mistake that ends the run: whatever went wrong later could be a consequence of it. */
     public void stop(int task, RuleBroken broken) {
+        deferred.clear();
+        if (task <= sceneTask && !lost) {
+            throw broken;
+        } else if (sceneTask != NO_SCENE) {
+            lost = true;
+            return;
+        }
         note(task, broken);
         if (endsRuns()) {
             throw new Stopped();
@@ -140,13 +203,11 @@ public final class Referee {
 
     /** A TODO stops its own task, and the current one unless that comes earlier. */
     private List<Integer> tasksStoppedBy(Throwable failure) {
-        Throwable cause = failure instanceof ProtocolCrash ? failure.getCause() : failure;
-        Matcher todo =
-                TODO.matcher(cause instanceof UnsupportedOperationException ? String.valueOf(cause.getMessage()) : "");
-        if (!todo.find()) {
+        OptionalInt todo = todoOf(failure instanceof ProtocolCrash ? failure.getCause() : failure);
+        if (todo.isEmpty()) {
             return List.of(playing);
         }
-        int unwritten = Integer.parseInt(todo.group(1));
+        int unwritten = todo.getAsInt();
         return List.of(unwritten, Math.max(unwritten, playing));
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.tests.swim;
 
+import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
 
 import gossipkit.net.Address;
@@ -21,10 +22,7 @@ import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
-import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +38,8 @@ import net.jqwik.api.constraints.UniqueElements;
 @Checks("bootstrap")
 public class BootstrapChecks {
 
+    private static final int TASK = 1;
+
     /** Enough for a question and its answer. */
     private static final Duration JOIN = Duration.ofMillis(50);
 
@@ -54,26 +54,26 @@ public class BootstrapChecks {
         Actions actions = member.bootstrap(addresses(seeds));
         List<String> expected =
                 seeds.stream().map(seed -> "node" + seed).sorted().toList();
-        demandEqual("J1", "SyncRequests to", expected, actions.receivers(SyncRequest.class));
+        demandEqual("J1.each-seed-once", "SyncRequests to", expected, actions.receivers(SyncRequest.class));
     }
 
     @Property(tries = 20)
     @Check(rules = "J1")
     void eachSeedGetsOneRequestWithTheOwnClaim(@ForAll @Size(max = 6) List<@IntRange(min = 1, max = 5) Integer> seeds) {
-        Scene.judging(Clause.J1).learns(Peer.numbers(2, 3)).bootstrap(addresses(seeds));
+        Scene.judging(TASK, "J1").learns(Peer.numbers(2, 3)).bootstrap(addresses(seeds));
     }
 
     @Example
     @Check(rules = "V2")
     void isBornKnowingOnlyItself() {
-        Scene.judging(Clause.V2);
+        Scene.judging(TASK, "V2");
     }
 
     @Property(tries = 10)
     @Check(rules = "V1")
     void viewsAgreeWithEachOther(@ForAll(supplier = Claim.Sequences.class) List<Claim> claims) {
         // By id, node10 comes before node2, and the member itself after both.
-        Scene scene = new Scene(SoloMember.start(Peer.number(7), GossipConfig.defaults()), Clause.V1);
+        Scene scene = new Scene(SoloMember.start(Peer.number(7), GossipConfig.defaults()), TASK, "V1");
         scene.learns(List.of(Peer.number(10)));
         claims.forEach(claim -> scene.hears(claim.update()).ask(claim.peer()));
         scene.ask(scene.self()).ask(Peer.number(9));
@@ -100,15 +100,40 @@ public class BootstrapChecks {
             }
         }
         Actions actions = member.receive(asker, asker.syncRequest());
-        demandEqual("J2", "Sync to", List.of("node9"), actions.receivers(Sync.class));
-        List<MemberUpdate> told =
-                new ArrayList<>(actions.messages(Sync.class).get(0).updates());
-        told.sort(Comparator.comparing(MemberUpdate::id));
-        List<MemberUpdate> expected = member.allMembers().stream()
-                .map(Member::toUpdate)
-                .filter(claim -> !deadStrangers.contains(claim.id()))
-                .toList();
-        demandEqual("G1", "claims in the Sync", Wording.list(expected, Wording::of), Wording.list(told, Wording::of));
+        demandEqual("J2", "the receivers of a Sync", List.of("node9"), actions.receivers(Sync.class));
+        List<MemberUpdate> view =
+                member.allMembers().stream().map(Member::toUpdate).toList();
+        demandWholeView(actions.messages(Sync.class).get(0), view, deadStrangers);
+    }
+
+    /** The model would not do here: this asks only that the Sync agrees with the view, even with a wrong one. */
+    private static void demandWholeView(Sync sync, List<MemberUpdate> view, Set<MemberId> deadStrangers) {
+        Set<MemberId> told = new HashSet<>();
+        for (MemberUpdate claim : sync.updates()) {
+            String found = Wording.of(claim) + " in the Sync";
+            demand(
+                    "M4.dead-stranger-is-not-passed-on",
+                    !deadStrangers.contains(claim.id()),
+                    "no " + claim.id() + " in the Sync, since the first claim about it was " + claim.state(),
+                    found);
+            demand(
+                    "G1.one-update-per-member",
+                    told.add(claim.id()),
+                    "at most one update about " + claim.id() + " in a message",
+                    sync);
+            demand(
+                    "G1.current-claim",
+                    view.contains(claim),
+                    "only claims that are in allMembers()",
+                    Wording.withAddress(claim) + " in the Sync");
+        }
+        for (MemberUpdate claim : view) {
+            demand(
+                    claim.id().equals(Peer.number(1).id()) ? "G1.sync-has-own-claim" : "G1.sync-has-whole-view",
+                    sync.updates().contains(claim) || deadStrangers.contains(claim.id()),
+                    Wording.of(claim) + " in the Sync",
+                    "a Sync without it: " + Wording.of(sync));
+        }
     }
 
     private static List<Address> addresses(List<Integer> numbers) {
@@ -119,7 +144,7 @@ public class BootstrapChecks {
     @Check(rules = {"J1", "J2"})
     void twoMembersFindEachOther(@ForAll @IntRange(max = 1000) int seed) {
         Cluster cluster = new Cluster(Cluster.calm(2, seed).withConfig(WITHOUT_TICKS));
-        cluster.act(running -> running.join(2, 1)).runFor(JOIN).demandAllAlive("J2");
+        cluster.act(running -> running.join(2, 1)).runFor(JOIN).demandAllAlive("J2.members-find-each-other");
     }
 
     @Property(tries = 8)
@@ -135,12 +160,12 @@ public class BootstrapChecks {
             int asker = node;
             cluster.act(running -> running.join(asker, members));
         }
-        cluster.runFor(JOIN).demandAllAlive("J2");
+        cluster.runFor(JOIN).demandAllAlive("J2.members-find-each-other");
     }
 
     @Property(tries = Histories.COUNT)
     @Check(rules = {"V1", "V2", "G1", "J1", "J2"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demandRulesOf(1, history);
+        Histories.demandRulesOf(TASK, history);
     }
 }

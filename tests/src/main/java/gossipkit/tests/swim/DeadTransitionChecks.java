@@ -23,9 +23,9 @@ import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
-import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.jqwik.api.Example;
@@ -38,6 +38,8 @@ import net.jqwik.api.constraints.StringLength;
 @Checks("dead_transition")
 public class DeadTransitionChecks {
 
+    private static final int TASK = 7;
+
     /** A suspicion ends before the next tick, and only a Ping tells the suspect of it. */
     private static final GossipConfig HASTY = GossipConfig.defaults()
             .withProbeTimeout(Duration.ofMillis(100))
@@ -47,11 +49,26 @@ public class DeadTransitionChecks {
     @Property(tries = 10)
     @Check(rules = "T3")
     void aSuspicionThatRunsOutIsDeath(@ForAll @IntRange(min = 3, max = 9) int other) {
-        SoloMember member = SoloMember.start();
         Peer suspect = Peer.number(other);
+        Duration time = Active.suspicionTime(GossipConfig.defaults(), 1).multipliedBy(2);
+        Scene.demandExplained(
+                () -> demandDeath(suspect, time),
+                () -> Scene.judging(TASK, "T2", "T3")
+                        .learns(List.of(suspect))
+                        .ticks(2)
+                        .hears(suspect.suspect(0))
+                        .pass(time));
+    }
+
+    private static void demandDeath(Peer suspect, Duration time) {
+        SoloMember member = SoloMember.start();
         isSilentAndSuspected(member, suspect);
-        member.advance(Active.suspicionTime(member, 1).multipliedBy(2));
-        demandEqual("T3", "after the time to refute, " + suspect, Optional.of(MemberState.DEAD), member.state(suspect));
+        member.advance(time);
+        demandEqual(
+                "T3.suspect-dies",
+                "the state of " + suspect + " after the time to refute",
+                Optional.of(MemberState.DEAD),
+                member.state(suspect));
     }
 
     /** Pinged for a period and accused by others too: a suspect by either rule, whichever of them a member obeys. */
@@ -66,8 +83,10 @@ public class DeadTransitionChecks {
     @Check(rules = {"T3", "M4"})
     void deathComesWhenTheTimerFires(
             @ForAll @IntRange(min = 1, max = 9) int others, @ForAll boolean heardAgain, @ForAll boolean oftenRenewed) {
-        Scene scene = Scene.judging(Clause.T3, Clause.M4).learns(Peer.numbers(2, others + 1));
-        MemberUpdate suspicion = Peer.number(2).suspect(oftenRenewed ? Claim.BEYOND_INT : 0);
+        Scene scene = Scene.judging(TASK, "T3", "M4").learns(Peer.numbers(2, others + 1));
+        Peer suspect = Peer.number(2);
+        MemberUpdate suspicion = new MemberUpdate(
+                suspect.id(), MemberState.SUSPECT, oftenRenewed ? Claim.BEYOND_INT : 0, suspect.address(), Map.of());
         scene.hears(suspicion).answeredTicks(3);
         if (heardAgain) {
             scene.hears(suspicion);
@@ -78,7 +97,7 @@ public class DeadTransitionChecks {
     @Property(tries = 20)
     @Check(rules = "T3")
     void aTimerBelongsToOneSuspicion(@ForAll boolean refuted, @ForAll boolean suspectedAgain) {
-        Scene scene = Scene.judging(Clause.T3).learns(Peer.numbers(2, 5));
+        Scene scene = Scene.judging(TASK, "T3").learns(Peer.numbers(2, 5));
         Peer suspect = Peer.number(5);
         Duration third = Active.suspicionTime(scene.config(), 4).dividedBy(3);
         scene.hears(suspect.suspect(0)).pass(third);
@@ -96,7 +115,7 @@ public class DeadTransitionChecks {
     @Property(tries = 8)
     @Check(rules = "T5")
     void unknownAndRepeatedTimersDoNothing(@ForAll @StringLength(max = 8) String unknown) {
-        Scene scene = Scene.judging(Clause.T5).learns(Peer.numbers(2, 4)).ticks(2);
+        Scene scene = Scene.judging(TASK, "T5").learns(Peer.numbers(2, 4)).ticks(2);
         scene.fireStale(unknown)
                 .repeatTimers()
                 .pass(Active.suspicionTime(scene.config(), 3))
@@ -107,7 +126,8 @@ public class DeadTransitionChecks {
     @Check(rules = "M4")
     void everyChangeIsReportedOnce(@ForAll(supplier = Claim.Sequences.class) List<Claim> claims) {
         Peer first = Peer.number(8);
-        Scene scene = Scene.judging(Clause.M4).hears(first.alive(0), first.suspect(0), first.suspect(1), first.dead(1));
+        Scene scene =
+                Scene.judging(TASK, "M4").hears(first.alive(0), first.suspect(0), first.suspect(1), first.dead(1));
         claims.forEach(claim -> scene.hears(claim.update()));
     }
 
@@ -118,7 +138,7 @@ public class DeadTransitionChecks {
         GossipConfig config = GossipConfig.defaults().withDeadRetention(Duration.ofSeconds(periods));
         Peer dead = Peer.number(5);
         Scene scene =
-                Scene.judging(config, Clause.M6).learns(Peer.numbers(2, 5)).answeredTicks(1);
+                Scene.judging(config, TASK, "M6").learns(Peer.numbers(2, 5)).answeredTicks(1);
         scene.hears(dead.claim(left ? MemberState.LEFT : MemberState.DEAD, 2)).answeredTicks(periods);
         scene.hears(dead.alive(1)).answeredTicks(1).hears(dead.alive(0));
     }
@@ -132,8 +152,8 @@ public class DeadTransitionChecks {
         Duration refutation = Duration.ofMillis(500L * 5 * Active.sizeFactor(members - 1));
         cluster.runForSeconds(2L * members + 2).runFor(refutation);
         for (int viewer = 2; viewer <= members; viewer++) {
-            cluster.demandState("T3", viewer, 1, MemberState.DEAD);
-            cluster.demandState("T3", viewer, members, MemberState.ALIVE);
+            cluster.demandState("T3.crash-is-noticed", viewer, 1, MemberState.DEAD);
+            cluster.demandState("T3.no-death-without-loss", viewer, members, MemberState.ALIVE);
         }
     }
 
@@ -150,13 +170,14 @@ public class DeadTransitionChecks {
         Cluster cluster = new Cluster(
                 Cluster.calm(members, 0).withConfig(config),
                 Invariants.noDeathBut(members).asSymptom());
-        cluster.introduceAll().demandAllAlive("T3");
+        cluster.introduceAll().demandAllAlive("M1.new-member-is-stored");
         cluster.runForSeconds(10).act(running -> running.crash(members)).runForSeconds(40);
         for (int viewer = 1; viewer < members; viewer++) {
             Optional<MemberState> held = cluster.belief(viewer, members).map(Member::state);
             if (held.filter(Active::is).isPresent()) {
                 String expected = "node" + viewer + " to hold node" + members + " DEAD, 40 s after its crash";
-                RuleBroken unnoticed = new RuleBroken("T3", expected, Wording.ofAny(held), "node" + members);
+                RuleBroken unnoticed =
+                        new RuleBroken("T3.crash-is-noticed", expected, Wording.ofAny(held), "node" + members);
                 throw deathsAreDue ? unnoticed.asSymptom() : unnoticed;
             }
         }
@@ -193,12 +214,16 @@ public class DeadTransitionChecks {
             cluster.runForSeconds(1);
             Optional<MemberState> held = cluster.belief(1, 3).map(Member::state);
             cluster.demandOf(
-                    3, "T3", !held.equals(Optional.of(MemberState.SUSPECT)), "node1 to suspect node3 no more", held);
+                    3,
+                    "T3.on-time",
+                    !held.equals(Optional.of(MemberState.SUSPECT)),
+                    "node3 no longer SUSPECT at node1, since the time to refute is over",
+                    held);
             demand(
-                    "T3",
+                    "T1.suspicion-is-reported",
                     !cluster.changesTo(MemberState.SUSPECT).isEmpty(),
-                    "a report that node3 is SUSPECT, before it is DEAD",
-                    "no such report");
+                    "a MembershipChange of the crashed node3 to SUSPECT",
+                    "none");
         });
     }
 
@@ -214,12 +239,16 @@ public class DeadTransitionChecks {
             cluster.introduceAll().runForSeconds(3);
             suspected.addAndGet(cluster.changesTo(MemberState.SUSPECT).size());
         });
-        demand("T3", suspected.get() > 0, "a suspicion, since a Ping was lost", "nobody suspected");
+        demand(
+                "T1.suspicion-is-reported",
+                suspected.get() > 0,
+                "a MembershipChange to SUSPECT in one of the runs in which a Ping is lost",
+                "none");
     }
 
     @Property(tries = Histories.COUNT)
     @Check(rules = {"M4", "M6", "T3", "T5"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demandRulesOf(7, history);
+        Histories.demandRulesOf(TASK, history);
     }
 }

@@ -25,7 +25,6 @@ import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
-import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,6 +46,8 @@ import net.jqwik.api.constraints.Size;
 @Checks("fanout_limit")
 public class FanoutLimitChecks {
 
+    private static final int TASK = 10;
+
     /** One message carries little, so that there is news enough for each. */
     private static final GossipConfig TERSE = GossipConfig.defaults().withMaxPiggyback(1);
 
@@ -58,19 +59,19 @@ public class FanoutLimitChecks {
         List<Peer> others = Peer.numbers(first, first + 9);
         member.learns(others);
         Actions tick = member.tick();
-        demandEqual(
-                "G3",
-                "messages of a tick with much news, ten others and fanout 3:",
-                3,
-                tick.sends().size());
+        demand(
+                tick.sends().size() > TERSE.fanout() ? "G3.at-most-fanout" : "G3.fanout-is-used",
+                tick.sends().size() == TERSE.fanout(),
+                "3 messages from tick(), the Ping included, since fanout is 3 and 10 updates are queued",
+                Wording.count(tick.sends()));
         List<String> known = others.stream().map(Peer::toString).toList();
         List<String> contacted = new ArrayList<>(tick.receivers(Ping.class));
         contacted.addAll(tick.receivers(Gossip.class));
         demand(
-                "G3",
+                "G5.gossip-only-to-active-others",
                 known.containsAll(contacted),
-                "messages only to members that it holds ALIVE or SUSPECT",
-                contacted);
+                "messages only to other members that are ALIVE or SUSPECT",
+                "messages to " + contacted);
     }
 
     /** Classic mistake D. A fixed number of messages too many, or too few, is another mistake. */
@@ -78,7 +79,7 @@ public class FanoutLimitChecks {
         int few = messagesOfATick(10);
         int many = messagesOfATick(40);
         demandNoSymptom(
-                "G3",
+                "G3.at-most-fanout",
                 many > few && many > 2 * TERSE.fanout(),
                 "3 messages in a tick with fanout 3, however large the cluster is",
                 few + " messages with 10 others, and " + many + " with 40");
@@ -94,7 +95,7 @@ public class FanoutLimitChecks {
     @Check(rules = "G3")
     void aTickContactsAsManyAsTheFanoutWhileThereIsNews(
             @ForAll @IntRange(min = 1, max = 5) int fanout, @ForAll @IntRange(min = 1, max = 9) int others) {
-        Scene.judging(TERSE.withFanout(fanout), Clause.G3)
+        Scene.judging(TERSE.withFanout(fanout), TASK, "G3")
                 .learns(Peer.numbers(2, others + 1))
                 .answeredTicks(2);
     }
@@ -128,25 +129,29 @@ public class FanoutLimitChecks {
             note.accept("leave", member.leave());
         }
         leftOut.get("a tick").removeIf(name -> Collections.frequency(pinged, name) > 30);
-        leftOut.forEach((call, names) -> demandEqual(
-                call.equals("a tick") ? "G3" : "G4",
-                "members that never get Gossip from " + call + " in 100 runs:",
-                List.of(),
-                List.copyOf(names)));
+        leftOut.forEach((call, names) -> demand(
+                call.equals("a tick") ? "G3.random-receivers" : "G4.random-receivers",
+                names.isEmpty(),
+                "Gossip from " + call + " to each other member, in one of 100 runs with different random numbers",
+                "never to " + names));
     }
 
     @Example
     @Check(rules = {"G1", "G3"})
     void messagesDoNotGrowWithTheNews() {
         int largest = largestMessage(40);
-        demand("G3", largest > 0, "messages with updates, since 40 are queued", "none");
+        demand(
+                "G3.news-is-sent",
+                largest > 0,
+                "messages with updates, since 40 new members were merged",
+                "no message with an update");
         // One too many is another mistake, and has checks of its own.
         if (largest > 6) {
             int later = largestMessage(80);
-            String expected = "at most 3 updates in a message, however many are queued";
+            String expected = "at most maxPiggyback = 3 updates in a message, however many are queued";
             String found = largest + " in one message with 40 queued, and " + later + " with 80";
-            demandNoSymptom("G1", later > largest, expected, found);
-            throw new RuleBroken("G1", expected, found);
+            demandNoSymptom("G1.max-piggyback", later > largest, expected, found);
+            throw new RuleBroken("G1.max-piggyback", expected, found);
         }
     }
 
@@ -170,7 +175,7 @@ public class FanoutLimitChecks {
             @ForAll @Size(min = 1, max = 8) List<MemberState> states,
             @ForAll boolean leaving,
             @ForAll boolean busy) {
-        Scene scene = Scene.judging(TERSE.withFanout(fanout), Clause.G4).learns(Peer.numbers(2, states.size() + 1));
+        Scene scene = Scene.judging(TERSE.withFanout(fanout), TASK, "G4").learns(Peer.numbers(2, states.size() + 1));
         scene.answeredTicks(busy ? 0 : 4);
         for (int index = 0; index < states.size(); index++) {
             scene.hears(Peer.number(index + 2).claim(states.get(index), 1));
@@ -186,7 +191,7 @@ public class FanoutLimitChecks {
     @Check(rules = "G4")
     void newsOfOthersWaitsForTheNextTick(
             @ForAll @Size(min = 1, max = 6) List<MemberState> states, @ForAll boolean later) {
-        Scene scene = Scene.judging(TERSE, Clause.G4).learns(Peer.numbers(2, 8));
+        Scene scene = Scene.judging(TERSE, TASK, "G4").learns(Peer.numbers(2, 8));
         states.forEach(
                 state -> scene.hears(Peer.number(2 + states.indexOf(state)).claim(state, 1)));
         scene.pass(scene.config().probeInterval().multipliedBy(later ? 30 : 0));
@@ -208,12 +213,19 @@ public class FanoutLimitChecks {
         long pings = sent.stream().filter(Ping.class::isInstance).count();
         long acks = sent.stream().filter(Ack.class::isInstance).count();
         demandEqual(
-                "G6", "Pings of " + members + " members in " + periods + " periods:", (long) members * periods, pings);
-        demand("G6", Math.abs(acks - pings) <= members, "an Ack for each of " + pings + " Pings", acks + " Acks");
-        demandEqual("G6", "messages but Pings and Acks in a quiet cluster:", 0L, sent.size() - pings - acks);
+                "G6.quiet",
+                "Pings of " + members + " members in " + periods + " periods:",
+                (long) members * periods,
+                pings);
+        demand("G6.quiet", Math.abs(acks - pings) <= members, "an Ack for each of " + pings + " Pings", acks + " Acks");
+        demandEqual("G6.quiet", "messages other than Ping and Ack in a quiet cluster:", 0L, sent.size() - pings - acks);
         List<GossipMessage> news =
                 sent.stream().filter(one -> !one.updates().isEmpty()).toList();
-        demand("G6", news.isEmpty(), "no updates in the messages of a quiet cluster", Wording.list(news, Wording::of));
+        demand(
+                "G6.quiet",
+                news.isEmpty(),
+                "no updates in the messages of a quiet cluster",
+                Wording.list(news, Wording::of));
     }
 
     @Property(tries = 1)
@@ -240,7 +252,11 @@ public class FanoutLimitChecks {
         cluster.runForSeconds(8)
                 .act(running -> running.pause(5, Duration.ofSeconds(4)))
                 .runForSeconds(6);
-        demand("G1", largest.get() > 0, "Gossip with updates", "none");
+        demand(
+                "G3.news-is-sent",
+                largest.get() > 0,
+                "Gossip with updates, since much has changed",
+                "no Gossip with an update");
     }
 
     /** Two members have news of their own at once, and a message has room for one claim. */
@@ -270,7 +286,7 @@ public class FanoutLimitChecks {
         Optional<Member> held = cluster.belief(viewer, about);
         cluster.demandOf(
                 about,
-                "G4",
+                "G4.news-arrives",
                 held.filter(member -> member.incarnation() >= 1).isPresent(),
                 "node" + viewer + " to hold node" + about + " at incarnation 1 or higher",
                 held.map(Wording::of).orElse("nothing"));
@@ -279,6 +295,6 @@ public class FanoutLimitChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"G1", "G3", "G4", "G5"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demandRulesOf(10, history);
+        Histories.demandRulesOf(TASK, history);
     }
 }

@@ -19,7 +19,6 @@ import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
-import gossipkit.tests.swim.model.Clause;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -36,20 +35,32 @@ import net.jqwik.api.constraints.Size;
 @Checks("indirect_probe")
 public class IndirectProbeChecks {
 
+    private static final int TASK = 5;
+
     private static final GossipConfig PATIENT = GossipConfig.defaults().withSuspicionMultiplier(1000);
 
     @Property(tries = 10)
     @Check(rules = "P4")
     void silenceAsksTheRelays(@ForAll @IntRange(min = 1, max = 4) int relays) {
         demandNoSuspicionWithoutRelays();
-        SoloMember member = SoloMember.start(GossipConfig.defaults().withIndirectProbes(relays));
+        GossipConfig config = GossipConfig.defaults().withIndirectProbes(relays);
+        Scene.demandExplained(
+                () -> demandRequests(config),
+                () -> Scene.judging(config, TASK, "P4")
+                        .learns(Peer.numbers(2, 6))
+                        .ticks(1)
+                        .pass(config.probeTimeout()));
+    }
+
+    private static void demandRequests(GossipConfig config) {
+        SoloMember member = SoloMember.start(config);
         member.learns(Peer.numbers(2, 6));
-        Pinged ping = Pinged.in(member.tick(), "P1");
+        Pinged ping = Pinged.in(member.tick(), "P1.one-ping-per-tick");
         List<PingReq> requests = member.advance(member.config().probeTimeout()).messages(PingReq.class);
-        demandEqual("P4", "PingReqs after probeTimeout:", relays, requests.size());
+        demandEqual("P4.number-of-relays", "PingReqs at probeTimeout", config.indirectProbes(), requests.size());
         boolean forTarget = requests.stream()
                 .allMatch(request -> request.target().equals(ping.target().id()));
-        demand("P4", forTarget, "PingReqs for " + ping.target() + ", which has not answered", requests);
+        demand("P4.ping-req-fields", forTarget, "PingReqs for " + ping.target() + ", which has not answered", requests);
     }
 
     /** Classic mistake A. Too few PingReqs, or late ones, are other mistakes. */
@@ -57,12 +68,12 @@ public class IndirectProbeChecks {
         SoloMember member = SoloMember.start();
         member.learns(Peer.numbers(2, 6));
         Actions actions = member.tick();
-        Peer target = Pinged.in(actions, "P1").target();
+        Peer target = Pinged.in(actions, "P1.one-ping-per-tick").target();
         actions = actions.and(member.advance(member.config().probeTimeout()));
         for (int periods = 0; periods < 3 && actions.sends(PingReq.class).isEmpty(); periods++) {
             Optional<MemberState> held = member.state(target).filter(state -> state != MemberState.ALIVE);
             demandNoSymptom(
-                    "P4",
+                    "P4.relays-are-asked",
                     held.isPresent(),
                     "PingReqs for " + target + " before it is suspected",
                     "no PingReq, and " + target + " " + held.orElse(MemberState.ALIVE));
@@ -74,8 +85,8 @@ public class IndirectProbeChecks {
     @Check(rules = "P4")
     void relaysAreDistinctAliveOthers(
             @ForAll @IntRange(min = 1, max = 5) int relays, @ForAll @Size(min = 1, max = 7) List<MemberState> states) {
-        Scene scene =
-                Scene.judging(PATIENT.withIndirectProbes(relays), Clause.P4).learns(Peer.numbers(2, states.size() + 2));
+        Scene scene = Scene.judging(PATIENT.withIndirectProbes(relays), TASK, "P4")
+                .learns(Peer.numbers(2, states.size() + 2));
         for (int index = 0; index < states.size(); index++) {
             scene.hears(Peer.number(index + 2).claim(states.get(index), 1));
         }
@@ -101,13 +112,17 @@ public class IndirectProbeChecks {
                 .map(Peer::toString)
                 .filter(name -> !asked.contains(name) && Collections.frequency(pinged, name) <= 50)
                 .toList();
-        demandEqual("P4", "members that are never asked to relay in 150 runs:", List.of(), leftOut);
+        demand(
+                "P4.random-relays",
+                leftOut.isEmpty(),
+                "each candidate as a relay in one of 150 runs with different random numbers",
+                "never a PingReq to " + leftOut);
     }
 
     @Property(tries = 8)
     @Check(rules = {"P4", "P6"})
     void oneAnswerThroughARelayIsEnough(@ForAll @IntRange(min = 1, max = 499) int laterMillis) {
-        Scene scene = Scene.judging(Clause.P4, Clause.P6_WHICH_ACK).learns(Peer.numbers(2, 4));
+        Scene scene = Scene.judging(TASK, "P4", "P6").learns(Peer.numbers(2, 4));
         Pinged ping = scene.probe();
         scene.pass(scene.config().probeTimeout().plusMillis(laterMillis));
         scene.receive(anotherThan(ping.target()), ping.ack());
@@ -117,7 +132,7 @@ public class IndirectProbeChecks {
     @Property(tries = 12)
     @Check(rules = "P6")
     void anAckThatDoesNotFitIsIgnored(@ForAll boolean fromAnother, @ForAll @IntRange(min = 1, max = 1000) int apart) {
-        Scene scene = Scene.judging(Clause.P6_WHICH_ACK).learns(Peer.numbers(2, 5));
+        Scene scene = Scene.judging(TASK, "P6").learns(Peer.numbers(2, 5));
         Pinged ping = scene.probe();
         Peer sender = fromAnother ? anotherThan(ping.target()) : ping.target();
         for (long wrong : fromAnother ? List.of(0L) : List.of(-(long) apart, (long) apart)) {
@@ -133,17 +148,18 @@ public class IndirectProbeChecks {
     @Property(tries = 3)
     @Check(rules = {"P4", "P7"})
     void aBrokenLinkIsBridged(@ForAll @IntRange(min = 3, max = 6) int members, @ForAll @IntRange(max = 1000) int seed) {
-        Cluster cluster = new Cluster(Cluster.talkative(members, seed), Invariants.nobodySuspected("P4"));
+        Cluster cluster =
+                new Cluster(Cluster.talkative(members, seed), Invariants.nobodySuspected("P4.broken-link-is-bridged"));
         cluster.introduceAll().runForSeconds(3).act(running -> {
             running.cut(1, 2);
             running.cut(2, 1);
         });
-        cluster.runForSeconds(20).demandAllAlive("P4");
+        cluster.runForSeconds(20).demandAllAlive("P4.broken-link-is-bridged");
     }
 
     @Property(tries = Histories.COUNT)
     @Check(rules = {"P4", "P6"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demandRulesOf(5, history);
+        Histories.demandRulesOf(TASK, history);
     }
 }

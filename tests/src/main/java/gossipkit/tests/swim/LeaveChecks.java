@@ -20,7 +20,6 @@ import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
-import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
 import java.util.List;
 import net.jqwik.api.Example;
@@ -32,23 +31,38 @@ import net.jqwik.api.constraints.IntRange;
 @Checks("leave")
 public class LeaveChecks {
 
+    private static final int TASK = 9;
+
     @Property(tries = 10)
     @Check(rules = "L1")
     void theGoodbyeIsAnnounced(@ForAll @IntRange(min = 2, max = 9) int other) {
+        Scene.demandExplained(
+                () -> demandGoodbye(other),
+                () -> Scene.judging(TASK, "L1")
+                        .learns(List.of(Peer.number(other)))
+                        .leave());
+    }
+
+    private static void demandGoodbye(int other) {
         SoloMember member = SoloMember.start();
         member.learns(List.of(Peer.number(other)));
         Actions actions = member.leave();
-        demandEqual("L1", "Gossip to", List.of("node" + other), actions.receivers(Gossip.class));
+        demandEqual(
+                "L1.is-announced",
+                "the receivers of Gossip from leave()",
+                List.of("node" + other),
+                actions.receivers(Gossip.class));
         List<MemberState> told = actions.claimsAbout(member.self()).stream()
                 .map(MemberUpdate::state)
                 .toList();
-        demandEqual("L1", "states of node1 in that Gossip", List.of(MemberState.LEFT), told);
+        demandEqual(
+                "L1.is-announced", "the states of node1 in the Gossip from leave()", List.of(MemberState.LEFT), told);
     }
 
     @Property(tries = 15)
     @Check(rules = "L1")
     void theGoodbyeHasAHigherIncarnation(@ForAll @IntRange(max = 3) int renewals) {
-        Scene scene = Scene.judging(Clause.L1).learns(Peer.numbers(2, 4));
+        Scene scene = Scene.judging(TASK, "L1").learns(Peer.numbers(2, 4));
         for (int renewal = 0; renewal < renewals; renewal++) {
             scene.updateMetadata("key" + renewal, "value");
         }
@@ -58,8 +72,7 @@ public class LeaveChecks {
     @Example
     @Check(rules = {"L1", "L2"})
     void afterTheGoodbyeNothingStarts() {
-        Scene scene =
-                Scene.judging(Clause.L1, Clause.L2).learns(Peer.numbers(2, 5)).leave();
+        Scene scene = Scene.judging(TASK, "L1", "L2").learns(Peer.numbers(2, 5)).leave();
         scene.leave()
                 .updateMetadata("role", "leader")
                 .bootstrap(List.of(Peer.number(2).address()))
@@ -70,7 +83,7 @@ public class LeaveChecks {
     @Check(rules = "L2")
     void theGoodbyeIsDefended(
             @ForAll MemberState state, @ForAll @IntRange(min = -2, max = 4) int above, @ForAll boolean stranger) {
-        Scene scene = Scene.judging(Clause.L2)
+        Scene scene = Scene.judging(TASK, "L2")
                 .learns(Peer.numbers(2, 7))
                 .updateMetadata("role", "leader")
                 .leave();
@@ -83,7 +96,7 @@ public class LeaveChecks {
     @Example
     @Check(rules = "L2")
     void openProbesAreDropped() {
-        Scene.judging(Clause.L2).learns(Peer.numbers(2, 5)).ticks(1).leave().ticks(2);
+        Scene.judging(TASK, "L2").learns(Peer.numbers(2, 5)).ticks(1).leave().ticks(2);
     }
 
     @Property(tries = 3)
@@ -100,8 +113,16 @@ public class LeaveChecks {
         }
         cluster.runForSeconds(20);
         List<MemberId> others = Peer.numbers(2, members).stream().map(Peer::id).toList();
-        demandEqual("L1", "members that report node1 LEFT:", others, thatReport(cluster, MemberState.LEFT));
-        demandEqual("L2", "members that report node1 SUSPECT:", List.of(), thatReport(cluster, MemberState.SUSPECT));
+        demandEqual(
+                "L1.everybody-learns-of-it",
+                "members that report node1 LEFT:",
+                others,
+                thatReport(cluster, MemberState.LEFT));
+        demandEqual(
+                "L2.is-not-suspected",
+                "members that report node1 SUSPECT:",
+                List.of(),
+                thatReport(cluster, MemberState.SUSPECT));
     }
 
     /** The members that have reported that node1 is now in that state. */
@@ -128,16 +149,16 @@ public class LeaveChecks {
             });
             cluster.runForSeconds(1);
             demand(
-                    "L1",
+                    "L1.everybody-learns-of-it",
                     !cluster.changesTo(MemberState.LEFT).isEmpty(),
-                    "a report that node3 is LEFT",
-                    "no such report");
+                    "a MembershipChange of node3 to LEFT at another member",
+                    "none");
         });
     }
 
     @Property(tries = Histories.COUNT)
     @Check(rules = {"P8", "L1", "L2"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demandRulesOf(9, history);
+        Histories.demandRulesOf(TASK, history);
     }
 }

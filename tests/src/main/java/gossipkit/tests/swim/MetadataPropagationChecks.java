@@ -15,7 +15,6 @@ import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
-import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,25 +35,40 @@ import net.jqwik.api.constraints.StringLength;
 @Checks("metadata_propagation")
 public class MetadataPropagationChecks {
 
+    private static final int TASK = 8;
+
     @Property(tries = 10)
     @Check(rules = "K1")
     void metadataReachesAnotherMember(@ForAll @AlphaChars @StringLength(min = 1, max = 3) String value) {
+        Scene.demandExplained(
+                () -> demandArrival(value),
+                () -> Scene.judging(TASK, "K1").learns(Peer.numbers(2, 2)).updateMetadata("role", value));
+    }
+
+    private static void demandArrival(String value) {
         SoloMember member = SoloMember.start();
         member.learns(Peer.numbers(2, 2));
         Actions actions = member.updateMetadata("role", value);
-        demandEqual("K1", "Gossip to", List.of("node2"), actions.receivers(Gossip.class));
+        demandEqual(
+                "K1.is-announced",
+                "the receivers of Gossip from updateMetadata",
+                List.of("node2"),
+                actions.receivers(Gossip.class));
         // Begun last, so that a failure shows what node2 does with the news.
         SoloMember other = SoloMember.start(Peer.number(2), GossipConfig.defaults());
         actions.messages(Gossip.class).forEach(gossip -> other.receive(member.self(), gossip));
         demandEqual(
-                "K1", "what node2 knows of node1:", Optional.of(Map.of("role", value)), other.metadata(member.self()));
+                "K1.reaches-the-receiver",
+                "metadata(node1) at node2, after that Gossip",
+                Optional.of(Map.of("role", value)),
+                other.metadata(member.self()));
     }
 
     @Property(tries = 10)
     @Check(rules = "K1")
     void eachUpdateIsStoredAndRaisesTheIncarnation(
             @ForAll @Size(min = 1, max = 6) List<@IntRange(max = 3) Integer> updates) {
-        Scene scene = Scene.judging(Clause.K1).learns(Peer.numbers(2, 4));
+        Scene scene = Scene.judging(TASK, "K1").learns(Peer.numbers(2, 4));
         // Two keys with two values each, so that one replaces the other, or comes again.
         updates.forEach(
                 update -> scene.pass(Duration.ofMillis(1)).updateMetadata("key" + update / 2, "value" + update % 2));
@@ -64,7 +78,7 @@ public class MetadataPropagationChecks {
     @Check(rules = "G2")
     void anUpdateIsSentAsOftenAsTheClusterIsLarge(
             @ForAll @IntRange(min = 2, max = 12) int others, @ForAll boolean pinged) {
-        Scene scene = Scene.judging(Clause.G2)
+        Scene scene = Scene.judging(TASK, "G2")
                 .learns(Peer.numbers(2, others + 1))
                 .drain()
                 .updateMetadata("role", "leader");
@@ -78,7 +92,7 @@ public class MetadataPropagationChecks {
     @Check(rules = "G2")
     void whatDoesNotFitStaysQueued(
             @ForAll @IntRange(min = 1, max = 3) int maxPiggyback, @ForAll @IntRange(min = 4, max = 12) int others) {
-        Scene.judging(GossipConfig.defaults().withMaxPiggyback(maxPiggyback), Clause.G2)
+        Scene.judging(GossipConfig.defaults().withMaxPiggyback(maxPiggyback), TASK, "G2")
                 .learns(Peer.numbers(2, others + 1))
                 .drain();
     }
@@ -87,7 +101,7 @@ public class MetadataPropagationChecks {
     @Check(rules = "M2")
     void aNewerClaimBringsItsAddressAndMetadata(@ForAll @IntRange(min = 1, max = 5) int incarnation) {
         Peer moved = Peer.number(3).moved();
-        Scene.judging(Clause.M2)
+        Scene.judging(TASK, "M2")
                 .learns(Peer.numbers(2, 3))
                 .hears(moved.alive(incarnation))
                 .answeredTicks(4);
@@ -116,7 +130,11 @@ public class MetadataPropagationChecks {
         SoloMember member = SoloMember.start();
         member.learns(Peer.numbers(2, 4), 1);
         member.updateMetadata("role", "leader");
-        demandEqual("R2", "members in allMembers():", 4, member.allMembers().size());
+        demandEqual(
+                "M1.new-member-is-stored",
+                "members in allMembers()",
+                4,
+                member.allMembers().size());
         Object kept = member.ask(name, call);
         Object then = copyOf(kept);
         member.updateMetadata("zone", "a");
@@ -124,11 +142,15 @@ public class MetadataPropagationChecks {
                 Peer.number(2),
                 Peer.gossip(Peer.number(2).alive(2), Peer.number(7).alive(0)));
         Object next = member.ask(name, call);
-        demandEqual("R2", "what " + name + " returned earlier, read again", then, copyOf(kept));
+        demandEqual("R2.result-stays", "the result of " + name + ", read again after later calls", then, copyOf(kept));
         List<Object> before = queries(member);
         spoil(next);
         spoil(kept);
-        demandEqual("R2", "the view after the caller has emptied what " + name + " returned", before, queries(member));
+        demandEqual(
+                "R2.caller-cannot-change",
+                "the same answers to all queries, after clear() on the result of " + name,
+                before,
+                queries(member));
     }
 
     private static List<Object> queries(SoloMember member) {
@@ -176,13 +198,17 @@ public class MetadataPropagationChecks {
                         cluster.belief(viewer, 1).map(Member::metadata).equals(Optional.of(Map.of("role", "leader"))))
                 .count();
         cluster.demandOf(
-                1, "G2", informed >= members - 1, "the news at 15 of 16 members at least", informed + " members");
+                1,
+                "G2.news-spreads",
+                informed >= members - 1,
+                "the new metadata of node1 at 15 of the 16 members or more",
+                "at " + informed + " members");
     }
 
     @Property(tries = 3)
     @Check(rules = "G2")
     void theLastSendIsTheLast(@ForAll @IntRange(min = 3, max = 12) int joiners) {
-        Scene scene = Scene.judging(Clause.G2).learns(Peer.numbers(2, 3)).drain();
+        Scene scene = Scene.judging(TASK, "G2").learns(Peer.numbers(2, 3)).drain();
         // Two messages announce it, and each tick has two more: the cluster grows just after the sixth and last.
         scene.updateMetadata("role", "leader")
                 .answeredTicks(2)
@@ -193,6 +219,6 @@ public class MetadataPropagationChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"G1", "G2", "K1", "R1"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demandRulesOf(8, history);
+        Histories.demandRulesOf(TASK, history);
     }
 }

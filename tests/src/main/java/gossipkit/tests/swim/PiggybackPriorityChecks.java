@@ -9,6 +9,7 @@ import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Simplifiable;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.AdvancedMember;
 import gossipkit.tests.swim.harness.Cluster;
@@ -70,7 +71,7 @@ public class PiggybackPriorityChecks {
     }
 
     /** What happens in a tick's time. */
-    public enum Happening {
+    public enum Happening implements Simplifiable<Happening> {
         NEWS,
         TICK,
         PING

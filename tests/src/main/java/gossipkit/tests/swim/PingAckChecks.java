@@ -3,6 +3,7 @@ package gossipkit.tests.swim;
 import static gossipkit.tests.swim.harness.Demands.demand;
 
 import gossipkit.sim.ScheduleSearch;
+import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ack;
@@ -21,7 +22,6 @@ import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
-import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +55,7 @@ public class PingAckChecks {
     @Property(tries = 3)
     @Check(rules = "P6")
     void anAckEndsTheProbe(@ForAll @IntRange(min = 1, max = 4) int others, @ForAll boolean afterManyProbes) {
-        Scene scene = Scene.judging(Clause.P6).learns(Peer.numbers(2, others + 1));
+        Scene scene = Scene.judging(TASK, "P6").learns(Peer.numbers(2, others + 1));
         // Otherwise a member that never probes would pass.
         Pinged first = scene.probe();
         scene.receive(first.target(), first.ack());
@@ -65,7 +65,7 @@ public class PingAckChecks {
     @Property(tries = 4)
     @Check(rules = "P7")
     void aRelayForwardsTheAnswer(@ForAll boolean tickBetween) {
-        Scene scene = Scene.judging(Clause.P7).learns(Peer.numbers(2, 4)).answeredTicks(1);
+        Scene scene = Scene.judging(TASK, "P7").learns(Peer.numbers(2, 4)).answeredTicks(1);
         Duration timeout = scene.config().probeTimeout();
         Duration untilTick = tickBetween ? timeout.dividedBy(2) : Duration.ZERO;
         scene.pass(tickBetween ? scene.config().probeInterval().minus(untilTick) : Duration.ZERO);
@@ -79,7 +79,7 @@ public class PingAckChecks {
     @Check(rules = "P8")
     void answersThatAreTooLateAreNotForwarded(@ForAll @IntRange(min = 3, max = 6) int periods) {
         SoloMember member = SoloMember.start();
-        Scene scene = new Scene(member, Clause.P8).learns(Peer.numbers(2, 4)).answeredTicks(1);
+        Scene scene = new Scene(member, TASK, "P8").learns(Peer.numbers(2, 4)).answeredTicks(1);
         Pinged relay = relay(scene);
         scene.answeredTicks(periods);
         if (couldCleanUp(member)) {
@@ -91,14 +91,19 @@ public class PingAckChecks {
     @Check(rules = "P8")
     void nothingIsKeptOfPingsThatAreOver() {
         SoloMember member = SoloMember.start();
-        Scene scene = new Scene(member, Clause.P8).learns(Peer.numbers(2, 4)).answeredTicks(1);
+        Scene scene = new Scene(member, TASK, "P8").learns(Peer.numbers(2, 4)).answeredTicks(1);
         relayFor(scene, 0, FEW_PERIODS);
         OptionalLong few = member.heldObjects();
         int more = 9 * FEW_PERIODS;
         relayFor(scene, FEW_PERIODS, more);
         if (couldCleanUp(member)) {
             HeldObjects.demandBounded(
-                    "P8", "node1", few, member.heldObjects(), more, more + " more periods of probes and relays");
+                    "P8.nothing-is-kept",
+                    "node1",
+                    few,
+                    member.heldObjects(),
+                    more,
+                    more + " more periods of probes and relays");
         }
     }
 
@@ -113,7 +118,7 @@ public class PingAckChecks {
         for (int period = firstPeriod; period < firstPeriod + periods; period++) {
             for (int number = 0; number < RELAYS_OF_A_PERIOD; number++) {
                 PingReq request = requester.pingReq((long) period * RELAYS_OF_A_PERIOD + number, Peer.number(3));
-                Pinged relay = Pinged.in(scene.receive(requester, request), "P7");
+                Pinged relay = Pinged.in(scene.receive(requester, request), "P7.target-is-pinged");
                 if (number % 2 == 0) {
                     scene.receive(relay.target(), relay.ack());
                 }
@@ -124,39 +129,40 @@ public class PingAckChecks {
     }
 
     @Property(tries = 12)
-    @Check(rules = "P7")
+    @Check(rules = {"P7", "P3"})
     void aRelayPingsOnlyWhomItHoldsActive(@ForAll Optional<MemberState> held) {
-        Scene scene = Scene.judging(Clause.P7).learns(Peer.numbers(2, 2));
+        Scene scene = Scene.judging(TASK, "P7", "P3").learns(Peer.numbers(2, 2));
         Peer requester = Peer.number(2);
         Peer target = Peer.number(3);
         held.ifPresent(state -> scene.hears(target.claim(state, 0)));
         scene.receive(requester, requester.pingReq(5, target));
         scene.receive(requester, requester.pingReq(6, target, target.alive(1)));
+        scene.receive(requester, requester.pingReq(7, scene.self()));
     }
 
     @Example
     @Check(rules = "R1")
     void nullIsRefusedAndChangesNothing() {
-        Scene.judging(Clause.R1).passNulls().learns(Peer.numbers(2, 4)).passNulls();
+        Scene.judging(TASK, "R1").passNulls().learns(Peer.numbers(2, 4)).passNulls();
     }
 
     private static void demandAck(Actions actions, Peer receiver, long seq, Peer from) {
+        List<Send> acks = actions.sends(Ack.class);
         List<GossipMessage> messages = actions.to(receiver);
+        String expected = Wording.withSenders(List.of(new Send(receiver.address(), from.ack(seq))));
+        demand("P3.ping-is-answered", !acks.isEmpty(), expected, "no Ack");
+        demand("G5.one-message-per-address", messages.size() <= 1, "only " + expected, messages);
         boolean right = messages.size() == 1
                 && messages.get(0) instanceof Ack ack
                 && ack.seq() == seq
                 && ack.from().equals(from.id());
-        demand(
-                "P3",
-                right,
-                "one message to " + receiver + ": Ack " + seq + " from " + from,
-                messages.isEmpty() ? actions : Wording.list(messages, Wording::of));
+        demand("P3.ack-fields", right, expected, Wording.withSenders(acks));
     }
 
     /** The member is asked by node2 to ping node3. */
     private static Pinged relay(Scene scene) {
         Peer requester = Peer.number(2);
-        return Pinged.in(scene.receive(requester, requester.pingReq(900, Peer.number(3))), "P7");
+        return Pinged.in(scene.receive(requester, requester.pingReq(900, Peer.number(3))), "P7.target-is-pinged");
     }
 
     /** The second tick comes early, which no history does. */
@@ -166,14 +172,14 @@ public class PingAckChecks {
         SoloMember member = SoloMember.start(GossipConfig.defaults().withDeadRetention(MILLISECOND))
                 .forTask(TASK);
         member.learns(Peer.numbers(2, 5));
-        Peer target = Pinged.in(member.tick(), "P1").target();
+        Peer target = Pinged.in(member.tick(), "P1.one-ping-per-tick").target();
         member.receive(Peer.number(9), Peer.gossip(target.dead(0)));
         member.advance(MILLISECOND.multipliedBy(2));
         member.tick();
         Actions later = member.advance(member.config().probeInterval().multipliedBy(2));
         boolean asked = later.messages(PingReq.class).stream()
                 .anyMatch(request -> request.target().equals(target.id()));
-        demand("R1", !asked, "no PingReq for the forgotten " + target, later);
+        demand("R1.forgotten-target", !asked, "no PingReq for the forgotten " + target, later);
         Peer asker = Peer.number(9);
         demandAck(member.receive(asker, asker.ping(7)), asker, 7, member.self());
     }
@@ -203,7 +209,11 @@ public class PingAckChecks {
                             && !ack.from().value().equals(sent.from()))
                     .forEach(sent -> forwarded.incrementAndGet());
         });
-        demand("P7", forwarded.get() > 0, "the relay to forward Acks", "none");
+        demand(
+                "P7.each-request-is-served",
+                forwarded.get() > 0,
+                "the relay node2 to forward the Acks of its targets",
+                "no forwarded Ack");
     }
 
     @Property(tries = Histories.COUNT)

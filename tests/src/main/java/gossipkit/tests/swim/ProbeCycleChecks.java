@@ -16,7 +16,6 @@ import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
-import gossipkit.tests.swim.model.Clause;
 import java.util.List;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
@@ -41,13 +40,17 @@ public class ProbeCycleChecks {
     void tickPingsAMember(@ForAll @IntRange(min = 2, max = 9) int other) {
         SoloMember member = SoloMember.start();
         member.learns(List.of(Peer.number(other)));
-        demandEqual("P1", "a Ping to", List.of("node" + other), member.tick().receivers(Ping.class));
+        demandEqual(
+                "P1.one-ping-per-tick",
+                "the receivers of a Ping from tick()",
+                List.of("node" + other),
+                member.tick().receivers(Ping.class));
     }
 
     @Property(tries = 15)
     @Check(rules = {"P1", "G5"})
     void oneActiveMemberIsPingedInEachTick(@ForAll(supplier = Claim.Sequences.class) List<Claim> claims) {
-        Scene scene = Scene.judging(PATIENT, Clause.P1, Clause.G5_PING);
+        Scene scene = Scene.judging(PATIENT, TASK, "P1", "G5");
         claims.forEach(claim -> scene.hears(claim.update()).ticks(1));
         scene.ticks(5);
     }
@@ -55,7 +58,7 @@ public class ProbeCycleChecks {
     @Property(tries = 5)
     @Check(rules = "P1")
     void everyMemberIsPingedWithinTwoPasses(@ForAll @IntRange(min = 2, max = 9) int others) {
-        Scene.judging(PATIENT, Clause.P1).learns(Peer.numbers(2, others + 1)).ticks(4 * others);
+        Scene.judging(PATIENT, TASK, "P1").learns(Peer.numbers(2, others + 1)).ticks(4 * others);
     }
 
     /** The first pass may have an order of its own: eleven shuffles of five are all alike with probability 120^-10. */
@@ -66,16 +69,20 @@ public class ProbeCycleChecks {
         SoloMember member = SoloMember.start(PATIENT).forTask(TASK);
         member.learns(Peer.numbers(2, others + 1));
         List<String> pinged = pingedIn(member, 12 * others);
-        demandEqual("P1", "Pings in " + 12 * others + " ticks:", 12 * others, pinged.size());
+        demandEqual("P1.one-ping-per-tick", "Pings in " + 12 * others + " ticks:", 12 * others, pinged.size());
         List<String> later = pinged.subList(others, pinged.size());
         boolean periodic = later.subList(others, later.size()).equals(later.subList(0, later.size() - others));
-        demand("P1", !periodic, "some pass in another order", "always " + later.subList(0, others));
+        demand(
+                "P1.shuffled-again",
+                !periodic,
+                "a new order of the members in each pass",
+                "11 passes in the same order: " + later.subList(0, others));
     }
 
     @Property(tries = 10)
     @Check(rules = "P2")
     void sequenceNumbersIncrease(@ForAll @IntRange(min = 1, max = 4) int others) {
-        Scene.judging(PATIENT, Clause.P2).learns(Peer.numbers(2, others + 1)).ticks(6);
+        Scene.judging(PATIENT, TASK, "P2").learns(Peer.numbers(2, others + 1)).ticks(6);
     }
 
     @Property(tries = 15)
@@ -85,21 +92,28 @@ public class ProbeCycleChecks {
         SoloMember other = SoloMember.start(PATIENT).forTask(TASK);
         demandEqual(
                 "D1",
-                "what an equal member returned for the same Sync:",
+                "the actions of a second member with the same inputs, for the Sync:",
                 one.learns(Peer.numbers(2, 5)),
                 other.learns(Peer.numbers(2, 5)));
         Actions firstTick = one.tick();
         demandEqual(
-                "P1", "Pings in the first tick:", 1, firstTick.sends(Ping.class).size());
-        demandEqual("D1", "what an equal member returned for the same tick:", firstTick, other.tick());
+                "P1.one-ping-per-tick",
+                "Pings in the first tick:",
+                1,
+                firstTick.sends(Ping.class).size());
+        demandEqual("D1", "the actions of a second member with the same inputs, for a tick:", firstTick, other.tick());
         for (Input input : script) {
             demandEqual(
                     "D1",
-                    "what an equal member returned for the same " + input + ":",
+                    "the actions of a second member with the same inputs, for " + input + ":",
                     input.play(one),
                     input.play(other));
         }
-        demandEqual("D1", "what an equal member returned for the same tick:", one.nextTick(), other.nextTick());
+        demandEqual(
+                "D1",
+                "the actions of a second member with the same inputs, for a tick:",
+                one.nextTick(),
+                other.nextTick());
     }
 
     @Provide
@@ -120,7 +134,7 @@ public class ProbeCycleChecks {
     @Check(rules = "P1")
     void nobodyIsSkippedWhenOthersGo(@ForAll @Size(3) List<@IntRange(min = 1, max = 9) Integer> pauses) {
         int others = 8;
-        Scene scene = Scene.judging(PATIENT, Clause.P1)
+        Scene scene = Scene.judging(PATIENT, TASK, "P1")
                 .learns(Peer.numbers(2, others + 1))
                 .ticks(others);
         pauses.forEach(
@@ -132,7 +146,7 @@ public class ProbeCycleChecks {
     @Check(rules = "P1")
     void nobodyIsProbedTwiceWhenOthersCome(@ForAll @Size(3) List<@IntRange(min = 1, max = 9) Integer> pauses) {
         int others = 4;
-        Scene scene = Scene.judging(PATIENT, Clause.P1)
+        Scene scene = Scene.judging(PATIENT, TASK, "P1")
                 .learns(Peer.numbers(2, others + 1))
                 .ticks(others);
         for (int come = 0; come < pauses.size(); come++) {

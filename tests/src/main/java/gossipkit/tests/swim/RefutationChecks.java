@@ -24,7 +24,6 @@ import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
-import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +40,8 @@ import net.jqwik.api.constraints.IntRange;
 @Checks("refutation")
 public class RefutationChecks {
 
+    private static final int TASK = 6;
+
     /** Nobody who is suspected dies: what ends a suspicion is a later task. */
     private static final GossipConfig PATIENT = GossipConfig.defaults().withSuspicionMultiplier(1000);
 
@@ -48,6 +49,14 @@ public class RefutationChecks {
     @Check(rules = {"S1", "S2"})
     void suspicionOfOneselfIsRefuted(@ForAll @IntRange(max = 5) int claimed) {
         demandNoRefutationAtTheSameIncarnation();
+        Scene.demandExplained(
+                () -> demandRefutation(claimed),
+                () -> Scene.judging(TASK, "S1", "S2")
+                        .learns(Peer.numbers(2, 5))
+                        .receive(Peer.number(2), Peer.gossip(Peer.number(1).suspect(claimed))));
+    }
+
+    private static void demandRefutation(int claimed) {
         SoloMember member = SoloMember.start();
         Actions actions = accuse(member, claimed);
         boolean told = actions.sends(Gossip.class).stream()
@@ -57,7 +66,7 @@ public class RefutationChecks {
         boolean held = member.ownClaim()
                 .filter(own -> own.state() == MemberState.ALIVE && own.incarnation() > claimed)
                 .isPresent();
-        demand(held ? "S2" : "S1", told, "a Gossip with node1 ALIVE above incarnation " + claimed, actions);
+        demand(held ? "S2" : "S1.is-refuted", told, "a Gossip with node1 ALIVE above incarnation " + claimed, actions);
     }
 
     /** Classic mistake B. A member that announces nothing at once may still answer in its next tick. */
@@ -71,10 +80,10 @@ public class RefutationChecks {
                 .filter(claim -> claim.state() == MemberState.ALIVE)
                 .toList();
         demandNoSymptom(
-                "S1",
+                "S1.one-above-the-claim",
                 !refutations.isEmpty() && refutations.stream().allMatch(claim -> claim.incarnation() == 0),
                 "node1 ALIVE above incarnation 0, since node1 SUSPECT@0 wins over node1 ALIVE@0",
-                "node1 ALIVE@0");
+                "node1 ALIVE@0 in the messages that it sends");
     }
 
     /** As in the example of the task: the member knows four others, and one of them brings the suspicion. */
@@ -115,7 +124,7 @@ public class RefutationChecks {
             @ForAll @IntRange(max = 4) int above,
             @ForAll boolean fromStranger,
             @ForAll @IntRange(min = 1, max = 4) int maxPiggyback) {
-        Scene scene = Scene.judging(GossipConfig.defaults().withMaxPiggyback(maxPiggyback), Clause.S1, Clause.S2)
+        Scene scene = Scene.judging(GossipConfig.defaults().withMaxPiggyback(maxPiggyback), TASK, "S1", "S2")
                 .learns(Peer.numbers(2, 5));
         Peer self = scene.self();
         if (own > 0) {
@@ -133,7 +142,7 @@ public class RefutationChecks {
     @Property(tries = 20)
     @Check(rules = "S3")
     void staleAccusationsAreIgnored(@ForAll MemberState state, @ForAll @IntRange(min = 1, max = 3) int behind) {
-        Scene scene = Scene.judging(Clause.S3).learns(Peer.numbers(2, 5));
+        Scene scene = Scene.judging(TASK, "S3").learns(Peer.numbers(2, 5));
         scene.hears(scene.self().suspect(4)).hears(scene.self().claim(state, 5L - behind));
     }
 
@@ -148,7 +157,7 @@ public class RefutationChecks {
     @Property(tries = 20)
     @Check(rules = "S4")
     void anEarlierLifeIsOutbid(@ForAll EarlierLife life, @ForAll @IntRange(min = 1, max = 3) int above) {
-        Scene scene = Scene.judging(Clause.S4).learns(Peer.numbers(2, 5));
+        Scene scene = Scene.judging(TASK, "S4").learns(Peer.numbers(2, 5));
         Peer self = scene.self();
         boolean newer = life == EarlierLife.NEWER || life == EarlierLife.NEWER_WITH_OTHER_METADATA;
         boolean changed = life == EarlierLife.OTHER_METADATA || life == EarlierLife.NEWER_WITH_OTHER_METADATA;
@@ -164,7 +173,7 @@ public class RefutationChecks {
     @Property(tries = 30)
     @Check(rules = {"M1", "M2"})
     void theGreatestClaimWinsAndReplacesEverything(@ForAll(supplier = Claim.Sequences.class) List<Claim> claims) {
-        Scene scene = Scene.judging(Clause.M1, Clause.M2);
+        Scene scene = Scene.judging(TASK, "M1", "M2");
         claims.forEach(claim -> scene.pass(Duration.ofMillis(1)).hears(claim.update()));
     }
 
@@ -172,8 +181,10 @@ public class RefutationChecks {
     @Check(rules = "M5")
     void incarnationsThatCouldNotBeOutbidAreIgnored(
             @ForAll MemberState state, @ForAll("unbeatable") long incarnation, @ForAll boolean known) {
-        Scene scene = Scene.judging(Clause.M5).learns(Peer.numbers(known ? 2 : 3, 3));
-        scene.hears(Peer.number(2).claim(state, incarnation)).hears(scene.self().claim(state, incarnation));
+        Scene scene = Scene.judging(TASK, "M5").learns(Peer.numbers(known ? 2 : 3, 3));
+        for (Peer peer : List.of(Peer.number(2), scene.self())) {
+            scene.hears(new MemberUpdate(peer.id(), state, incarnation, peer.address(), Map.of()));
+        }
     }
 
     @Provide
@@ -197,12 +208,12 @@ public class RefutationChecks {
         }
         cluster.runForSeconds(4);
         demand(
-                "S1",
+                "S1.paused-member-comes-back",
                 !cluster.changesTo(MemberState.SUSPECT).isEmpty()
                         || !cluster.changesTo(MemberState.DEAD).isEmpty(),
-                "a report that the stalled node" + members + " is SUSPECT or DEAD",
-                "no such report");
-        cluster.runForSeconds(2L * members + 6).demandAllAlive("S1");
+                "a MembershipChange of the paused node" + members + " to SUSPECT or DEAD",
+                "none");
+        cluster.runForSeconds(2L * members + 6).demandAllAlive("S1.paused-member-comes-back");
     }
 
     private static SimulationSettings patient(int members, long seed) {
@@ -232,13 +243,14 @@ public class RefutationChecks {
         });
         cluster.runForSeconds(6);
         for (int viewer = 1; viewer <= members; viewer++) {
-            cluster.demandState("L3", viewer, members, MemberState.ALIVE);
+            cluster.demandState("L3.restarted-member-comes-back", viewer, members, MemberState.ALIVE);
             Optional<Member> held = cluster.belief(viewer, members);
             cluster.demandOf(
                     members,
-                    "S4",
+                    "S4.restart-raises-incarnation",
                     held.filter(member -> member.incarnation() >= 2).isPresent(),
-                    "node" + viewer + " to hold node" + members + " above incarnation 1, which its earlier life had",
+                    "node" + viewer + " to hold node" + members
+                            + " above incarnation 1, which it had before its restart",
                     held);
         }
     }
@@ -256,18 +268,18 @@ public class RefutationChecks {
                 demandAgreed(cluster, viewer, about);
             }
         }
-        demand("M1", cluster.belief(1, 1).isPresent(), "node1 in its own view", "nothing");
+        demand("S6", cluster.belief(1, 1).isPresent(), "node1 in its own view", "nothing");
     }
 
     private static void demandAgreed(Cluster cluster, int viewer, int about) {
         if (cluster.isMember(about)) {
-            cluster.demandState("M1", viewer, about, MemberState.ALIVE);
+            cluster.demandState("M1.views-converge", viewer, about, MemberState.ALIVE);
         } else {
             Optional<MemberState> held = cluster.belief(viewer, about).map(Member::state);
             boolean alive = held.equals(Optional.of(MemberState.ALIVE));
             cluster.demandOf(
                     about,
-                    "M1",
+                    "M1.views-converge",
                     !alive,
                     "node" + viewer + " not to hold node" + about + ", which has crashed, ALIVE any more",
                     held);
@@ -297,7 +309,7 @@ public class RefutationChecks {
                 Optional<Member> held = cluster.belief(viewer, 3);
                 cluster.demandOf(
                         3,
-                        "S1",
+                        "S1.refutation-reaches-all",
                         held.filter(member -> member.incarnation() >= 1).isPresent(),
                         "node" + viewer + " to hold node3 at incarnation 1 or higher",
                         held.map(Wording::of).orElse("nothing"));
@@ -308,6 +320,6 @@ public class RefutationChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"M1", "M2", "M3", "M5", "S1", "S2", "S3", "S4", "S5", "S6", "L3"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demandRulesOf(6, history);
+        Histories.demandRulesOf(TASK, history);
     }
 }

@@ -17,10 +17,10 @@ import gossipkit.tests.swim.harness.Invariants;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
-import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,23 +32,36 @@ import net.jqwik.api.constraints.IntRange;
 @Checks("suspicion_timeout")
 public class SuspicionTimeoutChecks {
 
+    private static final int TASK = 4;
+
     private static final Duration MILLISECOND = Duration.ofMillis(1);
     private static final GossipConfig PATIENT = GossipConfig.defaults().withSuspicionMultiplier(200);
 
     @Property(tries = 10)
     @Check(rules = "P5")
     void silenceMakesASuspect(@ForAll @IntRange(min = 2, max = 9) int other) {
+        List<Peer> others = Peer.numbers(other, other + 1);
+        Scene.demandExplained(
+                () -> demandSuspicion(others),
+                () -> Scene.judging(TASK, "P5", "T1", "T2").learns(others).ticks(2));
+    }
+
+    private static void demandSuspicion(List<Peer> others) {
         SoloMember member = SoloMember.start();
-        member.learns(Peer.numbers(other, other + 1));
-        Peer silent = Pinged.in(member.tick(), "P1").target();
+        member.learns(others);
+        Peer silent = Pinged.in(member.tick(), "P1.one-ping-per-tick").target();
         member.nextTick();
-        demandEqual("P5", "a period after the Ping, " + silent, Optional.of(MemberState.SUSPECT), member.state(silent));
+        demandEqual(
+                "P5.silence-makes-suspect",
+                "the state of " + silent + " a period after the Ping",
+                Optional.of(MemberState.SUSPECT),
+                member.state(silent));
     }
 
     @Property(tries = 20)
     @Check(rules = {"P5", "T1"})
     void suspicionComesAtTheEndOfThePeriodNotEarlier(@ForAll @IntRange(min = 2, max = 7) int others) {
-        Scene.judging(Clause.P5, Clause.T1).learns(Peer.numbers(2, others + 1)).ticks(2);
+        Scene.judging(TASK, "P5", "T1").learns(Peer.numbers(2, others + 1)).ticks(2);
     }
 
     @Property(tries = 20)
@@ -62,7 +75,7 @@ public class SuspicionTimeoutChecks {
         GossipConfig config = GossipConfig.defaults()
                 .withProbeTimeout(Duration.ofMillis(100L * timeoutTenths))
                 .withSuspicionMultiplier(multiplier);
-        Scene scene = Scene.judging(config, Clause.T2).learns(Peer.numbers(2, others + 1));
+        Scene scene = Scene.judging(config, TASK, "T2").learns(Peer.numbers(2, others + 1));
         scene.hears(
                 Peer.numbers(31, 30 + dead).stream().map(peer -> peer.dead(0)).toArray(MemberUpdate[]::new));
         if (byHearsay) {
@@ -107,7 +120,7 @@ public class SuspicionTimeoutChecks {
     @Property(tries = 4)
     @Check(rules = "T6")
     void aBareAckDoesNotClearASuspicion(@ForAll @IntRange(min = 2, max = 8) int periods) {
-        Scene.judging(PATIENT, Clause.T6)
+        Scene.judging(PATIENT, TASK, "T6")
                 .learns(Peer.numbers(2, 3))
                 .hears(Peer.number(3).suspect(0))
                 .answeredTicks(periods);
@@ -117,7 +130,7 @@ public class SuspicionTimeoutChecks {
     @Check(rules = {"T7", "G2"})
     void theAccusedAreToldInEveryAnswer(
             @ForAll Accusation accusation, @ForAll boolean stranger, @ForAll Answer answer, @ForAll boolean crowded) {
-        Scene scene = Scene.judging(PATIENT.withMaxPiggyback(1), Clause.T7).learns(Peer.numbers(2, stranger ? 4 : 5));
+        Scene scene = Scene.judging(PATIENT.withMaxPiggyback(1), TASK, "T7").learns(Peer.numbers(2, stranger ? 4 : 5));
         Peer accused = Peer.number(5);
         scene.hears(accused.claim(accusation.state, 1));
         if (crowded) {
@@ -153,7 +166,7 @@ public class SuspicionTimeoutChecks {
                 case FORWARDED_ACK ->
                     scene.receive(
                             target,
-                            Pinged.in(scene.receive(accused, accused.pingReq(3, target)), "P7")
+                            Pinged.in(scene.receive(accused, accused.pingReq(3, target)), "P7.target-is-pinged")
                                     .ack());
             }
         }
@@ -161,10 +174,10 @@ public class SuspicionTimeoutChecks {
 
     private static void demandTimer(Actions actions, Duration delay) {
         demand(
-                "T2",
+                actions.timers().isEmpty() ? "T2.timer-is-scheduled" : "T2.delay",
                 actions.timers().contains(delay),
-                "a timer of " + delay.toMillis() + " ms for the new suspicion",
-                actions);
+                "a timer of " + delay.toMillis() + " ms for the new suspicion, with n = 5",
+                actions.timers().isEmpty() ? "no timer" : "only timers of " + Wording.ofAny(actions.timers()));
     }
 
     @Property(tries = 3)
@@ -178,8 +191,8 @@ public class SuspicionTimeoutChecks {
                 Cluster.talkative(members, seed)
                         .withLatency(MILLISECOND, Duration.ofMillis(latencyMillisMax))
                         .withShuffledTies(shuffled),
-                Invariants.nobodySuspected("P5"));
-        cluster.introduceAll().runForSeconds(20).demandAllAlive("P5");
+                Invariants.nobodySuspected("P5.no-suspect-without-loss"));
+        cluster.introduceAll().runForSeconds(20).demandAllAlive("P5.no-suspect-without-loss");
     }
 
     @Property(tries = 5)
@@ -197,7 +210,7 @@ public class SuspicionTimeoutChecks {
             Optional<MemberState> held = cluster.belief(viewer, members).map(Member::state);
             cluster.demandOf(
                     members,
-                    "P5",
+                    "P5.crash-is-suspected",
                     !held.equals(Optional.of(MemberState.ALIVE)),
                     "node" + viewer + " to suspect the crashed node" + members,
                     held.map(MemberState::toString).orElse("nothing known of node" + members));
@@ -212,12 +225,16 @@ public class SuspicionTimeoutChecks {
                 dead && !reported && !told,
                 "node" + members + " to be SUSPECT before it is DEAD",
                 "node" + members + " DEAD, and no report or message with SUSPECT");
-        demand("T1", reported, "a report that node" + members + " is SUSPECT", "no such report");
+        demand(
+                "T1.suspicion-is-reported",
+                reported,
+                "a MembershipChange of the crashed node" + members + " to SUSPECT",
+                "none");
     }
 
     @Property(tries = Histories.COUNT)
     @Check(rules = {"P5", "T1", "T2", "T4", "T6", "T7"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demandRulesOf(4, history);
+        Histories.demandRulesOf(TASK, history);
     }
 }

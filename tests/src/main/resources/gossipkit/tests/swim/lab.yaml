@@ -13,7 +13,8 @@ simulation: gossipkit.tests.swim.simulation.SwimSimulation
 # In percent of the points. Nobody passes with a broken guarantee, or with one of the classic mistakes.
 passMark: 70
 
-# The exercise itself: 100 points. Each check has three hints, from a question to nearly the answer.
+# The exercise itself: 100 points. Each clause has three hints, from a question to nearly the answer. The hints of an
+# essential check say how to begin its task.
 exercise:
   class: GossipProtocol
   implements: gossipkit.swim.MembershipProtocol
@@ -85,6 +86,1135 @@ exercise:
     R1: no call throws for well-formed arguments; a null argument throws NullPointerException and changes nothing
     R2: what a call returns or sends does not change later, and changing it does not change the member
     D1: the same constructor arguments, random numbers and calls give equal actions
+  # What a failure can blame. The hints of a clause are true of every run that breaks it.
+  clauses:
+    V1.sorted-by-id:
+      says: allMembers() has each member once, sorted by id
+      hints:
+        - "Look at allMembers(): does it sort all members by id, yourself included?"
+        - Check the collection that holds your view, and where your own entry is added to the result (V1).
+        - Put yourself and the others into one list, and sort it with the compareTo of MemberId. So node10 comes before
+          node2.
+    V1.alive-members:
+      says: aliveMembers(), clusterSize() and isAlive() use exactly the members of allMembers() whose state is ALIVE, in
+        the same order
+      hints:
+        - Look at the query that is named above. Which states does it count, and what does it do for yourself and for an
+          unknown member?
+        - Compare its result with allMembers(). SUSPECT is not ALIVE here, although n counts it (V1).
+        - aliveMembers() is allMembers() filtered by state == ALIVE. clusterSize() is its size, and isAlive(id) says
+          whether the id is in it.
+    V1.metadata:
+      says: metadata(id) returns the metadata of that member in allMembers(), and is empty only for an unknown member
+      hints:
+        - >-
+          Look at metadata(id): what does it return for yourself, for a member that is not ALIVE, and for an unknown
+          member?
+        - Compare its result with the entry in allMembers() (V1). An empty map is not an empty Optional.
+        - Look the member up in the same view as allMembers(), yourself included, and return its metadata whatever its
+          state is.
+    V1.queries-change-nothing:
+      says: a query does not change the view
+      hints:
+        - "Look at aliveMembers(), clusterSize(), isAlive() and metadata(): does one of them add or remove an entry?"
+        - Look for removeIf, computeIfAbsent or put on the collection that holds your view (V1).
+        - Filter a copy of the view, and look members up with get.
+    V2.knows-only-itself:
+      says: "a new member knows only itself: ALIVE, incarnation 0, no metadata, lastUpdate now"
+      hints:
+        - Look at the own entry that your constructor makes. Does allMembers() return it, with these values?
+        - Check its state, incarnation, address and lastUpdate, and that no static field keeps other members (V2).
+        - "Start with one Member: selfId, ALIVE, 0, selfAddress, an empty map, and clock.instant()."
+    V2.nothing-queued:
+      says: the first own claim, ALIVE at incarnation 0, is sent only in Sync and SyncRequest
+      hints:
+        - Where does your own claim get into this message? Look for code that queues it or adds it although it has not
+          changed.
+        - Check the constructor, bootstrap, tick, and the merging of a claim about yourself (V2).
+        - "Queue your own claim only when it changes: in a refutation, in updateMetadata and in leave."
+    M1.new-member-is-stored:
+      says: every claim about an unknown member wins, and the member is added to the view
+      hints:
+        - Look at how handleMessage merges the updates of this kind of message. Is each of them merged, also for an
+          unknown member?
+        - Check that the merge runs for every kind of message, before any return, and that its loop does not end early
+          (M1).
+        - First merge all updates(), one after another. If you have no entry for the id, store the claim.
+    M1.greater-claim-wins:
+      says: a claim with a greater (incarnation, state) replaces the entry in the view; ALIVE < SUSPECT < DEAD < LEFT
+      hints:
+        - Your merge did not store a claim that wins. Look at how it compares two claims, and whether it reaches this
+          update of this kind of message.
+        - Compare the incarnations first, as long values, and then the states. Look for a return that skips updates
+          (M1).
+        - Store the claim if claim.supersedes(held.toUpdate()). Do this for each update of every message.
+    M1.other-claim-loses:
+      says: a claim whose (incarnation, state) is not greater does not replace the entry in the view
+      hints:
+        - Your merge stored a claim that does not win. Look at how it compares the incarnation and the state of two
+          claims.
+        - No state wins at a lower incarnation. At the same incarnation, ALIVE < SUSPECT < DEAD < LEFT (M1).
+        - Store a claim about a known member only if claim.supersedes(held.toUpdate()).
+    M1.stored-as-claimed:
+      says: after a message, the view has the state and the incarnation of the greatest claim about each member
+      hints:
+        - Look at the entry that handleMessage stores. Does it take both the state and the incarnation from the winning
+          claim?
+        - The view has a pair that no claim of this message has. Look for a field that is kept, raised or converted (M1,
+          M2).
+        - Build the new Member from the id, state, incarnation, address and metadata of the winning claim, and change no
+          other entry.
+    M1.views-converge:
+      says: when the network works again, all running members believe each other ALIVE, and nobody believes a crashed
+        member ALIVE
+      hints:
+        - >-
+          This check sees only the outcome in a cluster. Follow the last claims about that member: which one is not
+          sent, not merged or not refuted?
+        - Look at your merge (M1), at what it queues (M4), and at what you tell a member that you suspect (T6, T7).
+        - Views converge if each winning claim is stored and queued, each suspect is told of its suspicion, and each
+          suspect refutes.
+    M2.address-and-metadata:
+      says: the winning claim also replaces the address and the metadata
+      hints:
+        - Look at the entry that your merge stores for a winning claim. Where do its address and its metadata come from?
+        - "Check each branch of the merge: for a known and an unknown member, and for each state (M2)."
+        - Take both from the claim. Do not keep the old values, do not mix the two maps, and do not use the address of
+          the sender.
+    M2.last-update:
+      says: lastUpdate is the time at which the claim about that member last changed
+      hints:
+        - Look at where you set lastUpdate. Is it read from the clock each time the entry changes, and at no other time?
+        - Check the merge, your own changes to SUSPECT and DEAD, your refutation, and what an Ack or a query does (M2).
+        - Store clock.instant() in the entry when its claim changes, and return that stored value.
+    M2.content-stays:
+      says: only a winning claim changes the address or the metadata of a member
+      hints:
+        - Look at the entry that this call builds for that member. Does it copy the address and the metadata of the old
+          entry?
+        - Check your own changes to SUSPECT and DEAD, and any code that uses the address of a sender (M2).
+        - When you change the state yourself, copy all other fields from the entry that is in your view now.
+    M3.loser-changes-nothing:
+      says: a claim that does not win changes nothing, not even lastUpdate
+      hints:
+        - Look at your merge for a claim that equals the entry in the view, or is older. Does it still write something?
+        - Check for >= in place of > in the comparison, and for fields that are set before the comparison (M3).
+        - If the claim does not supersede the entry, go on with the next claim, and store nothing.
+    M3.loser-is-not-passed-on:
+      says: a claim that does not win is not queued and not sent
+      hints:
+        - Look at where your merge queues a claim. Does it also queue one that is older than the entry in the view, or
+          equal to it?
+        - Check whether the claim is queued before the comparison, or outside the branch in which it wins (M3).
+        - Queue a claim only in the branch that also stores it.
+    M4.winner-is-queued:
+      says: a claim that wins is queued, and so is a change that the member makes itself
+      hints:
+        - >-
+          No tick has sent this update. Find the call that put it into the view: does that code also put it into the
+          queue?
+        - Check the merge for each kind of message and claim, and your own changes to SUSPECT and DEAD (M4).
+        - Store and queue in one method, and use it for every change. Leave out only a member that was DEAD or LEFT when
+          you first heard of it.
+    M4.change-is-reported:
+      says: each change of the state of another member is reported with a MembershipChange
+      hints:
+        - Look at the code that changes this state in the last call. Does it add a MembershipChange, and does the call
+          return it?
+        - Check new members, each kind of message, and your own changes to SUSPECT and DEAD (M4).
+        - Whenever a stored claim has another state than the entry before it, add one MembershipChange to the actions of
+          that call.
+    M4.report-fields:
+      says: a MembershipChange has the state before the change, or an empty one for an unknown member, and the state
+        after it
+      hints:
+        - Look at where you build the MembershipChange. Where do oldState and newState come from?
+        - Check whether you read the old state after you have stored the new one (M4).
+        - Read the old entry first. oldState is its state, or empty if there is none; newState is the state of the
+          claim.
+    M4.reported-once:
+      says: each change of state is reported only once
+      hints:
+        - Which two places add a MembershipChange for this change? Or is one list of actions added twice?
+        - Check the merge, the code that calls it, and how the returned list is put together (M4).
+        - "Report a change in one place only: where you store it."
+    M4.no-other-report:
+      says: a MembershipChange reports only a change of the state of another member, in the call that makes it
+      hints:
+        - Look at the condition under which you add a MembershipChange. Does it check that the state of another member
+          really changes?
+        - A higher incarnation alone, a claim that loses, your own state, and forgetting a member are not reported (M4).
+        - Report only if the stored claim has another state than the entry before it. Start each call with an empty list
+          of actions.
+    M4.dead-stranger-is-remembered:
+      says: an unknown member that is claimed to be DEAD or LEFT is added to the view
+      hints:
+        - Look at your merge for a DEAD or LEFT claim about an unknown member. Is it stored, and does allMembers()
+          return it?
+        - Without this entry, an older ALIVE claim would bring the member back (M4, V1).
+        - Store the claim like any other, but do not report it and do not queue it.
+    M4.dead-stranger-is-not-reported:
+      says: no MembershipChange reports an unknown member that is claimed to be DEAD or LEFT
+      hints:
+        - Look at your merge for a DEAD or LEFT claim about an unknown member. Why does it add a MembershipChange?
+        - An empty oldState goes only with ALIVE or SUSPECT. A member that you remember has an oldState (M4).
+        - If you have no entry and the claim is DEAD or LEFT, store it without a report, and do not queue it.
+    M4.dead-stranger-is-not-passed-on:
+      says: a member that was DEAD or LEFT when first heard of is remembered, but not passed on to others, not even in a
+        Sync
+      hints:
+        - Look at your merge for a DEAD or LEFT claim about an unknown member. Do you mark that member, and keep it out
+          of this message?
+        - Other DEAD and LEFT members are passed on. So you need to remember which ones you never knew before (M4).
+        - Keep a set of these members. Do not queue their claims, and leave them out of a Sync to anybody else. A newer
+          claim ends the mark.
+    M5:
+      hints:
+        - Look at the start of your merge. Does it skip a claim above Long.MAX_VALUE / 2, about another member and about
+          yourself?
+        - The test has to come before the comparison with the view, and before the refutation (M5).
+        - If claim.incarnation() > Long.MAX_VALUE / 2, go on with the next claim.
+    M6.forgotten-after-retention:
+      says: a tick forgets each member that has been DEAD or LEFT for longer than deadRetention
+      hints:
+        - Look at the code in tick that forgets members. Why does it not remove this one?
+        - Check that it runs in every tick, for both DEAD and LEFT, and that it measures from lastUpdate (M6).
+        - At the start of each tick, remove every DEAD or LEFT member whose lastUpdate is more than deadRetention ago.
+    M6.not-too-early:
+      says: a DEAD or LEFT member is forgotten only by a tick, and only after more than deadRetention
+      hints:
+        - Look at the code that removes this member from the view. Which two times does it compare, and how?
+        - At exactly deadRetention the member stays. The time counts from its lastUpdate (M6).
+        - In tick, remove the member only if Duration.between(lastUpdate, now) is greater than deadRetention.
+    M6.only-dead-or-left:
+      says: an ALIVE or SUSPECT member is never removed from the view
+      hints:
+        - Look at the code that removes members from the view. Does it check the state that the member has now?
+        - An old lastUpdate is normal for a running member, and a DEAD member can come back (M6, L3).
+        - Remove a member only if it is DEAD or LEFT now, and has been so for longer than deadRetention.
+    M6.queue-forgets-too:
+      says: nothing is kept or sent about a member that is not in the view
+      hints:
+        - Where does this claim come from? When tick forgets a member, look at whether it also removes its queued update
+          and its probes.
+        - "Check every collection that has an entry for a member: the queue, the probe list, probes and timers (M6)."
+        - When you forget a member, remove its update from the queue. Queue only claims that you have stored.
+    S1.is-refuted:
+      says: a member refutes a claim that it is SUSPECT, DEAD or LEFT at its own incarnation or a higher one
+      hints:
+        - >-
+          Your incarnation did not change. Look at the condition under which a claim about yourself is refuted: which
+          states, incarnations and messages pass it?
+        - Check the comparison with your own incarnation, the test for your own id, and that all updates are merged
+          (S1).
+        - If the id equals yours, the state is not ALIVE and the incarnation is at least yours, set yours to the claimed
+          one + 1.
+    S1.one-above-the-claim:
+      says: a refutation has the incarnation of the refuted claim + 1
+      hints:
+        - Look at how your refutation computes the new incarnation, and at which incarnation goes into the claim that it
+          sends.
+        - It depends on the claim, not on your own incarnation. One message may have several claims about you (S1).
+        - Find the highest incarnation among the claims to refute, set yours to that + 1, and then build your new claim.
+    S1.keeps-own-content:
+      says: a refutation keeps the member's own address and all its metadata
+      hints:
+        - Look at the own claim that your refutation builds. Where do its address and its metadata come from?
+        - The refuted claim may have other content, or none. Do not copy from it (S1).
+        - Use selfAddress and the metadata that you had before. Only the incarnation and lastUpdate change.
+    S1.paused-member-comes-back:
+      says: a member that pauses is suspected, and is ALIVE in all views soon after it runs again
+      hints:
+        - >-
+          This check sees only the outcome in a cluster. Which step is missing for the paused member: the suspicion,
+          telling it, its refutation, or merging that?
+        - Follow its claim from the failed probe (P5) to the Pings and Acks that it gets (T6, T7), and its refutation
+          back (S1, S2, L3).
+        - Each Ping and Ack tells the member what you believe against it. It refutes that, and ALIVE at the higher
+          incarnation replaces SUSPECT and DEAD.
+    S1.refutation-reaches-all:
+      says: in every order of the messages, the refutation of a suspicion reaches all members
+      hints:
+        - This check sees only the outcome in a cluster. Does node3 raise its incarnation, does it send the new claim,
+          and do the others store it?
+        - Look at the refutation (S1), at its receivers (S2, G4), and at the comparison in your merge (M1).
+        - The suspect sends ALIVE at the next incarnation to the sender and to other members at once. This claim wins
+          over the suspicion.
+    S2:
+      says: >-
+        a refutation goes at once to the address that the claim came from: in the answer if there is one, otherwise in a
+        Gossip
+      hints:
+        - Look at what handleMessage sends to the address from after a refutation. Is there a message, and is your new
+          claim always in it?
+        - Check that you merge before you build the answer, and that your claim comes first when the message is full
+          (S2, G2).
+        - Put your new claim first into the message that goes to from. If this call sends nothing there, send a Gossip
+          with it.
+    S3:
+      hints:
+        - Look at the condition under which a claim about yourself is refuted. Does it compare the claim's incarnation
+          with yours?
+        - An earlier refutation has already answered such a claim (S3).
+        - If claim.incarnation() is lower than yours, do not raise yours, queue nothing and send nothing for it.
+    S4.earlier-life-is-refuted:
+      says: a member refutes ALIVE about itself at a higher incarnation, or at its own with other content, and keeps its
+        own content
+      hints:
+        - Look at your merge for an ALIVE claim about yourself. Does it compare incarnation, address and metadata, and
+          then refute as for SUSPECT?
+        - Such a claim is from before a restart. It must neither be ignored nor stored (S4).
+        - If its incarnation is at least yours and it is not equal to your own claim, take its incarnation + 1, with
+          your own address and metadata.
+    S4.same-claim-is-ignored:
+      says: a member ignores a claim that equals its own claim
+      hints:
+        - Look at the condition under which a claim about yourself is refuted. Why is it true for your own current
+          claim?
+        - Other members send your claim back to you all the time. Check the state, and compare with equals (S4).
+        - Refute ALIVE at your own incarnation only if its address or its metadata differs from yours.
+    S4.restart-raises-incarnation:
+      says: after a restart, a member takes a higher incarnation than the others remember of it
+      hints:
+        - This check sees only the outcome in a cluster. What does the restarted member do with the claim about itself
+          in the Sync that it gets?
+        - Look at your merge for an ALIVE claim about yourself at a higher incarnation (S4), and at what your Sync has
+          (G1).
+        - "Refute that claim like a suspicion: take its incarnation + 1, and announce your new claim."
+    S5.never-decreases:
+      says: a member's own incarnation never decreases
+      hints:
+        - Look at where handleMessage sets your own incarnation. Can a claim with a lower incarnation reach that line?
+        - A claim about you below your incarnation has to be ignored (S3, S5).
+        - Refute only if the claim's incarnation is at least yours. Then its incarnation + 1 is higher than yours.
+    S5.no-other-change:
+      says: only a refutation, updateMetadata and leave change a member's own claim
+      hints:
+        - Find each line that changes your own incarnation or your own entry. Which of them runs in the last call?
+        - A tick, a timer and a message without a claim about you are no reason to change it (S5).
+        - Raise your incarnation only for a claim about you that you refute, in updateMetadata, and in leave.
+    S5.only-owner-raises:
+      says: no message has an incarnation that its member has never had
+      hints:
+        - Look at the claims that you build about other members. Where does their incarnation come from?
+        - Check your own changes to SUSPECT and DEAD, and that your view has the incarnation that you announce (S5).
+        - Copy the incarnation from your entry of that member. Only the member itself adds 1.
+    S6:
+      says: a member is ALIVE in its own view until it leaves
+      hints:
+        - Look at what this call does to your own entry. Is a claim about yourself, a probe or the forgetting handled as
+          for another member?
+        - Check that you compare the id with your own, by equals, before you store anything (S6).
+        - "Never store a claim about yourself: refute it or ignore it. Never probe or forget yourself."
+    P1.one-ping-per-tick:
+      says: a tick sends exactly one Ping, from the member itself, if another member is ALIVE or SUSPECT
+      hints:
+        - Look at how tick picks its target. Is each ALIVE or SUSPECT member in your list, and what happens at its end
+          or at an entry that you skip?
+        - Check when members are added to the list, also those that come back, and each early return of tick (P1).
+        - Take the next member of the list that is ALIVE or SUSPECT. At the end of the list, start a new pass in the
+          same tick.
+    P1.current-address:
+      says: a Ping goes to the address that the view has for its target now
+      hints:
+        - Look at where tick gets the address of its target. Is it an old copy, or that of a member that you have
+          forgotten?
+        - A newer claim can bring another address (P1, M2).
+        - Keep only ids in your list, and look up the address in the view when you send.
+    P1.once-per-pass:
+      says: each pass through the shuffled list pings every ALIVE or SUSPECT member exactly once
+      hints:
+        - Look at how tick moves through its list. Does it take the next entry each time, and shuffle only at the end of
+          the list?
+        - Check the position after each tick and at the end of a pass, and that each member is in the list once (P1).
+        - Keep a list and a position. Each tick takes one entry; after the last one, shuffle and start again at the
+          first.
+    P1.pass-survives-changes:
+      says: each pass pings every ALIVE or SUSPECT member exactly once, also when members come, go or change during it
+      hints:
+        - Look at what happens to your probe list, and to the position in it, when a member is added, removed or changed
+          during a pass.
+        - An insertion or a removal before the position shifts all entries. A known member must not be added again (P1).
+        - Keep only the members that still wait in this pass, and take from the front. Then no position has to be
+          corrected.
+    P1.shuffled-again:
+      says: the list of members to probe is shuffled again after each pass
+      hints:
+        - Look at what tick does at the end of its list. Does it shuffle the list that it then uses, with the given
+          random?
+        - The order is the same in every pass, so no new random numbers reach it (P1).
+        - When a pass ends, shuffle the list with random before you take the first member.
+    P1.no-other-ping:
+      says: a member sends a Ping only in a tick, or as the relay of a PingReq
+      hints:
+        - Which line sends a Ping in the last call? Look at whether it should send another kind of message, or none.
+        - At probeTimeout a member sends PingReqs, and it answers a Ping with an Ack (P1, P3, P4).
+        - "Create a Ping in two places only: in tick, and for a PingReq whose target is another member."
+    P2.increasing:
+      says: each Ping has a higher seq than the Ping before it
+      hints:
+        - Look at where the seq of a Ping comes from. Is it one counter that goes up for every Ping?
+        - Check that the counter is never reset, and does not depend on the target or on the clock (P2).
+        - Keep one long field, add 1 for each Ping that you send, and use that value.
+    P2.relayed-ping:
+      says: a relayed Ping takes its seq from the same counter as the member's own Pings
+      hints:
+        - Look at the seq of the Ping that you send for a PingReq. Where does it come from, and does the counter go up?
+        - The seq of the requester belongs to the requester's counter. You need it only for the forwarded Ack (P2, P7).
+        - Take the next number of your one counter for the relayed Ping, and remember the requester's seq under it.
+    P3.ping-is-answered:
+      says: every Ping is answered at once with one Ack, whoever sent it
+      hints:
+        - Look at handleMessage for a Ping. Which condition decides whether an Ack is returned?
+        - The sender may be unknown, DEAD, or on the same host as you (P3).
+        - For each Ping, return one Send of an Ack to the address from. Leave it out only if from equals your own
+          address.
+    P3.ping-req-for-itself:
+      says: a PingReq whose target is the member itself is answered like a Ping, with one Ack
+      hints:
+        - Look at handleMessage for a PingReq. Does it check whether the target is your own id, before it relays?
+        - You cannot ping yourself, and you know that you are running (P3).
+        - If the target equals your id, send Ack(the seq of the PingReq, your id) to the address that the PingReq came
+          from.
+    P3.ack-fields:
+      says: an Ack has the seq of the Ping and the id of the answering member as from, and goes to the address that the
+        Ping came from
+      hints:
+        - >-
+          Look at the Ack that handleMessage builds as its answer. Which of the three differs above: seq, from, or the
+          receiver?
+        - The field from is your own id. The receiver is the parameter from, not an address in your view (P3).
+        - Return new Send(from, new Ack(ping.seq(), selfId, updates)), and the same for a PingReq whose target is you.
+    P3.no-other-ack:
+      says: a member sends an Ack only to answer a Ping or a PingReq for itself, or to forward the Ack of a target
+      hints:
+        - Which line sends an Ack in the last call? Look at whether it answers before the target has answered.
+        - A relay must not answer for its target (P3, P7).
+        - For a PingReq about another member, send only the Ping. Send the Ack when the Ack of the target comes.
+    P3.each-ping-gets-its-ack:
+      says: every Ping gets one Ack at once, with its seq and the id of the answering member
+      hints:
+        - "Look at handleMessage for a Ping: is there exactly one Ack, and what are its seq and its from?"
+        - In this run the member also relays for others. That must not change its answers (P3).
+        - For each Ping, return new Send(from, new Ack(ping.seq(), selfId, updates)).
+    P4.relays-are-asked:
+      says: at probeTimeout without a valid Ack, the member sends PingReqs, and does not suspect the target yet
+      hints:
+        - No PingReq was sent. Does tick schedule a timer of probeTimeout, and which condition keeps handleTimer from
+          asking the relays?
+        - Check that the probe is still open then, that a SUSPECT target counts too, and how you find candidates (P4).
+        - Schedule probeTimeout with each Ping. When it fires and the probe is open, send PingReqs to ALIVE others, and
+          keep the probe open.
+    P4.no-candidate:
+      says: if no other ALIVE member can relay, the target is suspected at probeTimeout
+      hints:
+        - Look at what handleTimer does at probeTimeout when the list of possible relays is empty.
+        - Without a relay, there is nothing to wait for (P4).
+        - If there is no candidate, suspect the target at once, and end the probe.
+    P4.number-of-relays:
+      says: the member asks min(indirectProbes, candidates) relays; the candidates are the ALIVE others except the
+        target
+      hints:
+        - Look at how many relays handleTimer picks. Which setting does it use, and does it filter the members before it
+          picks?
+        - Check the bound of the loop, and whether a member that is no candidate uses up a place (P4).
+        - First collect the ALIVE others without the target. Then shuffle them, and take up to config.indirectProbes().
+    P4.who-may-relay:
+      says: relays are distinct ALIVE members, never the target and never the member itself
+      hints:
+        - Look at the list from which handleTimer picks its relays. Why can it pick the receiver that is named above?
+        - Check the filter for the state, the target and yourself, and whether one member can be drawn twice (P4).
+        - At probeTimeout, collect the others that are exactly ALIVE, without the target. Shuffle them, and take the
+          first ones.
+    P4.ping-req-fields:
+      says: a PingReq has the seq of the unanswered Ping, the member itself as from, and the silent member as target
+      hints:
+        - "Look at the PingReq that handleTimer builds. Which of its fields differs above: seq, from or target?"
+        - The forwarded Ack comes back with this seq, and has to fit the open probe (P4, P6).
+        - Send new PingReq(the seq of the Ping, selfId, the id of the target, updates) to each relay.
+    P4.once-at-timeout:
+      says: the PingReqs of a probe are sent once, probeTimeout after its Ping
+      hints:
+        - Look at which call sends these PingReqs. What delay does its timer have, and can another timer or call run the
+          same code?
+        - Check that each timer name stands for one probe and one purpose (P4, T5).
+        - Schedule one timer of probeTimeout with the Ping, with its seq in the name. Only this timer sends PingReqs.
+    P4.target-has-changed:
+      says: no relay is asked if the target has died, left or got a higher incarnation since the Ping
+      hints:
+        - Look at handleTimer at probeTimeout. Does it compare the target's entry in the view now with the one that was
+          pinged?
+        - A claim about the target can arrive between the Ping and the timeout (P4).
+        - Remember the incarnation with the probe. Ask relays only if the target is still ALIVE or SUSPECT at that
+          incarnation.
+    P4.random-relays:
+      says: the relays are a random choice among all candidates
+      hints:
+        - Look at how handleTimer picks its relays. Does it use random before it cuts the list?
+        - Some members are never asked, whatever the random numbers are (P4).
+        - Shuffle all candidates with random, and then take the first indirectProbes of them.
+    P4.broken-link-is-bridged:
+      says: nobody is suspected when only the link between two members is broken, since relays answer
+      hints:
+        - >-
+          This check sees only the outcome in a cluster. Which step is missing: the PingReq, the relay's Ping, the
+          forwarded Ack, or ending the probe with it?
+        - Follow one probe between node1 and node2 in the diagram (P4, P7, P6).
+        - The relay forwards the Ack with the requester's seq and the target as from. That Ack ends the probe, whatever
+          address it comes from.
+    P5.silence-makes-suspect:
+      says: if no valid Ack has come probeInterval after a Ping, the target becomes SUSPECT
+      hints:
+        - Look at the timer or tick that ends a period. Does it still find this probe, and which condition keeps it from
+          suspecting the target?
+        - Check its delay, each place that removes or replaces an open probe, and how you compare incarnations (P5).
+        - Keep the probe until a valid Ack or the end of its period. Then, if the target is ALIVE at the pinged
+          incarnation, store it as SUSPECT.
+    P5.not-too-early:
+      says: the target of a probe is not suspected before probeInterval has passed since the Ping
+      hints:
+        - Look at the timer or tick that suspects the target. How long after this Ping does it run, and does it belong
+          to this probe?
+        - After probeTimeout, a relay may still bring the Ack (P4, P5).
+        - At probeTimeout, only ask the relays. Suspect the target when probeInterval has passed since its own Ping.
+    P5.only-after-failed-probe:
+      says: without a claim, a member suspects only the target of its own unanswered Ping
+      hints:
+        - Look at the code that makes a member SUSPECT in the last call. Which member does it pick, and does it check
+          that its probe is still open?
+        - Check that a timer finds its own probe, and not the current one or one that is over (P5).
+        - Store the target with each probe, under its seq. Suspect only that target, and remove the probe when it ends.
+    P5.target-has-changed:
+      says: a failed probe does nothing if its target has died, left or got a higher incarnation since the Ping
+      hints:
+        - Look at the code that suspects the target of a failed probe. Does it compare the entry in the view now with
+          the one that was pinged?
+        - A claim about the target can arrive while the probe is open (P5).
+        - Remember the incarnation with the probe. Suspect the target only if it is still ALIVE at that incarnation.
+    P5.only-state-changes:
+      says: a failed probe takes its target from ALIVE to SUSPECT, and keeps its incarnation
+      hints:
+        - Look at the entry that this timer or tick stores. Where do its state and its incarnation come from?
+        - Only a member itself raises its incarnation, and only a claim makes it ALIVE or LEFT (P5, S5).
+        - Copy the entry of the ALIVE target, and change only the state to SUSPECT, and lastUpdate.
+    P5.no-suspect-without-loss:
+      says: nobody is suspected while all members run and no message is lost
+      hints:
+        - >-
+          This check sees only the outcome in a cluster. Find the last Ping to that member: did its Ack come, and why
+          did it not end the probe?
+        - Look at the fields of the Ack (P3), at how you match it (P6), and at when you suspect (P5).
+        - An Ack with the seq and the target of a probe ends it. A timer or tick may end only the probe whose period is
+          over.
+    P5.crash-is-suspected:
+      says: every member comes to suspect a member that has crashed
+      hints:
+        - This check sees only the outcome in a cluster. Does that member ping the crashed one, and what does it do when
+          no Ack comes?
+        - Look at your probe list (P1), at the end of a period (P5), and at how you merge SUSPECT (M1).
+        - Ping every member in turn. If a period passes without a valid Ack, store the target as SUSPECT, and queue
+          that.
+    P6.ack-ends-probe:
+      says: an Ack with the seq of an open probe, and its target as from, ends that probe
+      hints:
+        - Look at how handleMessage matches an Ack with an open probe and ends it, and whether the timer or tick then
+          sees that it has ended.
+        - Compare ids and boxed numbers with equals, not ==. The address that the Ack came from does not matter (P6).
+        - Keep open probes by seq. Remove the probe if ack.from() equals its target. A timer whose probe is gone does
+          nothing.
+    P6.ack-after-timeout:
+      says: one valid Ack ends a probe also after probeTimeout, whatever address it comes from
+      hints:
+        - Look at how handleMessage treats an Ack after the relays were asked. Is the probe still there, and what is
+          compared?
+        - A forwarded Ack comes from the address of the relay, but its field from is the target. One Ack is enough (P6).
+        - Keep the probe under its seq until the period ends. End it if the seq fits and ack.from() equals its target.
+    P6.other-acks-are-ignored:
+      says: a probe goes on after an Ack that has another seq or another from
+      hints:
+        - >-
+          The probe did not go on after an Ack that does not fit it. Look at handleMessage for an Ack: does it compare
+          both seq and from?
+        - Check that a probe is removed only after both comparisons (P6). If so, look at the timers of the probe (P4,
+          P5).
+        - Find the probe by ack.seq(), and end it only if ack.from() equals its target.
+    P7.target-is-pinged:
+      says: for each PingReq, a relay sends one Ping of its own to the target, if that is ALIVE or SUSPECT
+      hints:
+        - Look at handleMessage for a PingReq. Under which condition does it send the Ping, to which address, and with
+          which from?
+        - Merge the updates of the PingReq first. A SUSPECT target, an unknown requester and a repeated request count
+          too (P7).
+        - Look up the target in your view. If it is ALIVE or SUSPECT, send Ping(a new seq, selfId) to its address.
+    P7.only-active-target:
+      says: a relay does not ping a target that is DEAD, LEFT or unknown
+      hints:
+        - Look at handleMessage for a PingReq. Does it check the state of the target before it sends the Ping?
+        - The updates of the PingReq are merged first, and may change that state (P7).
+        - Send the Ping only if the target is ALIVE or SUSPECT in your view after the merge.
+    P7.ack-is-forwarded:
+      says: when the target answers a relayed Ping within probeTimeout, the relay sends the requester one Ack
+      hints:
+        - Look at handleMessage for an Ack. Does it find the PingReq that you stored for this seq, or was that entry
+          removed or replaced?
+        - Check the key under which you store a request, and what a tick, a timer or a second request does to it (P7).
+        - Store each request under the seq of your own Ping, for at least probeTimeout. When the target's Ack has this
+          seq, forward it.
+    P7.forwarded-ack-fields:
+      says: a forwarded Ack has the seq of the PingReq and the target as from, and goes to the requester
+      hints:
+        - >-
+          Look at the Ack that you build when you forward. Which of the three differs above: seq, from, or the receiver?
+        - The requester does not know the seq of your Ping, and waits for an Ack of its target (P7).
+        - Remember the requester's address and seq with your Ping. Send Ack(that seq, the id of the target) to that
+          address.
+    P7.no-other-ack:
+      says: a relay forwards only the target's Ack to its relayed Ping, and only once
+      hints:
+        - Look at handleMessage for an Ack. Does it compare both seq and from with the stored request, and remove the
+          request when it forwards?
+        - An Ack can arrive twice, or come from another member with the same seq (P7, P8).
+        - Find the request by ack.seq(). If ack.from() equals its target, forward the Ack and remove the request.
+    P7.relay-does-not-probe:
+      says: >-
+        a relayed Ping is no probe of the relay: without an answer, the relay neither suspects the target nor sends
+        PingReqs
+      hints:
+        - Look at what your timer or tick does with a relayed Ping that is still open. Does it treat it like your own
+          probe?
+        - Only the requester decides whether the target is suspected (P7).
+        - Keep relayed Pings apart from your own probes. When one gets too old, only remove it.
+    P7.each-request-is-served:
+      says: a relay forwards the target's Ack once for each PingReq, to its requester and with its seq
+      hints:
+        - Look at what you store for a PingReq, and under which key. Here several requests are open at once, two of them
+          with the same seq.
+        - Check what you send when the Ack of a target comes, and what you remove then (P7).
+        - Give each PingReq a Ping with a new seq, and store the requester's address and seq under that number.
+    P8.old-relay-is-forgotten:
+      says: a relay forgets a request after two periods, and forwards no later Ack
+      hints:
+        - Look at where you store a PingReq that you relay. What removes the entry if the target does not answer?
+        - A tick or a timer has to remove it, also after leave (P8).
+        - Store the time with each request, and remove it when it is older than probeInterval; or schedule a timer that
+          removes it.
+    P8.nothing-is-kept:
+      says: what a member stores about probes, relayed Pings and their timers does not grow with time
+      hints:
+        - Which of your collections gets an entry for each Ping, PingReq, Ack or timer, and does not always lose it
+          again?
+        - "Check both ends of each entry: with an Ack, and without one (P8)."
+        - Remove each entry with its Ack, or within two periods. It is not enough to ignore old entries.
+    T1:
+      hints:
+        - Look at the state that your timer or tick stores for the target of a failed probe.
+        - A member needs time to refute before it is declared dead (T1, T2).
+        - A failed probe stores SUSPECT and schedules the suspicion timer. Only that timer stores DEAD.
+    T1.suspicion-is-reported:
+      says: a member that does not answer is reported as SUSPECT
+      hints:
+        - This check sees only the outcome in a cluster. Does a failed probe make its target SUSPECT, and does that call
+          return a MembershipChange?
+        - Look at the end of a period (P5, T1), and at where you report changes (M4).
+        - When a probe fails, store SUSPECT and return MembershipChange(target, ALIVE, SUSPECT).
+    T2.timer-is-scheduled:
+      says: each new suspicion schedules a timer, whether it comes from a probe or from a claim, also at a higher
+        incarnation
+      hints:
+        - Look at the code that stores this SUSPECT entry. Under which condition does it return a ScheduleTimer for the
+          suspicion?
+        - Check a failed probe, a claim about an unknown or DEAD member, and SUSPECT at a higher incarnation (T2).
+        - Schedule the timer in the one place that stores a SUSPECT entry, whatever the entry before it was.
+    T2.delay:
+      says: the timer of a suspicion has the delay probeTimeout x suspicionMultiplier x L(n)
+      hints:
+        - Look at how you compute the delay of a suspicion. Which of the three factors above differs in your code, and
+          whom does your n count?
+        - n counts you and the ALIVE and SUSPECT others, just after this claim is stored. L(n) is ceil(log2(n + 1))
+          (T2).
+        - Use probeTimeout.multipliedBy((long) suspicionMultiplier * (32 - Integer.numberOfLeadingZeros(n))).
+    T3.suspect-dies:
+      says: a member that is still SUSPECT at the same incarnation becomes DEAD when the timer of its suspicion fires
+      hints:
+        - Look at handleTimer for the timer of this suspicion. Does it find the member and the incarnation again, and
+          which condition keeps it from storing DEAD?
+        - Check how you build and read the timer's name, how you compare incarnations, and what can remove or replace
+          your note of it (T3).
+        - Keep a map from each timer name to the id and the long incarnation. If the member is still SUSPECT at that
+          incarnation, store DEAD.
+    T3.not-too-early:
+      says: a suspect is not declared DEAD before the timer of its suspicion fires
+      hints:
+        - Look at the code that stores DEAD in the last call. Is this call the timer of that suspicion, or another
+          timer, a tick or a message?
+        - Another failed probe of a suspect changes nothing. Each suspicion needs a timer name of its own (T3).
+        - "Store DEAD in one place only: in handleTimer, for the timer that was scheduled with this suspicion."
+    T3.timer-of-one-suspicion:
+      says: the timer of a suspicion does nothing if the member is no longer SUSPECT at the incarnation of that
+        suspicion
+      hints:
+        - Look at handleTimer for a suspicion. Does it check both the state and the incarnation of the member before it
+          stores DEAD?
+        - A timer cannot be cancelled, so it also fires after a refutation or a newer suspicion (T3).
+        - Remember the incarnation with each timer, under a name of its own. Store DEAD only if the member is SUSPECT at
+          exactly that incarnation.
+    T3.only-state-changes:
+      says: a timer takes only a SUSPECT member to DEAD, and keeps its incarnation
+      hints:
+        - Look at the entry that this timer or tick stores as DEAD. Which member is it, and where does its incarnation
+          come from?
+        - Only a member itself raises its incarnation (T3, S5).
+        - Check that the member is SUSPECT. Copy its entry, and change only the state to DEAD, and lastUpdate.
+    T3.on-time:
+      says: a suspect becomes DEAD exactly when the time of its suspicion is over, in every order of messages and timers
+      hints:
+        - Look at when this suspicion began, and which timer ends it. Is the delay right, and does the timer belong to
+          this suspicion?
+        - Check the delay (T2), what handleTimer compares (T3), and what a repeated suspicion does (T4).
+        - Each new suspicion gets one timer. It stores DEAD if the member is still SUSPECT at that incarnation.
+    T3.crash-is-noticed:
+      says: every member declares a crashed member DEAD
+      hints:
+        - This check sees only the outcome in a cluster. Where does the crashed member stop on its way from ALIVE to
+          SUSPECT to DEAD?
+        - Look at your probe list (P1), at the failed probe (P5), and at the timer of the suspicion (T2, T3).
+        - Give each suspicion a timer, also one that you only heard of, and store DEAD when it fires.
+    T3.no-death-without-loss:
+      says: a running member stays ALIVE while no message is lost
+      hints:
+        - >-
+          This check sees only the outcome in a cluster. Find the last Ping to that member: did its Ack come, and why
+          did it not end the probe?
+        - Look at the fields of the Ack (P3), at how you match it (P6), and at when you suspect (P5).
+        - Compare ids with equals, because each message brings new objects. A probe that was answered makes no suspect.
+    T4:
+      hints:
+        - Look at your merge for a SUSPECT claim that equals the entry in the view. Does it schedule a timer again?
+        - Such a claim does not win, so it causes no action (T4, M3).
+        - Schedule the timer only when the claim wins and is stored. The first timer then decides.
+    T5:
+      hints:
+        - Look at how handleTimer finds out what a name means. What does it do with the name in the last call, which it
+          is not waiting for?
+        - The name may have fired before, or only look like one of yours (T5).
+        - Keep a map from each whole name to its meaning. Remove the entry when the timer fires, and do nothing if there
+          is none.
+    T6.ack-does-not-clear:
+      says: only a claim with a higher incarnation makes a suspect ALIVE again; an Ack or another message from it does
+        not
+      hints:
+        - Look at what handleMessage does with the sender of a message. Does it set its state to ALIVE?
+        - An Ack has no incarnation, so it cannot win over a suspicion (T6, M1).
+        - Let an Ack end the probe and nothing more. Change the view only by merging claims.
+    T6.ping-carries-suspicion:
+      says: every Ping to a SUSPECT member carries the claim that it is SUSPECT
+      hints:
+        - Look at how you fill the updates of this Ping. Do you add the receiver's own SUSPECT claim first, even if it
+          is not queued?
+        - This holds for the Ping of a tick and for a relayed Ping, also when the message is full (T6, G2).
+        - If the target is SUSPECT, start the updates with its entry from your view. Then fill the rest from the queue.
+    T7:
+      says: an Ack or Sync to a member that is SUSPECT, DEAD or LEFT in the view carries that claim
+      hints:
+        - Look at how you fill the updates of this answer. Do you add the receiver's own claim first, for each state
+          other than ALIVE?
+        - This holds for an Ack, a forwarded Ack and a Sync, even if the claim is not queued or nobody else may hear it
+          (T7).
+        - Look up the from of the request in your view. If it is not ALIVE, start the updates with its entry.
+    G1.sync-has-own-claim:
+      says: a Sync carries the claim of the member that sends it
+      hints:
+        - Look at how you build the updates of a Sync. Is your own claim among them?
+        - If you keep your own entry apart from the others, you have to add it (G1).
+        - Build the Sync from the same members as allMembers(), yourself included.
+    G1.sync-has-whole-view:
+      says: a Sync carries all members of the view, except those that were DEAD or LEFT when first heard of
+      hints:
+        - Look at how you build the updates of a Sync. Which filter or limit leaves out this member?
+        - Check the state filter and maxPiggyback, and that you merge the SyncRequest first (G1).
+        - Send all of allMembers(), without a limit. Leave out only members that were DEAD or LEFT when first heard of,
+          with no newer claim since.
+    G1.current-claim:
+      says: each update in a message is the claim that the view has now
+      hints:
+        - Where does the claim in this message come from? Look at whether a newer claim replaces the queued one about
+          the same member.
+        - Check also that you build the message after the view has changed, with all fields of the entry (G1, G2).
+        - Keep the queue as a map by member id, and put each new claim over the old one. Or queue ids, and read the
+          claims from the view.
+    G1.one-update-per-member:
+      says: a message has at most one update about each member
+      hints:
+        - Which two places put an update about this member into the message? Look at the compulsory claim and the queue,
+          and at duplicates in the queue.
+        - A claim that you add for its receiver, or about yourself, may also be queued (G1, G2).
+        - Collect the updates of a message in a map by member id, and keep only one entry for each member in the queue.
+    G1.max-piggyback:
+      says: a Ping, Ack, PingReq or Gossip carries at most maxPiggyback updates
+      hints:
+        - Look at the loop that fills this message. When does it stop, and does it count the compulsory claims too?
+        - Check the comparison with maxPiggyback, and claims that are added after the loop (G1).
+        - Add the compulsory claims first. Then add queued updates only while the size is below config.maxPiggyback().
+    G1.within-bounds:
+      says: a message has at most one update about each member and, unless it is a Sync or SyncRequest, at most
+        maxPiggyback
+      hints:
+        - Count the updates in the message above, and look for a member that is in it twice. Then look at the code that
+          fills it.
+        - Compulsory claims take room too, and may also be in the queue (G1).
+        - >-
+          Collect the updates in a map by member id: the compulsory ones first, then queued ones while the size is below
+          maxPiggyback.
+    G2.not-too-often:
+      says: a queued update is sent at most 3 x L(n) times, and is then removed from the queue
+      hints:
+        - Look at the counter of a queued update. Does it go up for every message that carries the update, and with
+          which limit is it compared?
+        - Check Acks, PingReqs, announcements and compulsory copies. n counts you and the ALIVE and SUSPECT others now
+          (G2).
+        - Add 1 for each Send that carries the update. Remove it when the count is >= 3 x L(n), with L(n) = ceil(log2(n
+          + 1)).
+    G2.often-enough:
+      says: an update stays queued until it has been sent 3 x L(n) times
+      hints:
+        - This update left the queue too early, or never got into it. Look at where it is queued, where its counter goes
+          up, and where it is removed.
+        - Check the limit, updates that do not fit into a message, messages that are not sent, and the count of a newer
+          claim (G2).
+        - Each new claim starts at 0. Add 1 only for a message that is sent with it. Remove it at 3 x L(n), with L(n) =
+          ceil(log2(n + 1)).
+    G2.retired-stays-retired:
+      says: an update that has been sent often enough is not sent again, except as a compulsory copy
+      hints:
+        - How does this update get into the message again? Look at whether it is really removed from the queue, and at
+          what else you add to messages.
+        - Only S2, T6, T7, G4 and L2 demand copies that are not queued (G2).
+        - Remove an update when it reaches its count, and queue it again only if a newer claim wins.
+    G2.news-spreads:
+      says: new metadata reaches nearly all members of a cluster
+      hints:
+        - This check sees only the outcome in a cluster. Does a member that receives the new claim store it, queue it,
+          and send it often enough?
+        - Look at the merge of a claim with the same state and a higher incarnation (M2, M4), and at your queue (G2).
+        - Queue every winning claim, also if the state stays the same, and send it 3 x L(n) times to random members.
+    G3.at-most-fanout:
+      says: a tick sends at most fanout messages, and its Ping is one of them
+      hints:
+        - Look at the loop in tick that sends Gossip. How many receivers does it take, and does it count the Ping?
+        - The number must not depend on the size of the cluster or of the queue (G3).
+        - After the Ping, send Gossip to at most config.fanout() - 1 other members.
+    G3.fanout-is-used:
+      says: while updates are queued, a tick sends Gossip until it has contacted min(fanout, candidates) members
+      hints:
+        - Look at the loop in tick that sends Gossip. How many receivers does it take, from which members, and is
+          anything left in the queue for them?
+        - The candidates are the ALIVE and SUSPECT others. Leave out the pinged member before you pick (G3).
+        - After the Ping, pick fanout - 1 of the other candidates, and send each a Gossip as long as updates are queued.
+    G3.no-empty-gossip:
+      says: a tick sends no Gossip without updates
+      hints:
+        - Look at the loop in tick that sends Gossip. Does it check each message for updates before it sends it?
+        - The Ping or an earlier Gossip of this tick may have taken the last update (G3).
+        - Take the updates for each Gossip, and stop the loop when there are none.
+    G3.distinct-receivers:
+      says: the Gossip of a tick goes to distinct members
+      hints:
+        - Look at how tick picks the receivers of its Gossip. Can it draw the same member twice?
+        - Independent random draws can repeat a member (G3).
+        - Shuffle the candidates once, and take the first ones.
+    G3.random-receivers:
+      says: the receivers of a tick's Gossip are a random choice among all candidates
+      hints:
+        - Look at how tick picks the receivers of its Gossip. Does it use random before it cuts the list?
+        - Some members never get Gossip, whatever the random numbers are (G3).
+        - In each tick, shuffle all candidates with random, and then take the first ones.
+    G3.news-is-sent:
+      says: a member passes on what it has learned, with the Ping and the Gossip of its ticks
+      hints:
+        - No message has updates. Does your merge queue the winning claims, and does tick send them with its Ping and
+          with Gossip?
+        - Look at where the queue is filled (M4), and where it is read (G2, G3).
+        - Queue each winning claim. In tick, put queued updates into the Ping, and send Gossip while more are queued.
+    G3.every-call-within-fanout:
+      says: one call sends at most fanout Gossip messages; in a tick, the Ping counts too
+      hints:
+        - Look at the last call in the diagram. How many receivers does it pick for its Gossip?
+        - Check tick, and the announcement in a refutation, in updateMetadata and in leave (G3, G4).
+        - A tick sends the Ping and at most fanout - 1 Gossip messages. An announcement goes to at most fanout members.
+    G4.number-of-receivers:
+      says: a new own claim is announced at once with Gossip to min(fanout, candidates) ALIVE or SUSPECT others
+      hints:
+        - Look at the announcement in the last call. Is there one, how many receivers does it pick, and from which
+          members?
+        - In a refutation, the sender of the claim takes one place. Members that get another message are no candidates
+          (G4).
+        - Collect the ALIVE and SUSPECT others that this call sends nothing else. Take fanout of them, or fanout - 1 in
+          a refutation.
+    G4.distinct-receivers:
+      says: an announcement goes to distinct members
+      hints:
+        - Look at how this call picks the receivers of its Gossip. Can it draw the same member twice?
+        - Independent random draws can repeat a member (G4).
+        - Shuffle the candidates once, and take the first ones.
+    G4.carries-own-claim:
+      says: each Gossip of an announcement carries the new own claim
+      hints:
+        - Look at how this call fills its Gossip. Does your new claim go in first, or only if the queue offers it?
+        - Other updates may fill the message, and your claim may reach its count before the last receiver (G4, G2).
+        - Change your own claim first. Then start each Gossip with it, and fill the rest from the queue.
+    G4.no-other-gossip:
+      says: Gossip is sent only by a tick, or to announce a new own claim
+      hints:
+        - Which line sends Gossip in the last call? Look at what you do when a claim about another member wins, or when
+          you change its state.
+        - News about other members waits for the next tick (G4).
+        - Only queue such news. Send Gossip at once only in a refutation, in updateMetadata and in leave.
+    G4.random-receivers:
+      says: the receivers of an announcement are a random choice among all candidates
+      hints:
+        - Look at how the call that is named above picks the receivers of its Gossip. Does it use random before it cuts
+          the list?
+        - Some members never get Gossip, whatever the random numbers are (G4).
+        - For each announcement, shuffle all candidates with random, and then take the first ones.
+    G4.news-arrives:
+      says: in a cluster of three, the new metadata of a member reaches both others at once
+      hints:
+        - This check sees only the outcome in a cluster. Does updateMetadata send its new claim to both others, and do
+          they store it?
+        - Here a message has room for one update only, and other updates are queued (G4, G2).
+        - Raise your incarnation, and start each Gossip of the announcement with your new claim.
+    G5.ping-only-active-others:
+      says: a tick pings only another member that is ALIVE or SUSPECT now
+      hints:
+        - Look at how tick picks its target. Does it check the entry that the view has now, and does it leave you out?
+        - A member in your list may have died or left since the pass began (G5, P1).
+        - Skip each entry of the list that is not an ALIVE or SUSPECT other, and take the next one in the same tick.
+    G5.gossip-only-to-active-others:
+      says: Gossip goes only to other members that are ALIVE or SUSPECT, at their current address
+      hints:
+        - Look at the list from which this call picks the receivers of its Gossip. Why is the receiver that is named
+          above in it?
+        - Check the filter for the state and for yourself (G5).
+        - Pick from the others that are ALIVE or SUSPECT in your view now.
+    G5.not-to-itself:
+      says: a member sends nothing to its own address
+      hints:
+        - Look at where the receiver of this message comes from. Do you compare it with your own address, by equals?
+        - A message can seem to come from your own address, and then gets no answer (G5).
+        - Send all messages through one method, which drops a message whose receiver equals selfAddress.
+    G5.one-message-per-address:
+      says: one call sends at most one message to each address
+      hints:
+        - Which two places send a message to this address in the last call? Look at whether the Gossip leaves out who
+          gets another message.
+        - The pinged member gets no Gossip in that tick. An answer carries the refutation, so its receiver gets no
+          Gossip (G5, S2).
+        - Remember the receivers of this call, and remove them from the candidates before you pick receivers for Gossip.
+    G6.quiet:
+      says: when nothing is new, each member sends one Ping in a period and gets one Ack, both without updates
+      hints:
+        - This check sees only the outcome in a cluster. Which messages or updates above are too many or missing, and
+          which code sends or queues them?
+        - Look at whether updates leave your queue (G2), and whether anything is queued or suspected without a reason
+          (M3, P6).
+        - Queue a claim only when it wins or your own changes, and remove it after 3 x L(n) sends. With an empty queue,
+          a tick sends only the Ping.
+    G6.no-flood:
+      says: messages and timers do not multiply without an end
+      hints:
+        - Which message or timer is repeated at the end of the run? Look at the code that answers it with another one.
+        - Check for Gossip that causes Gossip, a refutation of your own claim, and a timer without a delay (G4, S4).
+        - Answer only Ping, PingReq and SyncRequest. Refute only a claim that differs from your own, and let other news
+          wait for a tick.
+    J1.each-seed-once:
+      says: bootstrap sends one SyncRequest to each distinct seed address
+      hints:
+        - Look at the loop over the seeds in bootstrap. Does it reach every seed, and what does it do with a seed that
+          is listed twice?
+        - Two seeds are the same only if their addresses are equal. A seed that you already know is asked too (J1).
+        - Put the seeds into a LinkedHashSet, remove your own address, and return one SyncRequest for each of the rest.
+    J1.not-to-itself:
+      says: bootstrap skips a seed that is the member's own address
+      hints:
+        - Look at the loop over the seeds in bootstrap. Does it compare each seed with your own address, by equals?
+        - All members of a cluster often get the same list of seeds (J1, G5).
+        - Skip each seed for which seed.equals(selfAddress) is true.
+    J1.own-claim-only:
+      says: the SyncRequest of bootstrap has the member's id as from, and its current own claim as the only update
+      hints:
+        - Look at the SyncRequest that bootstrap builds. What are its from and its updates?
+        - The seed learns of you from this one claim (J1).
+        - Send new SyncRequest(selfId, List.of(your own claim as it is now)).
+    J1.nothing-else:
+      says: only bootstrap sends a SyncRequest, and it does not change the view
+      hints:
+        - Look at the last call. Why does it send a SyncRequest outside bootstrap, or change the view in bootstrap?
+        - A seed is only an address. You learn of members from the Sync that answers (J1).
+        - Let bootstrap return its SyncRequests and change nothing. Answer a SyncRequest with a Sync, and a Sync with
+          nothing.
+    J2:
+      says: each SyncRequest, and nothing else, is answered with one Sync to the address that it came from
+      hints:
+        - Look at where handleMessage sends a Sync. For which messages does it do so, and to which address?
+        - The sender may be unknown or DEAD, or have another address in your view (J2).
+        - For each SyncRequest, return new Send(from, new Sync(your view)).
+    J2.members-find-each-other:
+      says: after a SyncRequest and its Sync, both members know each other, and the asker knows all that the seed knows
+      hints:
+        - Which message should have told of this member? Look at whether it has that claim, and whether handleMessage
+          merges its updates.
+        - The SyncRequest carries the claim of the asker (J1), and the Sync the whole view (J2, G1).
+        - Merge the updates of both SyncRequest and Sync. Answer with all members of your view, yourself included.
+    K1.stores-the-pair:
+      says: updateMetadata stores its pair, replaces an older value of that key, and keeps all other pairs
+      hints:
+        - Look at the map that updateMetadata builds. Does it start from the old pairs, and put the new one as it is?
+        - Check that your own entry in allMembers() then has this map (K1).
+        - Copy your metadata, call put(key, value) on the copy, and store it in your own entry.
+    K1.raises-incarnation:
+      says: each updateMetadata raises the own incarnation by 1 and sets lastUpdate, even if the value is the same
+      hints:
+        - Look at what updateMetadata does to your own entry. Does it always store the incarnation + 1, and the time?
+        - Without a higher incarnation, the new claim loses at all other members (K1, M1).
+        - In every call, store your own entry with the incarnation + 1, the new metadata, and clock.instant().
+    K1.is-announced:
+      says: updateMetadata sends the new own claim at once, with Gossip
+      hints:
+        - Look at the actions that updateMetadata returns. Is there one Gossip for the other member?
+        - It is not enough to queue the claim (K1, G4).
+        - After you have changed your own claim, return Gossip with it to min(fanout, candidates) ALIVE or SUSPECT
+          others.
+    K1.reaches-the-receiver:
+      says: a member that receives the Gossip of updateMetadata knows the new metadata
+      hints:
+        - Look at the Gossip in the diagram. Does it have the new metadata, and does the receiver store it and return it
+          from metadata(id)?
+        - Check the claim that updateMetadata sends (K1), the merge (M2), and the query (V1).
+        - Build the Gossip after you have stored the pair. The receiver stores all fields of the claim.
+    L1.own-claim-is-left:
+      says: leave makes the own claim LEFT, with the incarnation + 1, the same metadata, and lastUpdate now
+      hints:
+        - Look at the own entry that leave stores. Which of its fields differs above?
+        - The claim has to win over everything that was said about you before (L1).
+        - Store your own entry with LEFT, the incarnation + 1, your address, your metadata, and clock.instant().
+    L1.is-announced:
+      says: leave sends the LEFT claim at once, with Gossip
+      hints:
+        - Look at the actions that leave returns. Is there one Gossip for the other member, with your LEFT claim in it
+          once?
+        - No tick will send the claim later. Check that you change your claim before you build the Gossip (L1, G4).
+        - Store LEFT, and then return Gossip with that claim to min(fanout, candidates) ALIVE or SUSPECT others.
+    L1.later-calls-do-nothing:
+      says: after leave, the calls leave, updateMetadata and bootstrap do nothing
+      hints:
+        - Look at the start of the method of the last call. Does it check whether you have left?
+        - After leave, your own claim stays as it is, and you start nothing new (L1).
+        - In these three methods, return an empty list at once if your own state is LEFT.
+    L1.everybody-learns-of-it:
+      says: when a member leaves, all others report it as LEFT
+      hints:
+        - This check sees only the outcome in a cluster. Does leave send LEFT, and do the receivers store and report it
+          as LEFT?
+        - Look at the announcement (L1, G4), at your merge (M1), and at the MembershipChange (M4).
+        - Announce LEFT at the next incarnation. A receiver stores that state as it is, reports it and queues it.
+    L2.ticks-and-timers-do-nothing:
+      says: after leave, ticks and timers send nothing and suspect nobody
+      hints:
+        - Look at the tick or timer of the last call. Does it check whether you have left, and does leave drop the open
+          probes?
+        - The timers of earlier Pings still fire after leave (L2).
+        - Clear the open probes in leave, and return an empty list from tick if you have left.
+    L2.ack-carries-left:
+      says: after leave, a Ping or a PingReq for the member is still answered with an Ack, which carries the LEFT claim
+      hints:
+        - Look at handleMessage after leave. Does it still answer, and does it always put your own claim first into the
+          Ack?
+        - The claim is compulsory, even if it is no longer queued (L2, G2).
+        - Answer as in P3. If you have left, start the updates of the Ack with your own claim.
+    L2.refutes-with-left:
+      says: >-
+        after leave, only a claim about the member with a higher incarnation is refuted: with LEFT, one higher, sent to
+        its sender
+      hints:
+        - Look at your merge for a claim about yourself after leave. Which claims does it refute, with which state, and
+          whom does it tell?
+        - A claim at your own incarnation or below loses against LEFT (L2, M1).
+        - After leave, refute only if the claim supersedes your own. Take its incarnation + 1, stay LEFT, and send that
+          as in S2 and G4.
+    L2.no-other-message:
+      says: after leave, a member sends only answers, relayed messages and refutations
+      hints:
+        - Which line sends this message after leave? Look at whether it checks that you have left.
+        - A claim about you at your own incarnation or below needs no refutation (L2).
+        - After leave, send Gossip only for a claim that supersedes your LEFT claim, and start no probe.
+    L2.is-not-suspected:
+      says: nobody suspects a member that has announced that it leaves
+      hints:
+        - This check sees only the outcome in a cluster. Does the LEFT claim arrive, and does the receiver then stop
+          probing that member?
+        - Look at your merge (M1), at your probe list (P1), and at a probe that is still open (P5).
+        - Ping only ALIVE and SUSPECT members, and suspect a target only if it is still ALIVE at the pinged incarnation.
+    L2.stays-gone:
+      says: after leave, a member is LEFT in its view and in its messages, and its ticks and timers send nothing
+      hints:
+        - Look at the last call of the member that has left. Does it send something in a tick or timer, or claim another
+          state than LEFT?
+        - Check tick, the open probes, the refutation, and your older claim in the queue (L2).
+        - In leave, store and queue LEFT and clear the open probes. After that, ticks do nothing, and a refutation keeps
+          LEFT.
+    L3.higher-incarnation-wins:
+      says: a DEAD or LEFT member comes back with a claim that has a higher incarnation
+      hints:
+        - Look at your merge for a member that is DEAD or LEFT in the view. Why does it not store this claim with a
+          higher incarnation?
+        - DEAD and LEFT win only at the same incarnation (L3, M1).
+        - "Treat these members like all others: store the claim if it supersedes the entry, and probe the member again."
+    L3.restarted-member-comes-back:
+      says: a member that restarts and joins again is ALIVE in all views
+      hints:
+        - This check sees only the outcome in a cluster. Does the Sync tell the restarted member of its old claim, does
+          it refute that, and do the others store it?
+        - Look at the Sync (J2, T7), at the refutation (S1, S4), and at your merge (M1, L3).
+        - The restarted member takes the old incarnation + 1. Its ALIVE claim then replaces the old one in every view.
+    R1.null-is-refused:
+      says: a call with null as an argument, or among the seeds, throws a NullPointerException
+      hints:
+        - Look at the start of the method that is named above. Does it check this argument for null, before any return?
+        - The check is needed even if the method would not use the argument, and also after leave (R1).
+        - Call Objects.requireNonNull for each argument, and for each seed, in the first lines of the method.
+    R1.null-changes-nothing:
+      says: a call that throws for null changes nothing
+      hints:
+        - Look at the method that is named above. What does it change before it meets the null?
+        - The exception comes too late if the first use of the argument throws it (R1).
+        - Call Objects.requireNonNull for each argument, and for each seed, before you change any field.
+    R1.forgotten-target:
+      says: an open probe does nothing once its target is forgotten
+      hints:
+        - Look at handleTimer at probeTimeout. Does it check that the target is still in the view, before it sends
+          PingReqs?
+        - The target died and was forgotten while the probe was open (R1, P4, M6).
+        - Look up the target when the timer fires. If there is no entry, or it is DEAD or LEFT, end the probe.
+    R2.result-stays:
+      says: what a call has returned does not change later
+      hints:
+        - Look at what the method that is named above returns. Is it one of your fields, or a view of one, that later
+          calls change?
+        - "Collections.unmodifiableList and unmodifiableMap are views: they change with the original (R2)."
+        - Return a copy, such as List.copyOf or new TreeMap<>(map), and a new list of actions from each call.
+    R2.caller-cannot-change:
+      says: a caller that changes a returned list or map does not change the member
+      hints:
+        - Look at what the method that is named above returns. Is it a collection that you still use yourself?
+        - The check calls clear() on the result, and then asks your queries again (R2).
+        - Return a copy, such as List.copyOf or new TreeMap<>(map).
+    D1:
+      hints:
+        - What differs between two members with the same inputs? Look for randomness or time that was not given to you,
+          and for the order of a hash collection.
+        - Check for new Random, Collections.shuffle without random, UUID, static fields, HashMap, HashSet, Set.of and
+          Map.of (D1).
+        - Use only random and clock. Wherever an order can reach an action, use ArrayList, LinkedHashMap or TreeMap.
   items:
 
     bootstrap:
@@ -99,46 +1229,6 @@ exercise:
           - >-
             Each seed in the list gets one message that asks for its view: a SyncRequest. bootstrap returns one Send for
             each of them.
-        a-chain-of-joins-becomes-one-cluster:
-          - Each newcomer asks the one before it. Whom does the last one know, and who is told by it?
-          - >-
-            Look at your Sync: does it tell of those whom you know by hearsay only? And do you merge the claim of the
-            one who asks (J2, V1)?
-          - Whoever asks is remembered, and gets all that you may pass on. So the view grows along the chain, and
-            whoever asks its end knows everybody.
-        each-seed-gets-one-request-with-the-own-claim:
-          - What if a seed is listed twice, or is your own address? And what does the request say about others?
-          - Look at the loop over the seeds in bootstrap, and at the updates of the request that you build there (J1).
-          - Each address counts once, however often it is listed, and yours not at all. The request carries your own
-            claim and no other.
-        is-born-knowing-only-itself:
-          - What does a member know before anybody has told it anything?
-          - Look at what your constructor stores about yourself (V2).
-          - You start ALIVE at incarnation 0, without metadata. lastUpdate is what the clock shows when you are born.
-        sync-request-is-answered-with-the-whole-view:
-          - Who belongs into a Sync? Are members that are DEAD or LEFT in it, and is there a limit?
-          - Look at what handleMessage puts into a Sync, and in which state each member in it was first heard of (G1,
-            M4).
-          - A Sync holds you and all you remember, without a limit. Left out are only those who were dead or gone when
-            you first heard of them, with no newer claim since.
-        two-members-find-each-other:
-          - One asks, the other answers. What do both of them know then, and from which message?
-          - Look at handleMessage for SyncRequest and for Sync. Are the updates of both merged, and where does the Sync
-            go (J2)?
-          - The request carries the claim of the one who asks, so the other learns it. The Sync goes back to the address
-            that the request came from, and is merged there.
-        views-agree-with-each-other:
-          - Which states count as alive? Are members that are DEAD or LEFT still in allMembers(), and in which order?
-          - Look at allMembers, aliveMembers, clusterSize, isAlive and metadata. Do they all read the same state? See
-            V1.
-          - allMembers is everybody you remember, sorted by id. aliveMembers is the part that is exactly ALIVE. A
-            stranger is not alive and has no metadata.
-        any-history:
-          - Look at the last call of the run. What does the member hold there, and what does it tell of that?
-          - Compare your queries (V1), your SyncRequests (J1) and your Syncs (J2, G1) with your view after the earlier
-            steps.
-          - All of them read the view as it is now, whatever has changed it, and however large it is. A Sync goes to the
-            address that the request came from.
 
     probe_cycle:
       category: Core
@@ -149,52 +1239,6 @@ exercise:
           - What does a member do in each protocol period, as soon as it knows somebody?
           - Look at what tick returns when you hold one other member ALIVE (P1).
           - A tick sends one Ping, to the next of the others that you hold ALIVE or SUSPECT.
-        every-member-is-pinged-within-two-passes:
-          - If you choose at random each time, somebody may wait for long. How does a list avoid that?
-          - Look at how tick finds its next target, and at what it does at the end of the list (P1).
-          - Go through a shuffled list from start to end, and shuffle it again only then. So with N others, two Pings of
-            one member are at most 2N - 1 ticks apart.
-        nobody-is-probed-twice-when-others-come:
-          - Somebody is put into the list that you go through. Whose turn is it then, and who had it just now?
-          - Look at what the insertion of a newcomer does to the position in your list, if it lands before that position
-            (P1).
-          - >-
-            An insertion must not shift the turn: whoever had its Ping in this pass waits for the next pass, and the
-            others keep their order.
-        nobody-is-skipped-when-others-go:
-          - Somebody is removed from the list that you go through. Whose turn is it then, and is anybody skipped?
-          - Look at what the removal of a member does to the position in your list, if it stood before that position
-            (P1).
-          - >-
-            A removal must not shift the turn: all who have not been pinged in this pass still get their Ping in it, in
-            the same order.
-        one-active-member-is-pinged-in-each-tick:
-          - "Whom does a tick ping: members that are SUSPECT, DEAD or LEFT, or yourself? How many of them?"
-          - Look at how tick picks its target, and at what your list still holds when somebody has died or left (P1,
-            G5).
-          - Each tick pings exactly one of the others that you hold ALIVE or SUSPECT now. If the next in your list is
-            DEAD or LEFT, take the one after it in the same tick.
-        same-inputs-give-same-actions:
-          - Which of your collections has no fixed order? Do you use any randomness but the one you were given?
-          - >-
-            Look at your fields and at your loops: HashMap, HashSet, Set.of and Map.of have no fixed order. Look for
-            chance from elsewhere (D1).
-          - The order of actions, and of all you choose from, must depend on the inputs alone. Use collections with an
-            order, and draw only from the random you were given.
-        sequence-numbers-increase:
-          - How does a member tell the answer to this Ping from the answer to an earlier one?
-          - Look at where tick takes the number of its Ping from, and at all that sets that counter (P2).
-          - Each Ping gets the next number of one counter. It only goes up, whoever is pinged.
-        the-order-is-shuffled-again-after-each-pass:
-          - After a pass over the list, is the next pass in the same order?
-          - Look at the place where your list starts over. Is anything drawn from random there (P1)?
-          - At the end of the list, shuffle it again before the next pass begins. So each pass has an order of its own.
-        any-history:
-          - Look at the last tick of the run. Who has come, gone or moved since this pass began?
-          - Look at what your list does when a member is added, dies, comes back or gets another address (P1, G5), and
-            at your counter (P2).
-          - Each ALIVE or SUSPECT other is in the list once, and gets one Ping in each pass, at the address that your
-            view has now.
 
     ping_ack:
       category: Core
@@ -208,58 +1252,6 @@ exercise:
             (P3).
           - A Ping gets an Ack at once. It repeats the Ping's seq, names you as from, and goes to the address that the
             Ping came from.
-        a-forgotten-target-breaks-nothing:
-          - The target of an open probe is forgotten before the timer fires. What does your code look up then?
-          - >-
-            Look at handleTimer for a probe, and at tick when it ends a period: do they find the target in your view
-            (M6, R1)?
-          - You neither ask relays about a forgotten member nor suspect it. If the lookup finds nobody, nothing happens.
-        a-relay-forwards-the-answer:
-          - Who gets the target's Ack from a relay, under whose number, and in whose name?
-          - Look at what you note when a PingReq arrives, at what you do with the target's Ack, and at what a tick
-            removes (P7).
-          - The Ack goes to the requester's address, with the requester's seq, and with the target as from. You serve
-            for probeTimeout at least, also across a tick.
-        a-relay-pings-only-whom-it-holds-active:
-          - For which targets does a relay do nothing? And when do the updates of the PingReq itself count?
-          - "Look at handleMessage for a PingReq: what happens first, the merge or the look at the target's state (P7)?"
-          - First merge the updates of the PingReq. Then ping the target only if you hold it ALIVE or SUSPECT. Otherwise
-            ping nobody.
-        an-ack-ends-the-probe:
-          - What happens to an open probe when its Ack arrives? Which timers are still under way then?
-          - Look at what handleMessage does with an Ack, and at what handleTimer and tick still find afterwards (P6).
-          - "A valid Ack closes the probe. A timer or tick that comes later finds it closed: no PingReq, no suspicion."
-        answers-that-are-too-late-are-not-forwarded:
-          - What becomes of a relayed Ping that is never answered? How long do you remember who asked?
-          - Look at the state in which you note who asked you to relay. When is an entry removed if no Ack comes (P8)?
-          - A relay note is dropped with the Ack, or within two periods, by a tick or by a timer. After that the Ack is
-            forwarded no more. In time, it still is (P7).
-        nothing-is-kept-of-pings-that-are-over:
-          - Which of your collections is larger after a hundred periods than after ten?
-          - Look at everything that you add to for a Ping, a PingReq or a timer, and at what removes it again (P8).
-          - An entry goes with its Ack or within two periods. Ignoring an old entry is not enough, and a list of past
-            events counts too.
-        every-order-serves-each-requester-once:
-          - Several requests are open at once, and their Acks come in any order. Whose is it, and who asked?
-          - Look at what you remember for each relayed Ping, and under which key (P7).
-          - Each PingReq has a Ping and a number of its own. Its Ack goes to the one who asked, with the number that one
-            used, once.
-        null-is-refused-and-changes-nothing:
-          - An argument is null, or a list holds null. Do you notice before you have changed anything?
-          - Look at the first lines of each public method, and at bootstrap with a null among its seeds (R1).
-          - Test each argument, and each seed, before the first change; Objects.requireNonNull helps. The exception is a
-            NullPointerException.
-        any-history:
-          - Look at the last call of the run. Which Ping does it belong to, and what else is open at that moment?
-          - Look at how you tell open probes and relays apart, and at everything that removes one (P3, P6, P7, P8).
-          - Keep each open Ping under its own seq, with its target. Only an Ack with both ends it. A relay serves for
-            probeTimeout at least, and two periods at most.
-        no-history-breaks-a-member:
-          - What is unusual about the last step of the run, or about the settings?
-          - If the failure names an exception, look at its line. Names, numbers and settings may be anything that the
-            vocabulary accepts (R1).
-          - A name may hold any character, a member may be forgotten, a setting may be huge or endless. Compare
-            durations instead of adding them to an instant.
 
     suspicion_timeout:
       category: Core
@@ -273,54 +1265,6 @@ exercise:
           - >-
             An open probe ends with its period: its target becomes SUSPECT, at the incarnation that you held when you
             pinged it.
-        a-bare-ack-does-not-clear-a-suspicion:
-          - An Ack carries no incarnation. Can it outbid a suspicion?
-          - Look at what handleMessage changes when an Ack of a suspect arrives (T6).
-          - An Ack ends the probe and no more. Only a winning claim, ALIVE at a higher incarnation, makes the suspect
-            ALIVE again.
-        everybody-suspects-a-crashed-member:
-          - A member has crashed. Who notices, and who hears of it?
-          - >-
-            Look at how each member comes to suspect another: at the end of a period, and when it merges SUSPECT (P5,
-            T1).
-          - Each member probes everybody in its turn, or hears SUSPECT from others. Both make the crashed one SUSPECT
-            first, and are reported as such.
-        hearing-a-suspicion-again-changes-nothing:
-          - You hear the same suspicion from many members. Does each of them start the clock anew?
-          - Look at what your merging does with a SUSPECT claim that equals what you hold (T4, M3).
-          - A claim that does not win schedules nothing. The first timer of that suspicion goes on, and decides at its
-            own time.
-        nobody-is-suspected-without-a-reason:
-          - Everybody answers in time, and yet somebody is suspected. Which message came first?
-          - >-
-            Look at the order of things in one instant: does an Ack that came in time still find its probe, and whose
-            probe does your timer end (P5)?
-          - Only a whole period without a valid Ack makes a suspect. A timer or tick may end only the probe that it
-            belongs to, never a younger one.
-        suspicion-comes-at-the-end-of-the-period-not-earlier:
-          - When exactly does silence make a suspect? And which state comes after ALIVE?
-          - "Look at when handleTimer or tick ends an open probe: at probeInterval, or earlier (P5, T1)?"
-          - Until the period has ended, the target stays ALIVE. Then it becomes SUSPECT, never DEAD straight away.
-        the-accused-are-told-in-every-answer:
-          - Somebody whom you hold SUSPECT, DEAD or LEFT talks to you. What does it need to hear?
-          - Look at the updates of your Acks, forwarded Acks and Syncs, when you do not hold the receiver ALIVE (T7,
-            G2).
-          - Each such answer carries what you hold of its receiver. It goes before other news, even if it was retired,
-            or if nobody else may hear it from you.
-        the-time-to-refute-grows-with-the-cluster:
-          - How does the time to refute grow with the cluster? Whom does n count, and when is it taken?
-          - >-
-            Look at where you compute the delay of a suspicion timer: which members do you count, before or after the
-            change (T2)?
-          - The delay is probeTimeout x suspicionMultiplier x L(n). n counts you and all others that are ALIVE or
-            SUSPECT just after the change, the suspect too.
-        any-history:
-          - Look at the last call of the run. Which probe or suspicion is open there, and what has happened since it
-            began?
-          - Look at what ends a period (P5), at the n in your delay (T2), and at what a message to an accused member
-            carries (T6, T7).
-          - Only a period without a valid Ack makes a suspect. Each new suspicion gets its own timer. Each Ping, Ack and
-            Sync tells its receiver what you hold against it now.
 
     indirect_probe:
       category: Core
@@ -332,39 +1276,6 @@ exercise:
           - Look at what handleTimer does at probeTimeout, and whether tick schedules that timer (P4).
           - At probeTimeout, a probe still open sends PingReqs for its target to indirectProbes other members. The
             suspicion waits until the period ends.
-        a-broken-link-is-bridged:
-          - Two members cannot reach each other, but everybody else can. Who carries the question and the answer?
-          - >-
-            Follow one probe through three members: your PingReq, the relay's Ping and its Ack, the forwarded Ack (P4,
-            P7).
-          - The relay pings at once, under its own number, and forwards the Ack under yours with the target as from. It
-            must reach you before the period ends.
-        an-ack-that-does-not-fit-is-ignored:
-          - Two things make an Ack valid. Which fields of it do you compare, and with what?
-          - Look at the test in handleMessage that lets an Ack end a probe (P6).
-          - The seq must be that of an open probe, and from must be the target of that very probe. Any other Ack leaves
-            the probe open.
-        everyone-is-asked-sometimes:
-          - Are some members never asked, because they stand at the end of your list?
-          - "Look at how you pick some of the candidates: always the first ones, or with random (P4)?"
-          - The relays are a random choice among all candidates, made anew for each probe.
-        one-answer-through-a-relay-is-enough:
-          - One relay brings the target's Ack. What does the silence of the others mean?
-          - Look at what handleMessage compares when an Ack comes from another address than the target's (P6).
-          - An Ack counts by its seq and its from, whatever address it came from. It ends the probe, and no other relay
-            has to answer.
-        relays-are-distinct-alive-others:
-          - Who can be a relay? Not the target, not you, nobody twice, and in which state? How many are asked?
-          - Look at the list from which handleTimer picks its relays, and at the fields of the PingReq (P4).
-          - Candidates are the others that are exactly ALIVE, without the target. Ask as many as indirectProbes says, or
-            all if there are fewer, with the seq of the Ping.
-        any-history:
-          - Look at the last probe of the run. What does the member hold of the target and of the others at
-            probeTimeout?
-          - Look at when you choose the relays, and at everything that can end a probe before that (P4, P6).
-          - >-
-            Decide at probeTimeout, with the view of that moment. Only an Ack with the seq and the target of the probe
-            ends it: no other message does.
 
     refutation:
       category: Safety
@@ -377,67 +1288,6 @@ exercise:
             send (S1, S2)?
           - Your incarnation becomes one more than that of the claim. You say ALIVE at that incarnation, in a Gossip to
             the address that the claim came from.
-        a-cluster-agrees-after-a-storm:
-          - The storm is over, everybody has met everybody, and two members still disagree. About which claim?
-          - Find in the diagram the claim on which the two differ. Did it lose a comparison, or was it not passed on
-            (M1, M4, T7)?
-          - Everybody ends with the greatest claim, if each winner is queued, the accused hear of it in every answer,
-            and each outbids what is wrong about itself.
-        an-earlier-life-is-outbid:
-          - Somebody knows you at an incarnation that you have never reached, or with content you never had. Why?
-          - >-
-            Look at what you do with an ALIVE claim about yourself: do you compare its incarnation, its metadata and its
-            address (S4)?
-          - If it is newer than you, or as new with other content, outbid it by one and keep your own content. If it
-            equals your own claim, do nothing.
-        every-accusation-is-outbid-where-it-came-from:
-          - Which incarnation outbids the claim? Who has to hear it, and by which message?
-          - >-
-            Look at each kind of message in handleMessage: do its updates reach the refutation, and does the sender get
-            the result (S1, S2)?
-          - >-
-            ALIVE at the claim's incarnation + 1 goes back to the sender: in the answer, if there is one, otherwise in a
-            Gossip.
-        every-order-ends-in-the-refutation:
-          - Two claims about one member cross. Does anything depend on which of them arrives first?
-          - Look at the comparison that decides whether a claim is stored, and at what you answer when it is about you
-            (M1, S1).
-          - The greater (incarnation, state) wins whenever it arrives, so a refutation ends every suspicion that it
-            outbids.
-        incarnations-that-could-not-be-outbid-are-ignored:
-          - Nobody could ever outbid Long.MAX_VALUE. Where is the bound, and does it hold for claims about you too?
-          - Look at the very start of your merging, before it asks whom the claim is about (M5).
-          - A claim above Long.MAX_VALUE / 2 is skipped, about others and about you. Claims below the bound count as
-            usual, and you still outbid those about you.
-        stale-accusations-are-ignored:
-          - The claim about you is older than what you have said since. Is there anything left to refute?
-          - Look at the comparison with your own incarnation, before you refute (S3).
-          - "A claim about you at a lower incarnation does nothing at all: no raise, no message, nothing queued."
-        the-greatest-claim-wins-and-replaces-everything:
-          - Which of two claims about one member wins, and what of the old belief survives the winner?
-          - Look at the comparison in your merging, and at every field that the winner brings (M1, M2).
-          - Compare the incarnation first, then ALIVE < SUSPECT < DEAD < LEFT. The winner replaces state, incarnation,
-            address and metadata. lastUpdate is now.
-        whoever-restarts-is-one-of-the-cluster-again:
-          - A process restarts at incarnation 0, and others remember its earlier life. Who has to give way?
-          - >-
-            Look at what a newborn does with a Sync that holds claims about itself: other state, other metadata, higher
-            incarnation (S4).
-          - >-
-            The newborn outbids what is remembered of its earlier life, ALIVE or not, and keeps its present content. The
-            others take that claim: it is higher.
-        whoever-stalled-is-alive-again:
-          - A member was stalled, and the others hold it SUSPECT or DEAD. How does it learn that?
-          - Look at what your Pings and Acks tell a member that you hold SUSPECT or DEAD, and at what it does with that
-            (S1, S2, T7).
-          - The answer to its first Ping says what the others hold of it. It refutes that, one incarnation higher, and
-            its new claim then wins everywhere.
-        any-history:
-          - Look at the last message of the run. Which of its claims wins, and what did the member hold before?
-          - Take the claims one after another (M1, M2). Compare those about yourself with the incarnation that you had
-            before the message (S1, S4).
-          - A claim that loses or is ignored does not stop the next ones. A winner replaces everything. Compare
-            incarnations as long values, and everything else with equals.
 
     dead_transition:
       category: Core
@@ -449,59 +1299,6 @@ exercise:
           - Look at what you schedule when a suspicion begins (T2), and at what handleTimer does with that timer (T3).
           - If the member is still SUSPECT at the incarnation of that suspicion, it becomes DEAD, at that same
             incarnation.
-        a-timer-belongs-to-one-suspicion:
-          - Between suspicion and timer the member has renewed itself. Whose timer is it that fires now?
-          - Look at what you remember with each suspicion timer, and at what you compare when it fires (T3).
-          - Tie each timer to a member and to the incarnation at which it was suspected. When that no longer fits,
-            nothing happens. A new suspicion has its own timer.
-        death-comes-when-the-timer-fires:
-          - At which instant does the suspect die, what is reported, and who else has to hear of it?
-          - Look at what handleTimer returns for that timer, and at what it puts into the queue (T3, M4).
-          - The death comes with its timer and no earlier. It is reported once, from SUSPECT to DEAD, and queued, so
-            that the next ticks pass it on.
-        every-change-is-reported-once:
-          - When is a change reported, with which old state, and how often? Which deaths are not news?
-          - Look at where your merging adds a MembershipChange, and at the old state that it puts in (M4).
-          - >-
-            Report one change for each winner that alters the state. Strangers: an empty old state if ALIVE or SUSPECT,
-            no report if DEAD or LEFT. Nothing about yourself.
-        everybody-knows-who-has-crashed:
-          - How long can it take, at most, until the last member knows that somebody has crashed?
-          - "Look at each member's way to DEAD: its own probe and suspicion, or the SUSPECT that it hears (P5, T2, T3)."
-          - Within two passes everybody has probed the crashed one or heard of it. Each then waits the time of T2. The
-            living refute, and stay ALIVE.
-        without-loss-only-the-crashed-are-dead:
-          - No message is lost here. Does every Ack end its probe, and does every suspicion of the crashed member end?
-          - Follow one probe to its Ack (P6), and one suspicion from its timer to the death (T2, T3).
-          - Compare ids with equals, because a message brings new objects. Give each suspicion a timer, also your own,
-            and declare the suspect DEAD when it fires.
-        no-order-ends-a-new-suspicion-by-an-old-timer:
-          - A suspect refutes, and is suspected once more. Which timer may declare it dead now?
-          - Look at what handleTimer compares before it makes a suspect DEAD (T3).
-          - A refutation ends the suspicion, and its timer does nothing any more. A new suspicion lasts its own full
-            time.
-        no-order-makes-a-suspicion-longer-or-shorter:
-          - Probes, rumours and timers come in any order. Which of them may end a suspicion, and when?
-          - Look at all that touches a suspect between the claim that made it one and its timer (T2, T3, T4).
-          - Only a greater claim ends a suspicion early. Otherwise the member is DEAD when the timer of that suspicion
-            fires, not before or after.
-        tombstones-are-kept-for-their-time-and-then-forgotten:
-          - How long do the dead have to be remembered, so that an old claim does not revive them? And then?
-          - "Look at where tick forgets: which time it compares, with which sign, and for which states (M6)."
-          - DEAD and LEFT stay until more than deadRetention has passed since their lastUpdate. The next tick drops them
-            without a report. Then they are strangers.
-        unknown-and-repeated-timers-do-nothing:
-          - "A timer name that you have never given out, or that has run before: what may happen?"
-          - Look at how handleTimer finds out what a name means, and at what it forgets once a timer has run (T5).
-          - A name that you did not give out, or whose work is done, does nothing. Remember the open ones, or check the
-            state that the name speaks of.
-        any-history:
-          - Look at the end of the run. Which suspicion or death is it about, and was there an earlier one of that
-            member?
-          - Look at what a timer name stands for (T3, T5), at what you report (M4), and at all that you remove when you
-            forget a member (M6).
-          - A timer belongs to one member at one incarnation, whatever its name. Each change of state is reported once.
-            A forgotten member leaves nothing behind.
 
     metadata_propagation:
       category: Core
@@ -514,52 +1311,6 @@ exercise:
           - >-
             updateMetadata sends Gossip at once, with your own claim: the incarnation one higher, and all your metadata
             in it.
-        a-newer-claim-brings-its-address-and-metadata:
-          - A member has moved and says so in a newer claim. Where do you send its next Ping?
-          - Look at what your merging replaces when a claim wins, and at where tick gets the address of its target (M2).
-          - The winner replaces the address and the metadata too. Every later message goes to the address that you hold
-            now, none to an old one.
-        an-update-is-sent-as-often-as-the-cluster-is-large:
-          - How often is one update sent in all? Count every message that carries it, of every kind.
-          - >-
-            Look at the counter of a queued update: where does it go up, for which kinds of message, and when does the
-            update go (G2)?
-          - Each Ping, Ack, PingReq and Gossip that carries it counts as one, announcements included. After 3 x L(n) of
-            them it is retired.
-        each-update-is-stored-and-raises-the-incarnation:
-          - "The same value again, or another key: what becomes of the older pairs, and of the incarnation?"
-          - Look at what updateMetadata does to the map, to your incarnation and to your lastUpdate (K1).
-          - Each call adds or replaces one pair, and keeps the others. The incarnation rises by 1 each time, also for
-            the same value. lastUpdate is now.
-        metadata-spreads-through-the-cluster:
-          - One member has news, and tells a few. Do those pass it on, and do they go on long enough?
-          - >-
-            Look at your merging: is a winning claim queued? And look at the number of sends after which you retire it
-            (G2, M4).
-          - >-
-            Whoever learns it queues it as well, and sends it 3 x L(n) times: with Pings, Acks and the Gossip of each
-            tick.
-        the-last-send-is-the-last:
-          - An update has just been sent for the last time, and the next moment the cluster is larger. And now?
-          - Look at what happens to the count of an update when the cluster grows (G2).
-          - Retire the update at once. Or keep it and its count until its next turn, and then send it until it has been
-            sent 3 x L(n) times in all, with the new n.
-        what-does-not-fit-stays-queued:
-          - There is more news than a message can hold. What happens to the rest of the queue?
-          - Look at what happens to the updates that a message had no room for, and to their counters (G2).
-          - Only what went into the message is counted. The rest waits in the queue with its count unchanged, and has
-            its turn later.
-        what-is-handed-out-is-nobody-elses:
-          - You hand out one of your own lists or maps. What if the caller changes it, or you do later?
-          - "Look at what your getters and your calls return: your own collection, a view of it, or a copy (R2)?"
-          - Hand out copies, or collections that cannot change. And return a fresh list of actions from each call, which
-            you never touch again.
-        any-history:
-          - Follow the update that the failure names through the run. How often is it sent, and what is n each time?
-          - Look at what queues, counts and retires an update (G2), and at what updateMetadata checks and stores (K1,
-            R1).
-          - Each winning claim starts at 0. Each copy counts, also a compulsory one. Compare the count with the limit of
-            now. Check for null before you change anything.
 
     leave:
       category: Edge
@@ -570,46 +1321,6 @@ exercise:
           - How do the others learn that you have not crashed, but gone on purpose?
           - Look at what leave returns, and at the claim that it carries (L1, G4).
           - leave makes you LEFT, one incarnation higher, and sends that claim at once, as Gossip.
-        after-the-goodbye-nothing-starts:
-          - You have left. What is there to do for tick, leave, updateMetadata and bootstrap?
-          - >-
-            Look at the first lines of tick, leave, updateMetadata and bootstrap: do they notice that you have left (L1,
-            L2)?
-          - "After leave, these four do nothing: no message, no report, and your own claim stays as it is."
-        every-order-ends-in-the-goodbye:
-          - The goodbye overtakes other news about you, or the other way round. Who believes what in the end?
-          - Look at the incarnation of your goodbye, when you have refuted something just before (L1, S1).
-          - The goodbye is one incarnation above all that you have said before, so it wins in whatever order the claims
-            arrive.
-        everybody-knows-who-has-left:
-          - One member leaves and then switches off. Does anybody take that for a crash?
-          - >-
-            Look at what others do with a LEFT claim: do they pass it on, and do they still ping, or suspect, whom they
-            hold LEFT (L1, L2)?
-          - LEFT wins over everything at its incarnation, and is passed on as news. Whoever holds it neither pings nor
-            suspects that member any more.
-        open-probes-are-dropped:
-          - A probe was open when you left. Who still waits for its Ack?
-          - Look at what leave does to your open probes, and at what handleTimer and tick do with them later (L2).
-          - "With leave, all open probes are gone. Their timers find nothing: no PingReq, no suspicion."
-        the-goodbye-has-a-higher-incarnation:
-          - Which incarnation does the goodbye carry, so that it wins over whatever is said at the present one?
-          - Look at all the fields of your own claim after leave, and at aliveMembers and isAlive (L1, V1).
-          - The goodbye is LEFT at your incarnation + 1, with your address and your metadata kept. From then on you are
-            not among the alive.
-        the-goodbye-is-defended:
-          - Somebody claims something newer about you than your goodbye. Do you come back to refute it?
-          - >-
-            Look at the refutation in your merging: which state does it give you after leave, and which claims does it
-            answer (L2)?
-          - >-
-            Only a claim at a higher incarnation than your goodbye is answered: one above the highest, LEFT again, to
-            its sender too. All others do nothing.
-        any-history:
-          - Look at the calls after leave. What was still open or queued when the member left?
-          - Look at each method for what it does once you have left (L1, L2), and at your relays (P8).
-          - After leave, ticks and timers send nothing and suspect nobody. Each Ack for you carries LEFT, and a claim
-            about you is outbid with LEFT.
 
     fanout_limit:
       category: Safety
@@ -621,58 +1332,6 @@ exercise:
           - "Look at the Gossip part of tick: over whom does it loop, and when does it stop (G3)?"
           - A tick contacts at most fanout members, and the pinged one is one of them. The rest of the news waits for
             later ticks.
-        a-quiet-cluster-is-quiet:
-          - Nothing has happened for a while. Which messages does each member send in a period, and with what?
-          - Look at what tick and your Acks carry when nothing has changed for long. Does your queue ever become empty
-            (G6, G2)?
-          - When all news is retired, each member sends one Ping in a period and gets one Ack, both without updates.
-            There is no Gossip and no PingReq.
-        a-tick-contacts-as-many-as-the-fanout-while-there-is-news:
-          - While news is queued, how many members does a tick contact in all, and does the pinged one count?
-          - Look at how tick counts its receivers, and at what it does when the queue is empty (G3).
-          - While news is left after the Ping, Gossip goes to others until fanout members, or all there are, have been
-            contacted. Without news there is only the Ping.
-        everyone-is-told-sometimes:
-          - Are some members never told, because they stand at the end of your list?
-          - "Look at how that call picks the receivers of its Gossip: always from the front, or with random (G3, G4)?"
-          - The receivers are a random choice among the others that are ALIVE or SUSPECT, made anew in each tick and for
-            each announcement.
-        messages-do-not-grow-with-the-news:
-          - Many members are new to you. How many updates does one of your messages carry?
-          - Look at where you take updates from your queue. What ends that loop (G1)?
-          - However many updates are queued, a message carries at most maxPiggyback of them. The others wait for the
-            next messages.
-        news-of-others-waits-for-the-next-tick:
-          - You have heard news about somebody else. Is it urgent enough for messages of its own?
-          - Look at what handleMessage and handleTimer send beside their answers, when a claim about another member wins
-            (G4).
-          - News about others is only queued. Gossip about it starts in the next tick; handling a message or a timer
-            sends none.
-        no-order-breaks-a-bound:
-          - News comes from two sides at once, in any order. Which call sends more than it may, and to whom?
-          - Look at the calls that refute, announce or tick while other news is still queued, and at what each of them
-            sends (G3, G4).
-          - >-
-            However events are ordered: at most fanout members for each tick or announcement, one message to an address,
-            maxPiggyback claims in it.
-        own-news-goes-to-as-many-as-the-fanout:
-          - You have news of your own. How many members hear it at once, and which members are worth telling?
-          - "Look at the receivers of the announcement in updateMetadata and leave: how many, and in which states (G4)?"
-          - Gossip with the new claim goes to min(fanout, candidates) different random others that are ALIVE or SUSPECT.
-            Each such Gossip carries the claim.
-        the-bounds-hold-in-a-busy-cluster:
-          - Much is going on at once. Which call sends more than it may, and which limit does it break?
-          - >-
-            Look at the call in which the diagram ends: count its updates, its receivers, and the messages to one
-            address (G1, G3, G5).
-          - >-
-            The bounds hold for a call as a whole: answers, refutation and Gossip are counted together, and compulsory
-            updates take room from the news.
-        any-history:
-          - Look at the last call of the run. Who gets a message, who is a candidate, and what is still queued?
-          - Count the receivers of that call (G3, G4, G5), and the updates in each message (G1).
-          - Choose among the ALIVE and SUSPECT others that this call sends nothing else. The Ping of a tick and the
-            answer to an accuser each take one place of the fanout.
 
 # A second class, for 100 more points that are reported separately.
 bonus:

@@ -2,7 +2,11 @@ package gossipkit.tests.swim.harness;
 
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.Simplifiable;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ArbitrarySupplier;
@@ -15,7 +19,7 @@ import net.jqwik.api.Combinators;
  * @param state what is claimed
  * @param incarnation at which incarnation
  */
-public record Claim(int about, MemberState state, long incarnation) {
+public record Claim(int about, MemberState state, long incarnation) implements Simplifiable<Claim> {
 
     /** Few peers, so that claims meet. */
     public static final int PEER_MAX = 5;
@@ -36,6 +40,33 @@ public record Claim(int about, MemberState state, long incarnation) {
     /** As it travels in messages. */
     public MemberUpdate update() {
         return peer().claim(state, incarnation);
+    }
+
+    @Override
+    public List<Claim> simpler() {
+        Stream<Claim> lower =
+                Stream.of(INCARNATIONS).filter(tamer -> tamer < incarnation).map(this::at);
+        Stream<Claim> alive =
+                Stream.of(new Claim(about, MemberState.ALIVE, incarnation)).filter(claim -> !equals(claim));
+        return Stream.concat(lower, alive).toList();
+    }
+
+    /** Claims that must be equal can only get a lower incarnation together. */
+    @Override
+    public List<UnaryOperator<Claim>> tamings() {
+        return Stream.of(0L, 1L, 2L)
+                .filter(tamer -> tamer < incarnation)
+                .<UnaryOperator<Claim>>map(tamer -> claim -> claim.incarnation == incarnation ? claim.at(tamer) : claim)
+                .toList();
+    }
+
+    @Override
+    public Optional<String> awkward() {
+        return Optional.of("the incarnation " + incarnation).filter(text -> incarnation > 2);
+    }
+
+    private Claim at(long other) {
+        return new Claim(about, state, other);
     }
 
     /** Any claim. */

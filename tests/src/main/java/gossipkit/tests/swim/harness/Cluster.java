@@ -282,7 +282,8 @@ public final class Cluster {
                     .map(invariant -> invariant.failure(broken.sentence()))
                     .orElseThrow(() -> broken);
         } catch (BudgetExhausted endless) {
-            throw new RuleBroken("G6", "a run of at most " + settings.eventBudget() + " events", endless.getMessage());
+            throw new RuleBroken(
+                    "G6.no-flood", "a run of at most " + settings.eventBudget() + " events", endless.getMessage());
         }
     }
 }

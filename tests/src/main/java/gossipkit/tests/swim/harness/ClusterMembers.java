@@ -5,6 +5,7 @@ import gossipkit.sim.ProtocolFactory;
 import gossipkit.sim.Step;
 import gossipkit.swim.AdvancedMembershipProtocol;
 import gossipkit.swim.MembershipProtocol;
+import gossipkit.tests.Referee;
 import gossipkit.tests.Subject;
 import gossipkit.tests.protocol.SimulatedGroup;
 import java.lang.reflect.InvocationHandler;
@@ -31,7 +32,8 @@ final class ClusterMembers {
                 try {
                     return method.invoke(member, arguments);
                 } catch (InvocationTargetException thrown) {
-                    if (method.getName().equals(Step.TIMER) && Todo.isAfter(task, thrown.getCause())) {
+                    if (method.getName().equals(Step.TIMER)
+                            && Referee.todoOf(thrown.getCause()).orElse(task) > task) {
                         return List.of();
                     }
                     throw thrown.getCause();

@@ -3,7 +3,7 @@ package gossipkit.tests.swim.harness;
 import gossipkit.tests.RuleBroken;
 import java.util.Optional;
 
-/** What a check insists on. */
+/** The {@linkplain gossipkit.tests.Demands demands of all labs}, with claims and messages in the {@link Wording} of this one. */
 public final class Demands {
 
     private Demands() {}

@@ -1,9 +1,11 @@
 package gossipkit.tests.swim.harness;
 
 import gossipkit.swim.MemberState;
+import gossipkit.tests.Simplifiable;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ArbitrarySupplier;
@@ -16,7 +18,7 @@ import net.jqwik.api.Combinators;
  * @param peer the number of the peer that it comes from or is about
  * @param number a sequence number, an incarnation, or a time in units of 100 ms: whatever the kind needs
  */
-public record Input(Kind kind, int peer, int number) {
+public record Input(Kind kind, int peer, int number) implements Simplifiable<Input> {
 
     private static final int NUMBER_MAX = 9;
     private static final int STATES = MemberState.values().length;
@@ -41,6 +43,13 @@ public record Input(Kind kind, int peer, int number) {
         Kind(int task) {
             this.task = task;
         }
+    }
+
+    @Override
+    public List<Input> simpler() {
+        return IntStream.range(0, number)
+                .mapToObj(lower -> new Input(kind, peer, lower))
+                .toList();
     }
 
     /** Makes it happen. */

@@ -38,7 +38,7 @@ public final class Invariants {
     /** P2: a member's Pings are numbered upwards in each of its lives. */
     public static RuleInvariant increasingSequenceNumbers() {
         Map<String, Long> last = new HashMap<>();
-        return new RuleInvariant("P2", "strictly increasing sequence numbers of Pings", step -> {
+        return new RuleInvariant("P2.increasing", "strictly increasing sequence numbers of Pings", step -> {
             String life = step.member() + "/" + step.life();
             for (Ping ping : actions(step).messages(Ping.class)) {
                 Long before = last.put(life, ping.seq());
@@ -74,66 +74,74 @@ public final class Invariants {
 
     /** T3: in a cluster without loss, nobody is declared dead but the member with that number, which crashes. */
     public static RuleInvariant noDeathBut(int crashing) {
-        return new RuleInvariant("T3", "no running member to be declared DEAD, since no message is lost", step -> {
-            List<MembershipChange> deaths = actions(step).changes().stream()
-                    .filter(change -> change.newState() == MemberState.DEAD)
-                    .filter(change ->
-                            !change.member().equals(Peer.number(crashing).id()))
-                    .toList();
-            return found(!deaths.isEmpty(), step, Wording.ofAll(deaths));
-        });
+        return new RuleInvariant(
+                "T3.no-death-without-loss", "no running member to be declared DEAD, since no message is lost", step -> {
+                    List<MembershipChange> deaths = actions(step).changes().stream()
+                            .filter(change -> change.newState() == MemberState.DEAD)
+                            .filter(change -> !change.member()
+                                    .equals(Peer.number(crashing).id()))
+                            .toList();
+                    return found(!deaths.isEmpty(), step, Wording.ofAll(deaths));
+                });
     }
 
     /** G1: no message is too full, or speaks of a member twice. */
     public static RuleInvariant boundedMessages(GossipConfig config) {
-        return new RuleInvariant("G1", "at most maxPiggyback updates in a message, one for each member", step -> {
-            for (Send send : actions(step).sends()) {
-                List<MemberUpdate> updates = send.message().updates();
-                boolean whole = send.message() instanceof Sync || send.message() instanceof SyncRequest;
-                long members = updates.stream().map(MemberUpdate::id).distinct().count();
-                if (members < updates.size() || !whole && updates.size() > config.maxPiggyback()) {
-                    return found(true, step, Wording.of(send.message()));
-                }
-            }
-            return Optional.empty();
-        });
+        return new RuleInvariant(
+                "G1.within-bounds", "at most maxPiggyback updates in a message, one for each member", step -> {
+                    for (Send send : actions(step).sends()) {
+                        List<MemberUpdate> updates = send.message().updates();
+                        boolean whole = send.message() instanceof Sync || send.message() instanceof SyncRequest;
+                        long members = updates.stream()
+                                .map(MemberUpdate::id)
+                                .distinct()
+                                .count();
+                        if (members < updates.size() || !whole && updates.size() > config.maxPiggyback()) {
+                            return found(true, step, Wording.of(send.message()));
+                        }
+                    }
+                    return Optional.empty();
+                });
     }
 
     /** G3, G4: no call contacts more members than the fanout, answers apart, and timers and others' news no one. */
     public static RuleInvariant boundedFanout(GossipConfig config) {
-        return new RuleInvariant("G3", "at most fanout messages in one call, answers not counted", step -> {
-            Actions actions = actions(step);
-            int unasked = actions.sends(Gossip.class).size();
-            if (step.isTick()) {
-                unasked += actions.sends(Ping.class).size();
-            }
-            return found(unasked > config.fanout(), step, unasked + " messages");
-        });
+        return new RuleInvariant(
+                "G3.every-call-within-fanout", "at most fanout messages in one call, answers not counted", step -> {
+                    Actions actions = actions(step);
+                    int unasked = actions.sends(Gossip.class).size();
+                    if (step.isTick()) {
+                        unasked += actions.sends(Ping.class).size();
+                    }
+                    return found(unasked > config.fanout(), step, unasked + " messages");
+                });
     }
 
     /** G5: no call sends two messages to one address, or one to its own. */
     public static RuleInvariant oneMessagePerAddress() {
-        return new RuleInvariant("G5", "at most one message to an address in one call", step -> {
-            List<Send> sends = actions(step).sends();
-            long addresses = sends.stream().map(Send::to).distinct().count();
-            return found(addresses < sends.size(), step, Wording.ofAll(sends));
-        });
+        return new RuleInvariant(
+                "G5.one-message-per-address", "at most one message to an address in one call", step -> {
+                    List<Send> sends = actions(step).sends();
+                    long addresses = sends.stream().map(Send::to).distinct().count();
+                    return found(addresses < sends.size(), step, Wording.ofAll(sends));
+                });
     }
 
     /** S5: nobody speaks of an incarnation that its owner has never had, in any of its lives. */
     public static RuleInvariant ownedIncarnations() {
         Map<MemberId, Long> highest = new HashMap<>();
-        return new RuleInvariant("S5", "only incarnations that the member itself has issued", step -> {
-            own(step).ifPresent(self -> highest.merge(self.id(), self.incarnation(), Math::max));
-            for (Send send : actions(step).sends()) {
-                for (MemberUpdate claim : send.message().updates()) {
-                    if (claim.incarnation() > highest.getOrDefault(claim.id(), 0L)) {
-                        return found(true, step, Wording.of(claim));
+        return new RuleInvariant(
+                "S5.only-owner-raises", "only incarnations that the member itself has issued", step -> {
+                    own(step).ifPresent(self -> highest.merge(self.id(), self.incarnation(), Math::max));
+                    for (Send send : actions(step).sends()) {
+                        for (MemberUpdate claim : send.message().updates()) {
+                            if (claim.incarnation() > highest.getOrDefault(claim.id(), 0L)) {
+                                return found(true, step, Wording.of(claim));
+                            }
+                        }
                     }
-                }
-            }
-            return Optional.empty();
-        });
+                    return Optional.empty();
+                });
     }
 
     /** S6: a member holds itself ALIVE, or LEFT. */
@@ -148,43 +156,54 @@ public final class Invariants {
     /** M1: no belief gives way to a lesser claim. */
     public static RuleInvariant onlyGreaterClaimsWin() {
         Map<MemberId, Map<MemberId, MemberUpdate>> views = new HashMap<>();
-        return new RuleInvariant("M1", "a claim to be replaced only by one that wins over it", step -> {
-            Map<MemberId, MemberUpdate> before = views.getOrDefault(step.member(), Map.of());
-            Map<MemberId, MemberUpdate> after = new HashMap<>();
-            for (Member member : step.protocol().allMembers()) {
-                MemberUpdate now = member.toUpdate();
-                MemberUpdate then = before.get(now.id());
-                if (then != null && then.supersedes(now)) {
-                    return found(true, step, Wording.of(now) + " after " + Wording.of(then));
-                }
-                after.put(now.id(), now);
-            }
-            views.put(step.member(), after);
-            return Optional.empty();
-        });
+        return new RuleInvariant(
+                "M1.other-claim-loses", "a claim to be replaced only by one that wins over it", step -> {
+                    Map<MemberId, MemberUpdate> before = views.getOrDefault(step.member(), Map.of());
+                    Map<MemberId, MemberUpdate> after = new HashMap<>();
+                    for (Member member : step.protocol().allMembers()) {
+                        MemberUpdate now = member.toUpdate();
+                        MemberUpdate then = before.get(now.id());
+                        if (then != null && then.supersedes(now)) {
+                            return found(true, step, Wording.of(now) + " after " + Wording.of(then));
+                        }
+                        after.put(now.id(), now);
+                    }
+                    views.put(step.member(), after);
+                    return Optional.empty();
+                });
     }
 
     /** T2, T3: a suspicion lasts as long as it should, in a cluster of two or three. */
     public static RuleInvariant timelyDeaths(GossipConfig config) {
         Suspicions suspicions = new Suspicions(config);
         return new RuleInvariant(
-                "T3",
+                "T3.on-time",
                 "a suspect to be DEAD when the time to refute is over, not earlier or later",
                 suspicions::brokenBy);
     }
 
     /** P3: a Ping, or a PingReq for oneself, is answered at once, by one Ack. */
     public static RuleInvariant promptAcks() {
-        return new RuleInvariant("P3", "one Ack at once, with the seq of the Ping", step -> {
-            List<Ack> acks = actions(step).messages(Ack.class);
-            GossipMessage message = step.message().orElse(null);
-            if (message instanceof Ping ping) {
-                return found(!isAnswered(step, ping.seq(), acks), step, Wording.ofAny(acks));
-            } else if (message instanceof PingReq request && request.target().equals(step.member())) {
-                return found(!isAnswered(step, request.seq(), acks), step, Wording.ofAny(acks));
-            }
-            return Optional.empty();
-        });
+        return new RuleInvariant(
+                "P3.each-ping-gets-its-ack",
+                "one Ack at once, with the seq of the Ping and the own id as from",
+                step -> {
+                    List<Ack> acks = actions(step).messages(Ack.class);
+                    GossipMessage message = step.message().orElse(null);
+                    if (message instanceof Ping ping) {
+                        return found(
+                                !isAnswered(step, ping.seq(), acks),
+                                step,
+                                Wording.withSenders(actions(step).sends(Ack.class)));
+                    } else if (message instanceof PingReq request
+                            && request.target().equals(step.member())) {
+                        return found(
+                                !isAnswered(step, request.seq(), acks),
+                                step,
+                                Wording.withSenders(actions(step).sends(Ack.class)));
+                    }
+                    return Optional.empty();
+                });
     }
 
     private static boolean isAnswered(SwimStep step, long seq, List<Ack> acks) {
@@ -197,7 +216,9 @@ public final class Invariants {
     public static RuleInvariant forwardedAcks(GossipConfig config) {
         RelayedAcks relayed = new RelayedAcks(config.probeTimeout());
         return new RuleInvariant(
-                "P7", "the target's Ack to go once to whoever asked, with the seq of its PingReq", relayed::brokenBy);
+                "P7.each-request-is-served",
+                "the target's Ack to go once to whoever asked, with the seq of its PingReq",
+                relayed::brokenBy);
     }
 
     /**
@@ -206,7 +227,9 @@ public final class Invariants {
     public static RuleInvariant noReturnAfterLeaving() {
         Set<MemberId> left = new HashSet<>();
         return new RuleInvariant(
-                "L2", "a member that has left to stay LEFT, and to send nothing in ticks and timers", step -> {
+                "L2.stays-gone",
+                "a member that has left to stay LEFT, and to send nothing in ticks and timers",
+                step -> {
                     if (step.isLeave()) {
                         left.add(step.member());
                     }
@@ -239,7 +262,7 @@ public final class Invariants {
 
     private static Optional<String> found(boolean broken, SwimStep step, String what) {
         return broken
-                ? Optional.of(what + ", from " + step.member() + " at " + step.atMillis() + " ms")
+                ? Optional.of(what + ", in a call of " + step.member() + " at " + step.atMillis() + " ms")
                 : Optional.empty();
     }
 }

@@ -1,6 +1,6 @@
 package gossipkit.tests.swim.harness;
 
-import static gossipkit.tests.swim.harness.Demands.demandEqual;
+import static gossipkit.tests.swim.harness.Demands.demand;
 
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipMessage.Ack;
@@ -23,7 +23,11 @@ public record Pinged(Peer target, long seq) {
      */
     public static Pinged in(Actions actions, String rule) {
         List<Send> pings = actions.sends(Ping.class);
-        demandEqual(rule, "Pings that are sent:", 1, pings.size());
+        demand(
+                rule,
+                pings.size() == 1,
+                "one Ping from the last call",
+                pings.isEmpty() ? "no Ping" : Wording.ofAll(pings));
         Optional<Peer> target = Peer.at(pings.get(0).to());
         if (target.isEmpty()) {
             throw new RuleBroken(rule, "a Ping to one of the members", actions.toString());

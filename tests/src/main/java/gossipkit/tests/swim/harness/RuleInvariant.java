@@ -16,7 +16,7 @@ public final class RuleInvariant implements Invariant<MembershipProtocol> {
     private final boolean symptom;
 
     /**
-     * @param rule the rule
+     * @param rule the rule, or a clause of it
      * @param expected what it demands at every step
      * @param found what is there instead, if a step breaks it
      */
@@ -53,7 +53,7 @@ public final class RuleInvariant implements Invariant<MembershipProtocol> {
 
     /** The rule. */
     public String rule() {
-        return rule;
+        return RuleBroken.ruleOf(rule);
     }
 
     /** What it demands at every step. */

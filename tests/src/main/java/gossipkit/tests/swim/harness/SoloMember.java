@@ -14,6 +14,7 @@ import gossipkit.swim.MemberUpdate;
 import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.HeldObjects;
 import gossipkit.tests.Holdings;
+import gossipkit.tests.Referee;
 import gossipkit.tests.Subject;
 import gossipkit.tests.protocol.LoneTrace;
 import gossipkit.tests.protocol.PendingTimers;
@@ -124,7 +125,7 @@ public final class SoloMember {
             try {
                 return protocol.handleTimer(name);
             } catch (UnsupportedOperationException thrown) {
-                if (!Todo.isAfter(task, thrown)) {
+                if (Referee.todoOf(thrown).orElse(task) <= task) {
                     throw thrown;
                 }
                 skippedTimer = true;
@@ -308,7 +309,11 @@ public final class SoloMember {
     public long incarnation() {
         long own = ownClaim().map(MemberUpdate::incarnation).orElse(0L);
         // Checks add to this number, and none leads a correct member that high.
-        Demands.demand("S1", own < Long.MAX_VALUE / 4 * 3, "an incarnation that only valid claims have raised", own);
+        Demands.demand(
+                "S5.no-other-change",
+                own < Long.MAX_VALUE / 4 * 3,
+                "an incarnation that only valid claims have raised",
+                own);
         return own;
     }
 

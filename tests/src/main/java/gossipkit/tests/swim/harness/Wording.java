@@ -5,13 +5,14 @@ import gossipkit.swim.GossipAction;
 import gossipkit.swim.GossipAction.MembershipChange;
 import gossipkit.swim.GossipAction.ScheduleTimer;
 import gossipkit.swim.GossipAction.Send;
+import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberUpdate;
-import gossipkit.tests.protocol.PendingTimers;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -37,6 +38,14 @@ public final class Wording {
             return of(claim);
         } else if (value instanceof Member member) {
             return of(member);
+        } else if (value instanceof GossipMessage message) {
+            return of(message);
+        } else if (value instanceof GossipAction action) {
+            return of(action);
+        } else if (value instanceof Duration duration) {
+            return of(duration);
+        } else if (value instanceof GossipConfig config) {
+            return of(config);
         } else if (value instanceof Instant instant) {
             return Duration.between(SoloMember.BIRTH, instant).toMillis() + " ms after its birth";
         }
@@ -54,6 +63,8 @@ public final class Wording {
             Object counterpart = place < two.size() ? two.get(place) : null;
             return "at place " + (place + 1) + " of the list, "
                     + (place < one.size() ? against(one.get(place), counterpart) : "nothing");
+        } else if (value instanceof Member member) {
+            return withAddress(member.toUpdate()) + " with lastUpdate " + ViewText.time(member.lastUpdate());
         }
         return String.valueOf(value);
     }
@@ -106,7 +117,8 @@ public final class Wording {
             return "a timer of " + of(timer.delay());
         }
         MembershipChange change = (MembershipChange) action;
-        return "change of " + change.member() + ": " + of(change.oldState()) + " -> " + change.newState();
+        return "MembershipChange(" + change.member() + ", "
+                + change.oldState().map(Object::toString).orElse("empty") + ", " + change.newState() + ")";
     }
 
     /** Some actions, or {@code nothing}. */
@@ -117,13 +129,31 @@ public final class Wording {
                         + more(actions.size(), "; ");
     }
 
-    /** Some Pings or PingReqs of one call, with their field {@code from}; or {@code nothing}. */
+    /** Some messages with all their fields but the updates: {@code Ack(seq 7, from node1) to node2}; or {@code nothing}. */
     public static String withSenders(List<Send> sends) {
-        return sends.stream()
-                .map(send -> send.message() instanceof Ping ping ? ping.from() : ((PingReq) send.message()).from())
-                .distinct()
-                .map(from -> " (from " + from + ")")
-                .collect(Collectors.joining("", ofAll(sends), ""));
+        return sends.isEmpty()
+                ? "nothing"
+                : sends.stream()
+                                .limit(LIST_MAX)
+                                .map(send -> fieldsOf(send.message()) + " to " + receiver(send.to()))
+                                .collect(Collectors.joining("; "))
+                        + more(sends.size(), "; ");
+    }
+
+    private static String fieldsOf(GossipMessage message) {
+        if (message instanceof Ping ping) {
+            return "Ping(seq " + ping.seq() + ", from " + ping.from() + ")";
+        } else if (message instanceof Ack ack) {
+            return "Ack(seq " + ack.seq() + ", from " + ack.from() + ")";
+        } else if (message instanceof PingReq request) {
+            return "PingReq(seq " + request.seq() + ", from " + request.from() + ", target " + request.target() + ")";
+        }
+        return nameOf(message);
+    }
+
+    /** {@code 2: [Ping 1 to node2, Gossip to node3]}. */
+    public static String count(List<Send> sends) {
+        return sends.size() + ": " + list(sends, send -> nameOf(send.message()) + " to " + receiver(send.to()));
     }
 
     /** A list in brackets, cut when it is long. */
@@ -137,13 +167,18 @@ public final class Wording {
         return size > LIST_MAX ? separator + "and " + (size - LIST_MAX) + " more" : "";
     }
 
-    private static String of(Optional<?> state) {
-        return state.map(Object::toString).orElse("unknown");
+    private static String of(Duration duration) {
+        BigDecimal millis =
+                BigDecimal.valueOf(duration.getSeconds(), -3).add(BigDecimal.valueOf(duration.getNano(), 6));
+        return millis.stripTrailingZeros().toPlainString() + " ms";
     }
 
-    /** In milliseconds, unless it is longer than they can count. */
-    private static String of(Duration delay) {
-        return delay.compareTo(PendingTimers.FOR_EVER) > 0 ? delay.toString() : delay.toMillis() + " ms";
+    private static String of(GossipConfig config) {
+        return "probeInterval " + of(config.probeInterval()) + ", probeTimeout " + of(config.probeTimeout())
+                + ", indirectProbes " + config.indirectProbes() + ", suspicionMultiplier "
+                + config.suspicionMultiplier()
+                + ", fanout " + config.fanout() + ", maxPiggyback " + config.maxPiggyback() + ", deadRetention "
+                + of(config.deadRetention());
     }
 
     /** Whose address it is, with the address if it is that peer's second one; the address alone if it is nobody's. */

@@ -2,14 +2,13 @@ package gossipkit.tests.swim.history;
 
 import gossipkit.sim.ProtocolCrash;
 import gossipkit.tests.Draw;
+import gossipkit.tests.Referee;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.SharedRuns;
 import gossipkit.tests.swim.harness.Demands;
 import gossipkit.tests.swim.harness.SoloMember;
-import gossipkit.tests.swim.harness.Todo;
-import java.util.HashSet;
+import gossipkit.tests.swim.model.Clause;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.Set;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ArbitrarySupplier;
@@ -26,15 +25,9 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /** Stands for the check of crashes, in place of a task. */
     private static final int CRASHES = 0;
 
-    private static final int TASK_OF_R1 = 3;
     private static final int EVENTS_MIN = 6;
     private static final int EVENTS_MAX = 30;
     private static final int EVENTS_OF_LONG_LIFE = 700;
-
-    /** Ends a history of which nothing more can be judged. */
-    private static final class Diverged extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
 
     @Override
     public Arbitrary<List<Move>> get() {
@@ -78,38 +71,14 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         Setup setup = new Setup(history);
         SoloMember member = SoloMember.start(setup.config(), setup.randomStream());
         // Without this, a class that does nothing would pass: the model stops at its first mistake, which is of task 1.
-        Demands.demand("V2", !member.allMembers().isEmpty(), "node1 in its own view", "an empty view");
-        Set<Integer> blamed = new HashSet<>();
-        try {
-            new Player(setup, member, finding -> {
-                        if (finding.clause().task() == task) {
-                            throw finding.asFailure();
-                        }
-                        blamed.add(finding.clause().task());
-                        if (finding.diverged()) {
-                            throw new Diverged();
-                        }
-                    })
-                    .play(history);
-        } catch (Diverged lost) {
-            return blamed;
-        } catch (ProtocolCrash crash) {
-            Set<Integer> waiting = tasksStoppedBy(crash);
-            if (waiting.contains(task)) {
-                throw crash;
-            }
-            blamed.addAll(waiting);
-        }
-        return blamed;
-    }
-
-    /** A TODO stops the check of its task. Any other exception breaks R1, and costs that rule only. */
-    private static Set<Integer> tasksStoppedBy(ProtocolCrash crash) {
-        OptionalInt todo = Todo.taskOf(crash.getCause());
-        if (todo.isEmpty()) {
-            return Set.of(CRASHES);
-        }
-        int task = todo.getAsInt();
-        return task == TASK_OF_R1 ? Set.of(task, CRASHES) : Set.of(task);
+        Demands.demand(
+                Clause.V2_KNOWS_ONLY_ITSELF.id(),
+                !member.allMembers().isEmpty(),
+                "node1 ALIVE@0 in allMembers()",
+                "an empty list");
+        return Referee.watchTask(task, referee -> {
+            referee.begins(CRASHES);
+            new Player(setup, member, referee).play(history);
+        });
     }
 }

@@ -3,14 +3,13 @@ package gossipkit.tests.swim.history;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.MemberState;
+import gossipkit.tests.Referee;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
-import gossipkit.tests.swim.model.Finding;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
@@ -28,10 +27,10 @@ final class Player {
     private final Peers peers;
     private final Queries queries;
 
-    Player(Setup setup, SoloMember member, Consumer<Finding> listener) {
-        watched = new WatchedMember(member, setup.isTickFirst(), listener);
+    Player(Setup setup, SoloMember member, Referee referee) {
+        watched = new WatchedMember(member, setup.isTickFirst(), referee);
         peers = new Peers(setup, watched);
-        queries = new Queries(watched, listener);
+        queries = new Queries(watched, referee);
     }
 
     void play(List<Move> history) {

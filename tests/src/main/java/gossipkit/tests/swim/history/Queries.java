@@ -5,11 +5,12 @@ import gossipkit.swim.GossipMessage;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MembershipProtocol;
+import gossipkit.tests.Referee;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.model.Clause;
-import gossipkit.tests.swim.model.Finding;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -28,12 +29,12 @@ final class Queries {
 
     private final WatchedMember watched;
     private final SoloMember member;
-    private final Consumer<Finding> listener;
+    private final Referee referee;
 
-    Queries(WatchedMember watched, Consumer<Finding> listener) {
+    Queries(WatchedMember watched, Referee referee) {
         this.watched = watched;
         this.member = watched.member();
-        this.listener = listener;
+        this.referee = referee;
     }
 
     /** The queries must agree with {@code allMembers()}, which the model has judged. */
@@ -52,50 +53,58 @@ final class Queries {
                 held.filter(alive::contains).isPresent(),
                 protocol -> protocol.isAlive(about.id()));
         compare("metadata(" + about + ")", held.map(Member::metadata), protocol -> protocol.metadata(about.id()));
-        watched.demandUnchanged(Clause.V1);
+        watched.demandUnchanged(Clause.V1_QUERIES_CHANGE_NOTHING.since("a query changes nothing"));
     }
 
     private void compare(String query, Object expected, Function<MembershipProtocol, Object> call) {
         Object found = member.ask(query, call);
         if (!expected.equals(found)) {
-            listener.accept(new Finding(
-                    Clause.V1,
-                    query + ": " + Wording.against(expected, found),
-                    Wording.against(found, expected),
-                    false));
+            Clause clause = query.startsWith("metadata") ? Clause.V1_METADATA : Clause.V1_ALIVE_MEMBERS;
+            referee.note(
+                    clause.task(),
+                    new RuleBroken(
+                            clause.id(),
+                            query + " to return " + Wording.against(expected, found),
+                            Wording.against(found, expected)));
         }
     }
 
     /** @param message is sent from the address null, if that is the choice */
     void passNull(int choice, GossipMessage message) {
         Address address = Peer.number(2).address();
-        Clause later = Clause.R1_METADATA_AND_TIMERS;
+        Clause later = Clause.R1_NULL_IS_REFUSED_LATER;
         switch (choice) {
             case 0 ->
                 refuse(
                         "handleMessage(null, " + Wording.of(message) + ")",
-                        Clause.R1,
+                        Clause.R1_NULL_IS_REFUSED,
                         protocol -> protocol.handleMessage(null, message));
             case 1 ->
-                refuse("handleMessage(node2, null)", Clause.R1, protocol -> protocol.handleMessage(address, null));
+                refuse(
+                        "handleMessage(node2, null)",
+                        Clause.R1_NULL_IS_REFUSED,
+                        protocol -> protocol.handleMessage(address, null));
             case 2 ->
                 refuse(
                         "bootstrap([node2, null])",
-                        Clause.R1,
+                        Clause.R1_NULL_IS_REFUSED,
                         protocol -> protocol.bootstrap(Arrays.asList(address, null)));
-            case 3 -> refuse("isAlive(null)", Clause.R1, protocol -> protocol.isAlive(null));
-            case 4 -> refuse("metadata(null)", Clause.R1, protocol -> protocol.metadata(null));
+            case 3 -> refuse("isAlive(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.isAlive(null));
+            case 4 -> refuse("metadata(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.metadata(null));
             case 5 -> refuse("handleTimer(null)", later, protocol -> protocol.handleTimer(null));
             case 6 -> refuse("updateMetadata(null, a)", later, protocol -> protocol.updateMetadata(null, "a"));
             case 7 -> refuse("updateMetadata(role, null)", later, protocol -> protocol.updateMetadata("role", null));
-            default -> refuse("bootstrap(null)", Clause.R1, protocol -> protocol.bootstrap(null));
+            default -> refuse("bootstrap(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.bootstrap(null));
         }
     }
 
     private void refuse(String text, Clause clause, Consumer<MembershipProtocol> call) {
         if (!member.refuses(text, call)) {
-            listener.accept(new Finding(clause, text + " to throw a NullPointerException", "no exception", true));
+            clause.stop(referee, text + " to throw a NullPointerException", "no exception");
         }
-        watched.demandUnchanged(clause);
+        Clause unchanged = clause == Clause.R1_NULL_IS_REFUSED
+                ? Clause.R1_NULL_CHANGES_NOTHING
+                : Clause.R1_NULL_CHANGES_NOTHING_LATER;
+        watched.demandUnchanged(unchanged.since(text + " has to change nothing"));
     }
 }

@@ -4,20 +4,20 @@ import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.Referee;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.model.Clause;
-import gossipkit.tests.swim.model.Finding;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
  * A short history that a check writes itself. It says only what happens: the model judges each call, and throws a {@link
- * gossipkit.tests.RuleBroken} if one of the scene's clauses is broken.
+ * gossipkit.tests.RuleBroken} if one of the scene's rules is broken.
  *
  * <p>If the model loses track of the member for a rule of the same or an earlier task, the scene fails too. If it is for
  * a rule of a later task, which the learner need not have begun, the rest of the scene is not judged. A timer that
@@ -35,29 +35,41 @@ public final class Scene {
     private final Peers peers;
     private final Queries queries;
 
-    /** @param member has not been called yet */
-    public Scene(SoloMember member, Clause... clauses) {
-        List<Clause> judged = List.of(clauses);
-        int task = judged.stream().mapToInt(Clause::task).max().orElseThrow();
-        Consumer<Finding> listener = finding -> {
-            if (judged.contains(finding.clause())
-                    || finding.diverged() && finding.clause().task() <= task) {
-                throw finding.asFailure();
-            }
-        };
-        watched = new WatchedMember(member.forTask(task), false, listener);
+    /**
+     * @param member has not been called yet
+     * @param task the number of the task that the scene is about: clauses of later tasks do not count
+     */
+    public Scene(SoloMember member, int task, String... rules) {
+        Referee referee = Referee.ofScene(task, rules);
+        watched = new WatchedMember(member.forTask(task), false, referee);
         peers = new Peers(new Setup(List.of()), watched);
-        queries = new Queries(watched, listener);
+        queries = new Queries(watched, referee);
     }
 
     /** A scene of {@code node1} with the default settings. */
-    public static Scene judging(Clause... clauses) {
-        return judging(GossipConfig.defaults(), clauses);
+    public static Scene judging(int task, String... rules) {
+        return judging(GossipConfig.defaults(), task, rules);
     }
 
     /** A scene of {@code node1}. */
-    public static Scene judging(GossipConfig config, Clause... clauses) {
-        return new Scene(SoloMember.start(config), clauses);
+    public static Scene judging(GossipConfig config, int task, String... rules) {
+        return new Scene(SoloMember.start(config), task, rules);
+    }
+
+    /**
+     * Runs a check that asks for one outcome only. If that is missing, the model names the cause where it sees one.
+     *
+     * @param sameRun plays the calls of the check as a scene
+     */
+    public static void demandExplained(Runnable check, Runnable sameRun) {
+        try {
+            check.run();
+        } catch (RuleBroken broken) {
+            sameRun.run();
+            // A report draws the last run.
+            check.run();
+            throw broken;
+        }
     }
 
     /** The name and address of the member. */
@@ -91,7 +103,7 @@ public final class Scene {
 
     /** The next tick, which must ping somebody. Nobody answers. */
     public Pinged probe() {
-        return Pinged.in(peers.tick(false), "P1");
+        return Pinged.in(peers.tick(false), Clause.P1_ONE_PING_PER_TICK.id());
     }
 
     /** So many ticks; nobody answers. */

@@ -4,12 +4,12 @@ import gossipkit.net.Address;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ping;
+import gossipkit.tests.Referee;
 import gossipkit.tests.protocol.PendingTimers.Timer;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.model.Call;
-import gossipkit.tests.swim.model.Clause;
-import gossipkit.tests.swim.model.Finding;
+import gossipkit.tests.swim.model.Clause.Reason;
 import gossipkit.tests.swim.model.Model;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,20 +23,18 @@ final class WatchedMember {
 
     private final SoloMember member;
     private final Model model;
+    private final Referee referee;
     private final boolean tickFirst;
     private final List<Send> pings = new ArrayList<>();
     private final List<String> firedTimers = new ArrayList<>();
     private Duration nextTick = Duration.ZERO;
-    private boolean diverged;
 
-    /** @param listener hears of each finding; after one that has diverged, the member runs on without the model */
-    WatchedMember(SoloMember member, boolean tickFirst, Consumer<Finding> listener) {
+    /** @param referee hears of each mistake; once it is lost, the member runs on without the model */
+    WatchedMember(SoloMember member, boolean tickFirst, Referee referee) {
         this.member = member;
         this.tickFirst = tickFirst;
-        this.model = new Model(member.self(), member.config(), result(Actions.NONE), finding -> {
-            diverged |= finding.diverged();
-            listener.accept(finding);
-        });
+        this.referee = referee;
+        this.model = new Model(member.self(), member.config(), result(Actions.NONE), referee);
         member.show(() -> model.holdings(member.allMembers()));
     }
 
@@ -77,13 +75,13 @@ final class WatchedMember {
     /** Fires a timer that the member does not wait for, unless it has just asked for one of that name. */
     void fireStale(String name) {
         if (!member.timers().has(name)) {
-            after(member.fire(name), call -> model.timer(call, true));
+            after(member.fire(name), call -> model.timer(name, call, true));
         }
     }
 
     /** A call that has to change nothing is over. */
-    void demandUnchanged(Clause clause) {
-        judge(Actions.NONE, call -> model.unchanged(clause, call));
+    void demandUnchanged(Reason reason) {
+        judge(Actions.NONE, call -> model.unchanged(reason, call));
     }
 
     /** The next tick, when it is due; now, if it is overdue. Returns what the tick itself has returned. */
@@ -119,15 +117,16 @@ final class WatchedMember {
                 settle();
                 member.setClock(due.get().due());
             }
-            firedTimers.add(due.get().name());
-            judge(member.fire(due.get().name()), call -> model.timer(call, false));
+            String name = due.get().name();
+            firedTimers.add(name);
+            judge(member.fire(name), call -> model.timer(name, call, false));
         }
         member.setClock(end);
         settle();
     }
 
     private void settle() {
-        if (!diverged) {
+        if (!referee.isLost()) {
             model.settled(member.clock());
         }
     }
@@ -141,7 +140,7 @@ final class WatchedMember {
 
     private void judge(Actions actions, Consumer<Call> judgement) {
         pings.addAll(actions.sends(Ping.class));
-        if (!diverged) {
+        if (!referee.isLost()) {
             judgement.accept(result(actions));
         }
     }

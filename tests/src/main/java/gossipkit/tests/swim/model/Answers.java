@@ -4,11 +4,14 @@ import gossipkit.net.Address;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ack;
+import gossipkit.swim.GossipMessage.Ping;
+import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.GossipMessage.Sync;
 import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.Referee;
 import gossipkit.tests.swim.harness.Wording;
 import java.util.List;
 import java.util.Optional;
@@ -19,15 +22,32 @@ import java.util.stream.Collectors;
 final class Answers {
 
     private final View view;
-    private final Findings findings;
+    private final Referee referee;
 
-    Answers(View view, Findings findings) {
+    Answers(View view, Referee referee) {
         this.view = view;
-        this.findings = findings;
+        this.referee = referee;
     }
 
-    /** P3: a Ping has come, or a PingReq for the member itself. */
+    /** P3: a Ping has come. */
     void judgeAck(Address from, long seq, MemberId asker, Sends sends) {
+        judgeAck(from, seq, asker, sends, Clause.P3_PING_IS_ANSWERED);
+    }
+
+    /** P3: a PingReq has come whose target is the member itself. */
+    void judgeRequestForItself(Address from, PingReq request, Sends sends) {
+        List<Send> pings = sends.take(Ping.class);
+        if (!pings.isEmpty()) {
+            Clause.P3_PING_REQ_FOR_ITSELF.note(
+                    referee,
+                    "no Ping, since " + request.target() + " is the target of the PingReq itself",
+                    Wording.withSenders(pings));
+        }
+        judgeAck(from, request.seq(), request.from(), sends, Clause.P3_PING_REQ_FOR_ITSELF);
+    }
+
+    /** @param answered is broken unless there is one Ack */
+    private void judgeAck(Address from, long seq, MemberId asker, Sends sends, Clause answered) {
         List<Send> acks = sends.take(Ack.class);
         if (from.equals(view.self().address())) {
             return;
@@ -39,13 +59,16 @@ final class Answers {
                 && view.isSelf(ack.from())) {
             sends.demandAccusation(acks.get(0), asker, Clause.T7);
             if (view.hasLeft()) {
-                sends.demandOwnClaim(acks.get(0), Clause.L2);
+                sends.demandOwnClaim(acks.get(0), Clause.L2_ACK_CARRIES_LEFT);
             }
         } else {
-            findings.add(
-                    view.hasLeft() ? Clause.L2 : Clause.P3,
-                    "one Ack " + seq + " from " + view.self().id() + " to " + Wording.receiver(from),
-                    Wording.ofAll(acks));
+            Send right = new Send(from, new Ack(seq, view.self().id(), List.of()));
+            Clause broken = acks.size() == 1 ? Clause.P3_ACK_FIELDS : answered;
+            (view.hasLeft() ? Clause.L2_ACK_CARRIES_LEFT : broken)
+                    .note(
+                            referee,
+                            Wording.withSenders(List.of(right)),
+                            acks.isEmpty() ? "no Ack" : Wording.withSenders(acks));
         }
     }
 
@@ -56,7 +79,10 @@ final class Answers {
             return;
         }
         if (syncs.size() != 1 || !syncs.get(0).to().equals(from)) {
-            findings.add(Clause.J2, "one Sync to " + Wording.receiver(from), Wording.ofAll(syncs));
+            Clause.J2.note(
+                    referee,
+                    "one Sync to " + Wording.receiver(from) + ", where the SyncRequest came from",
+                    syncs.isEmpty() ? "no Sync" : Wording.ofAll(syncs));
             return;
         }
         sends.demandAccusation(syncs.get(0), asker, Clause.T7);
@@ -70,12 +96,13 @@ final class Answers {
         for (Member member : view.all()) {
             boolean secret = view.isDeadStranger(member.id());
             if (!secret && !told.contains(member.id())) {
-                findings.add(Clause.G1_WHOLE_VIEW, Wording.of(member) + " in the Sync", "a Sync without it");
+                (view.isSelf(member.id()) ? Clause.G1_SYNC_HAS_OWN_CLAIM : Clause.G1_SYNC_HAS_WHOLE_VIEW)
+                        .note(referee, Wording.of(member) + " in the Sync", "a Sync without it: " + Wording.of(sync));
             } else if (secret && told.contains(member.id()) && !member.id().equals(asker)) {
-                findings.add(
-                        Clause.M4,
-                        "no " + member.id() + " in the Sync, since it was " + member.state() + " when first heard of",
-                        member);
+                Clause.M4_DEAD_STRANGER_IS_NOT_PASSED_ON.note(
+                        referee,
+                        "no " + member.id() + " in the Sync, since the first claim about it was " + member.state(),
+                        Wording.of(member) + " in the Sync");
             }
         }
     }
@@ -90,15 +117,23 @@ final class Answers {
                 .map(seed -> new Send(seed, request))
                 .toList();
         List<Send> found = sends.take(SyncRequest.class);
-        Clause clause = view.hasLeft() ? Clause.L1 : Clause.J1;
         Optional<Send> wrong =
                 found.stream().filter(send -> !send.message().equals(request)).findFirst();
-        if (wrong.isPresent() && !view.hasLeft()) {
-            findings.add(clause, text(request), text((SyncRequest) wrong.get().message()));
+        if (view.hasLeft() && !found.isEmpty()) {
+            Clause.L1_LATER_CALLS_DO_NOTHING.note(
+                    referee, "no SyncRequest from bootstrap after leave", Wording.ofAll(found));
+        } else if (wrong.isPresent()) {
+            Clause.J1_OWN_CLAIM_ONLY.note(
+                    referee, text(request), text((SyncRequest) wrong.get().message()));
+        } else if (found.contains(new Send(self.address(), request))) {
+            Clause.J1_NOT_TO_ITSELF.note(
+                    referee,
+                    "no SyncRequest to the seed " + self.address() + ", the address of " + self.id() + " itself",
+                    "SyncRequests to " + Wording.ofAny(receivers(found)));
         } else if (found.size() != expected.size() || !found.containsAll(expected)) {
             List<String> asked = receivers(found);
-            findings.add(
-                    clause,
+            Clause.J1_EACH_SEED_ONCE.note(
+                    referee,
                     "SyncRequests to " + Wording.against(receivers(expected), asked),
                     Wording.against(asked, receivers(expected)));
         }

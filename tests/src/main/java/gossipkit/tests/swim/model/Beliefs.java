@@ -5,6 +5,7 @@ import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.Referee;
 import gossipkit.tests.swim.Active;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Wording;
@@ -97,7 +98,7 @@ final class Beliefs {
     }
 
     /** M4: the call must report the changes since the last one, in any order. */
-    void judgeReports(Actions actions, Findings findings) {
+    void judgeReports(Actions actions, Referee referee) {
         List<MembershipChange> reported = actions.changes();
         if (!reported.equals(unreported)) {
             List<MembershipChange> missing = new ArrayList<>(unreported);
@@ -105,11 +106,47 @@ final class Beliefs {
             reported.forEach(missing::remove);
             unreported.forEach(surplus::remove);
             if (!missing.isEmpty()) {
-                findings.add(Clause.M4, "the report " + Wording.of(missing.get(0)), Wording.ofAll(reported));
+                judgeMissing(missing.get(0), surplus, reported, referee);
             } else if (!surplus.isEmpty()) {
-                findings.add(Clause.M4, "one report for each change of state", "also " + Wording.ofAll(surplus));
+                judgeSurplus(surplus.get(0), referee);
             }
         }
         unreported.clear();
+    }
+
+    private static void judgeMissing(
+            MembershipChange missing,
+            List<MembershipChange> surplus,
+            List<MembershipChange> reported,
+            Referee referee) {
+        Optional<MembershipChange> instead = surplus.stream()
+                .filter(change -> change.member().equals(missing.member()))
+                .findFirst();
+        if (instead.isPresent()) {
+            Clause.M4_REPORT_FIELDS.note(referee, Wording.of(missing), Wording.of(instead.get()));
+        } else {
+            boolean again = reported.contains(missing);
+            Clause.M4_CHANGE_IS_REPORTED.note(
+                    referee,
+                    Wording.of(missing) + (again ? " once more" : ""),
+                    reported.isEmpty() ? "no MembershipChange" : "only " + Wording.ofAll(reported));
+        }
+    }
+
+    private void judgeSurplus(MembershipChange surplus, Referee referee) {
+        MemberId id = surplus.member();
+        String none = "no MembershipChange of " + id;
+        if (unreported.contains(surplus)) {
+            Clause.M4_REPORTED_ONCE.note(
+                    referee, "one MembershipChange for each change of " + id, "once too often: " + Wording.of(surplus));
+        } else if (surplus.oldState().isEmpty() && !Active.is(surplus.newState())) {
+            Clause.M4_DEAD_STRANGER_IS_NOT_REPORTED.note(
+                    referee, none + " from unknown to " + surplus.newState(), Wording.of(surplus));
+        } else {
+            String why = view.isSelf(id)
+                    ? ", which is the member itself"
+                    : " to " + surplus.newState() + ", since this call makes no such change";
+            Clause.M4_NO_OTHER_REPORT.note(referee, none + why, Wording.of(surplus));
+        }
     }
 }

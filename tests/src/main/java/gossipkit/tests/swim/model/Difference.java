@@ -3,7 +3,11 @@ package gossipkit.tests.swim.model;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
+import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.Referee;
+import gossipkit.tests.swim.harness.ViewText;
 import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.model.Clause.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,31 +92,44 @@ record Difference(MemberId id, Optional<Member> expected, Optional<Member> found
         return expected.map(Member::incarnation).equals(found.map(Member::incarnation));
     }
 
+    /** Whether the view has the state and the incarnation of that claim. */
+    boolean isFoundAs(MemberUpdate claim) {
+        return isFound(claim.state()) && found.orElseThrow().incarnation() == claim.incarnation();
+    }
+
     /** Reports it. The model takes over a wrong {@code lastUpdate}; after anything else, it cannot follow the member. */
-    void blame(Clause clause, View view, Findings findings) {
+    void blame(Reason reason, View view, Referee referee) {
         if (isInTimeOnly()) {
-            report(clause, findings);
+            report(reason, view, referee);
             view.replace(found.orElseThrow());
         } else {
-            findings.diverge(clause, "in allMembers(), " + text(expected), text(found));
+            reason.clause().stop(referee, demand(reason), text(found));
         }
     }
 
     /** Reports it, for a caller that takes over what was found. */
-    void report(Clause clause, Findings findings) {
-        findings.add(clause, "in allMembers(), " + text(expected), text(found));
+    void report(Reason reason, View view, Referee referee) {
+        view.pin(id);
+        reason.clause().note(referee, demand(reason), text(found));
+    }
+
+    private String demand(Reason reason) {
+        return text(expected) + " in allMembers(), since " + reason.why();
     }
 
     /** Shows the address and the time only if they are what differs. */
     private String text(Optional<Member> side) {
         if (side.isEmpty()) {
-            return "nothing about " + id;
+            return "no " + id;
         }
         Member member = side.get();
         if (isInTimeOnly()) {
-            return id + " with lastUpdate " + Wording.ofAny(member.lastUpdate());
+            return id + " with lastUpdate " + ViewText.time(member.lastUpdate());
         }
         boolean moved = isInContentOnly() && !expected.map(Member::address).equals(found.map(Member::address));
-        return Wording.of(member) + (moved ? " at " + member.address() : "");
+        boolean bare = isInContentOnly()
+                && member.metadata().isEmpty()
+                && !expected.map(Member::metadata).equals(found.map(Member::metadata));
+        return Wording.of(member) + (bare ? " without metadata" : "") + (moved ? " at " + member.address() : "");
     }
 }

@@ -6,6 +6,7 @@ import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.Referee;
 import gossipkit.tests.swim.harness.Wording;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,13 +19,13 @@ final class Fanout {
     private final GossipConfig config;
     private final View view;
     private final NewsQueue queue;
-    private final Findings findings;
+    private final Referee referee;
 
-    Fanout(GossipConfig config, View view, NewsQueue queue, Findings findings) {
+    Fanout(GossipConfig config, View view, NewsQueue queue, Referee referee) {
         this.config = config;
         this.view = view;
         this.queue = queue;
-        this.findings = findings;
+        this.referee = referee;
     }
 
     /** G4: after {@code updateMetadata} or {@code leave}. */
@@ -40,14 +41,15 @@ final class Fanout {
             judgeAnnouncement(gossips, config.fanout() - 1, config.fanout(), sends);
             return;
         }
-        Clause clause = view.hasLeft() ? Clause.L2 : Clause.S2;
+        Clause clause = view.hasLeft() ? Clause.L2_REFUTES_WITH_LEFT : Clause.S2;
         List<Send> answers =
                 sends.all().stream().filter(send -> send.to().equals(from)).toList();
         if (answers.isEmpty()) {
-            findings.add(
-                    clause,
-                    Wording.of(view.self()) + " in a message to " + Wording.receiver(from),
-                    Wording.ofAll(sends.all()));
+            clause.note(
+                    referee,
+                    Wording.of(view.self()) + " in a message to " + Wording.receiver(from)
+                            + ", where the claim came from",
+                    sends.all().isEmpty() ? "no message" : "only " + Wording.ofAll(sends.all()));
         } else if (answers.size() == 1) {
             sends.demandOwnClaim(answers.get(0), clause);
         }
@@ -61,9 +63,9 @@ final class Fanout {
                     && send.to().equals(from)
                     && gossip.updates().contains(view.ownClaim())
                     && !view.hasLeft()) {
-                MergeBlame.ofAnswer(claims, view.self())
-                        .ifPresent(clause ->
-                                findings.add(clause, "no Gossip, since there is nothing to refute", Wording.of(send)));
+                MergeBlame.ofIgnored(claims, view.self())
+                        .ifPresent(reason ->
+                                reason.clause().note(referee, "no Gossip, since " + reason.why(), Wording.of(send)));
             }
         }
     }
@@ -75,19 +77,25 @@ final class Fanout {
                 candidates.removeIf(member -> member.address().equals(send.to()));
             }
         }
+        // A wrong receiver is the cause of a wrong number, so it is named first.
+        if (!judgeReceivers(gossips, view.activeOthers(), Clause.G4_DISTINCT_RECEIVERS)) {
+            return;
+        }
         // A member that is answered at another address than the view has may be a candidate or not.
         long sure = candidates.stream()
                 .filter(member -> !sends.isAddressee(member.id()))
                 .count();
         if (gossips.size() < Math.min(placesMin, sure) || gossips.size() > Math.min(placesMax, candidates.size())) {
-            findings.add(
-                    Clause.G4,
+            String answered =
+                    placesMin < config.fanout() ? ", and the sender of the refuted claim takes one place" : "";
+            Clause.G4_NUMBER_OF_RECEIVERS.note(
+                    referee,
                     "Gossip with " + Wording.of(view.self()) + " to " + Math.min(placesMin, sure) + " of "
-                            + Wording.list(candidates, member -> member.id().value()),
-                    "to " + gossips.size() + ": " + Wording.list(gossips, send -> Wording.receiver(send.to())));
+                            + Wording.list(candidates, member -> member.id().value()) + ": fanout is " + config.fanout()
+                            + answered,
+                    "Gossip to " + gossips.size() + ": " + Wording.list(gossips, send -> Wording.receiver(send.to())));
         }
-        judgeReceivers(gossips, view.activeOthers(), Clause.G4);
-        gossips.forEach(send -> sends.demandOwnClaim(send, Clause.G4));
+        gossips.forEach(send -> sends.demandOwnClaim(send, Clause.G4_CARRIES_OWN_CLAIM));
     }
 
     /**
@@ -99,9 +107,13 @@ final class Fanout {
     void judgeTick(List<Send> gossips, List<Member> candidates, List<MemberUpdate> replaced, Sends sends, Call call) {
         int contacts = sends.all().size();
         if (gossips.stream().anyMatch(send -> send.message().updates().isEmpty())) {
-            findings.add(Clause.G3, "no Gossip without updates", Wording.ofAll(gossips));
+            Clause.G3_NO_EMPTY_GOSSIP.note(referee, "no Gossip without updates", Wording.ofAll(gossips));
         } else if (contacts > config.fanout()) {
-            findings.add(Clause.G3, "no more messages in a tick than fanout, " + config.fanout(), contacts);
+            Clause.G3_AT_MOST_FANOUT.note(
+                    referee,
+                    "at most " + config.fanout() + " messages from tick(), the Ping included, since fanout is "
+                            + config.fanout(),
+                    Wording.count(sends.all()));
         } else if (contacts < Math.min(config.fanout(), view.clusterSize() - 1)) {
             List<MemberUpdate> queued = new ArrayList<>(queue.surelyQueued());
             replaced.forEach(old -> queued.removeIf(claim -> claim.id().equals(old.id())));
@@ -113,19 +125,28 @@ final class Fanout {
         }
     }
 
-    /** @param clause demands that they are distinct */
-    void judgeReceivers(List<Send> gossips, List<Member> active, Clause clause) {
+    /**
+     * Returns whether all receivers are right.
+     *
+     * @param distinct demands that they are distinct
+     */
+    boolean judgeReceivers(List<Send> gossips, List<Member> active, Clause distinct) {
         Set<Address> receivers = new HashSet<>();
         for (Send send : gossips) {
             if (!receivers.add(send.to())) {
-                findings.add(
-                        clause, "Gossip to distinct members", Wording.list(gossips, one -> Wording.receiver(one.to())));
+                distinct.note(
+                        referee,
+                        "at most one Gossip to " + Wording.receiver(send.to()),
+                        "Gossip to " + Wording.list(gossips, one -> Wording.receiver(one.to())));
+                return false;
             } else if (active.stream().noneMatch(member -> member.address().equals(send.to()))) {
-                findings.add(
-                        Clause.G5,
-                        "Gossip only to the addresses that the view has for ALIVE and SUSPECT others",
-                        Wording.of(send));
+                Clause.G5_GOSSIP_ONLY_TO_ACTIVE_OTHERS.note(
+                        referee,
+                        "Gossip only to other members that are ALIVE or SUSPECT",
+                        "Gossip to " + view.describe(send.to()));
+                return false;
             }
         }
+        return true;
     }
 }

@@ -3,12 +3,17 @@ package gossipkit.tests.swim.model;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.swim.Active;
+import gossipkit.tests.swim.model.Clause.Reason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the rule that is broken when the view is wrong after a message. */
+/** Finds the clause that is broken when the view is wrong after a message. */
 final class MergeBlame {
+
+    private static final Reason BEYOND_LIMIT =
+            Clause.M5.since("the incarnation of the claim is above Long.MAX_VALUE / 2");
 
     private MergeBlame() {}
 
@@ -16,68 +21,142 @@ final class MergeBlame {
      * @param before what was held of that member before the message
      * @param claims what the message claims about it
      */
-    static Clause ofOther(Difference difference, Optional<Member> before, List<MemberUpdate> claims) {
+    static Reason ofOther(Difference difference, Optional<Member> before, List<MemberUpdate> claims) {
         boolean clearedWithoutClaim = difference.isStep(MemberState.SUSPECT, MemberState.ALIVE)
                 && claims.stream().noneMatch(claim -> claim.state() == MemberState.ALIVE)
                 && !difference.found().equals(before);
-        if (claims.isEmpty() || clearedWithoutClaim) {
-            return withoutClaim(difference);
+        if (clearedWithoutClaim) {
+            return Clause.T6_ACK_DOES_NOT_CLEAR.since("the message has no claim that " + difference.id() + " is ALIVE");
+        } else if (claims.isEmpty()) {
+            return withoutClaim(difference).since("the message has no claim about " + difference.id());
         } else if (isBeyondLimit(difference)) {
-            return Clause.M5;
+            return BEYOND_LIMIT;
         } else if (difference.isInContentOnly()) {
-            return difference.expected().equals(before) ? Clause.M3 : Clause.M2;
-        } else if (before.isEmpty() && difference.found().isEmpty() && !isActive(difference.expected())) {
-            return Clause.M4;
+            return ofContent(difference, before);
+        } else if (difference.expected().isEmpty()) {
+            return BEYOND_LIMIT;
         }
-        boolean staysGone =
-                before.isPresent() && !isActive(before) && difference.found().equals(before);
-        return staysGone && isActive(difference.expected()) ? Clause.L3 : Clause.M1;
+        return before.isEmpty() && difference.found().isEmpty()
+                ? ofStranger(difference)
+                : ofOrder(difference, before, claims);
     }
 
     private static Clause withoutClaim(Difference difference) {
-        if (difference.isStep(MemberState.SUSPECT, MemberState.ALIVE)) {
-            return Clause.T6;
-        } else if (difference.isStep(MemberState.ALIVE, MemberState.SUSPECT)) {
-            return Clause.P5;
+        if (difference.isStep(MemberState.ALIVE, MemberState.SUSPECT)) {
+            return Clause.P5_ONLY_AFTER_FAILED_PROBE;
         } else if (difference.isStep(MemberState.SUSPECT, MemberState.DEAD)) {
-            return Clause.T3;
+            return Clause.T3_NOT_TOO_EARLY;
         } else if (difference.found().isEmpty()) {
-            return Clause.M6;
+            return isActive(difference.expected()) ? Clause.M6_ONLY_DEAD_OR_LEFT : Clause.M6_NOT_TOO_EARLY;
+        } else if (difference.isInContentOnly()) {
+            return difference.isInTimeOnly() ? Clause.M2_LAST_UPDATE : Clause.M2_CONTENT_STAYS;
         }
-        return difference.isInContentOnly() ? Clause.M2 : Clause.M1;
+        return Clause.M1_STORED_AS_CLAIMED;
+    }
+
+    private static Reason ofContent(Difference difference, Optional<Member> before) {
+        if (difference.expected().equals(before)) {
+            return Clause.M3_LOSER_CHANGES_NOTHING.since("no claim of the message wins over it");
+        }
+        return difference.isInTimeOnly()
+                ? Clause.M2_LAST_UPDATE.since("a claim about it has won now")
+                : Clause.M2_ADDRESS_AND_METADATA.since("the winning claim says so");
+    }
+
+    private static Reason ofStranger(Difference difference) {
+        Clause clause = isActive(difference.expected())
+                ? Clause.M1_NEW_MEMBER_IS_STORED
+                : Clause.M4_DEAD_STRANGER_IS_REMEMBERED;
+        return clause.since("every claim about an unknown member wins");
+    }
+
+    /** The state or the incarnation is wrong. */
+    private static Reason ofOrder(Difference difference, Optional<Member> before, List<MemberUpdate> claims) {
+        MemberUpdate winner = difference.expected().orElseThrow().toUpdate();
+        Optional<MemberUpdate> kept = before.map(Member::toUpdate).filter(difference::isFoundAs);
+        if (kept.isPresent()) {
+            boolean comesBack = !isActive(before) && Active.is(winner.state());
+            return (comesBack ? Clause.L3_HIGHER_INCARNATION_WINS : Clause.M1_GREATER_CLAIM_WINS)
+                    .since("this claim wins over " + rank(kept.get()));
+        }
+        Optional<MemberUpdate> stored =
+                claims.stream().filter(difference::isFoundAs).findFirst();
+        if (stored.isEmpty()) {
+            return Clause.M1_STORED_AS_CLAIMED.since("that is the greatest claim about " + difference.id());
+        }
+        // Within one message, a later winner may have been missed, or a later loser stored.
+        return claims.indexOf(winner) > claims.indexOf(stored.get())
+                        && !difference.expected().equals(before)
+                ? Clause.M1_GREATER_CLAIM_WINS.since("this claim wins over " + rank(stored.get()))
+                : Clause.M1_OTHER_CLAIM_LOSES.since("the claim " + rank(stored.get()) + " does not win over it");
     }
 
     /**
      * @param before what the member held of itself before the message
      * @param claims what the message claims about it
      */
-    static Clause ofSelf(Difference difference, Member before, List<MemberUpdate> claims) {
+    static Reason ofSelf(Difference difference, Member before, List<MemberUpdate> claims) {
         if (before.state() == MemberState.LEFT) {
-            return Clause.L2;
+            boolean refuting = !difference.expected().equals(Optional.of(before));
+            return Clause.L2_REFUTES_WITH_LEFT.since(
+                    refuting
+                            ? "it has left, and a claim about it wins over " + rank(before.toUpdate())
+                            : "it has left, and no claim of the message wins over that");
         } else if (!difference.isFound(MemberState.ALIVE)) {
-            return Clause.S6;
+            return Clause.S6.since("it is the member itself, and has not left");
         } else if (difference.isInTimeOnly()) {
-            return Clause.M2;
+            return Clause.M2_LAST_UPDATE.since("its own claim last changed then");
         } else if (isBeyondLimit(difference)) {
-            return Clause.M5;
+            return BEYOND_LIMIT;
+        } else if (difference.found().orElseThrow().incarnation() < before.incarnation()) {
+            return Clause.S5_NEVER_DECREASES.since("it had the incarnation " + before.incarnation() + " before");
         }
-        boolean decreased = difference.found().orElseThrow().incarnation() < before.incarnation();
-        return decreased ? Clause.S5 : ofAnswer(claims, before).orElse(Clause.S5);
+        return ofIgnored(claims, before)
+                .or(() -> greatest(claims, before).map(claim -> ofRefuted(difference, before, claim)))
+                .orElse(
+                        claims.isEmpty()
+                                ? Clause.S5_NO_OTHER_CHANGE.since("the message has no claim about it")
+                                : BEYOND_LIMIT);
     }
 
-    /** The rule that says whether and how to answer what a message claims about the member itself, if it does. */
-    static Optional<Clause> ofAnswer(List<MemberUpdate> claims, Member self) {
+    private static Reason ofRefuted(Difference difference, Member before, MemberUpdate claim) {
+        String why = "it has to refute the claim " + rank(claim);
+        if (claim.state() == MemberState.ALIVE) {
+            boolean higher = claim.incarnation() > before.incarnation();
+            return Clause.S4_EARLIER_LIFE_IS_REFUTED.since(why + ", which has "
+                    + (higher
+                            ? "a higher incarnation"
+                            : claim.address().equals(before.address()) ? "other metadata" : "another address")
+                    + " than its own");
+        } else if (difference.isInContentOnly()) {
+            return Clause.S1_KEEPS_OWN_CONTENT.since("a refutation changes only the incarnation");
+        }
+        return difference.isFoundAs(before.toUpdate())
+                ? Clause.S1_IS_REFUTED.since(why)
+                : Clause.S1_ONE_ABOVE_THE_CLAIM.since(why + " with the next incarnation");
+    }
+
+    /** The clause by which the member ignores what a message claims about it, if there is such a claim and it must. */
+    static Optional<Reason> ofIgnored(List<MemberUpdate> claims, Member self) {
+        return greatest(claims, self)
+                .filter(claim -> claim.incarnation() < self.incarnation() || claim.equals(self.toUpdate()))
+                .map(claim -> claim.equals(self.toUpdate())
+                        ? Clause.S4_SAME_CLAIM_IS_IGNORED.since("the claim about it equals its own")
+                        : Clause.S3.since("the claim " + rank(claim) + " about it is below its incarnation "
+                                + self.incarnation()));
+    }
+
+    /** The claim about the member itself that decides how it answers. */
+    private static Optional<MemberUpdate> greatest(List<MemberUpdate> claims, Member self) {
         return claims.stream()
                 .filter(claim -> claim.id().equals(self.id()) && claim.incarnation() <= Beliefs.INCARNATION_MAX)
-                .max(Comparator.comparing(MemberUpdate::incarnation))
-                .map(highest -> answering(highest, self));
+                .max(Comparator.comparing(MemberUpdate::incarnation)
+                        .thenComparing(MemberUpdate::state)
+                        .thenComparing(claim -> !claim.equals(self.toUpdate())));
     }
 
-    private static Clause answering(MemberUpdate claim, Member self) {
-        if (claim.incarnation() < self.incarnation()) {
-            return Clause.S3;
-        }
-        return claim.state() == MemberState.ALIVE ? Clause.S4 : Clause.S1;
+    private static String rank(MemberUpdate claim) {
+        return claim.state() + "@" + claim.incarnation();
     }
 
     private static boolean isBeyondLimit(Difference difference) {

@@ -14,9 +14,11 @@ import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Holdings;
+import gossipkit.tests.Referee;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.model.Clause.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,19 +26,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
  * Judges the calls of one member. Its host must run each timer when it is due, and tick at most once in a period.
  *
- * <p>Each method takes one call, and tells the listener the findings of at most one task. A wrong view comes before wrong messages,
+ * <p>Each method takes one call, and tells the referee the mistakes of at most one task. A wrong view comes before wrong messages,
  * since these follow from it.
  */
 public final class Model {
 
+    private static final Reason AFTER_LEAVE =
+            Clause.L1_LATER_CALLS_DO_NOTHING.since("this call does nothing after leave");
+    private static final Reason IDLE =
+            Clause.L2_TICKS_AND_TIMERS_DO_NOTHING.since("the member has left, and probes nobody");
+
     private final GossipConfig config;
-    private final Findings findings;
+    private final Referee referee;
     private final View view;
     private final NewsQueue queue;
     private final SuspicionTimers suspicions;
@@ -49,22 +55,23 @@ public final class Model {
     private final Fanout fanout;
 
     /** The member is born, and holds what that call shows. */
-    public Model(Peer self, GossipConfig config, Call birth, Consumer<Finding> listener) {
+    public Model(Peer self, GossipConfig config, Call birth, Referee referee) {
         this.config = config;
-        findings = new Findings(listener);
+        this.referee = referee;
         view = new View(new Member(self.id(), MemberState.ALIVE, 0, self.address(), Map.of(), birth.now()));
         ProbeOrder order = new ProbeOrder();
-        queue = new NewsQueue(view, findings);
+        queue = new NewsQueue(view, referee);
         suspicions = new SuspicionTimers(config, view);
         beliefs = new Beliefs(view, queue, order, suspicions);
-        probes = new Probes(config, view, findings);
-        relays = new Relays(config, view, findings);
-        pings = new Pings(view, order, probes, findings);
-        timeouts = new Timeouts(config, view, beliefs, probes, suspicions, findings);
-        answers = new Answers(view, findings);
-        fanout = new Fanout(config, view, queue, findings);
-        judgeView(birth, difference -> Clause.V2);
-        findings.flush();
+        relays = new Relays(config, view, referee);
+        probes = new Probes(config, view, referee);
+        pings = new Pings(view, order, probes, referee);
+        timeouts = new Timeouts(
+                config, view, beliefs, new TimeoutBlame(config, view, probes, suspicions), suspicions, referee);
+        answers = new Answers(view, referee);
+        fanout = new Fanout(config, view, queue, referee);
+        judgeView(birth, difference -> Clause.V2_KNOWS_ONLY_ITSELF.since("the member has just been made"));
+        endCall();
     }
 
     /** What the member must hold of that member now. */
@@ -79,7 +86,9 @@ public final class Model {
 
     /** The host has called {@code bootstrap}. */
     public void bootstrap(List<Address> seeds, Call call) {
-        judgeView(call, difference -> view.hasLeft() ? Clause.L1 : Clause.J1);
+        judgeView(
+                call,
+                difference -> view.hasLeft() ? AFTER_LEAVE : Clause.J1_NOTHING_ELSE.since("bootstrap changes no view"));
         Sends sends = sends(call, false);
         answers.judgeBootstrap(seeds, sends);
         finish(sends, call);
@@ -89,24 +98,24 @@ public final class Model {
     public void tick(Call call) {
         relays.ticked(call);
         if (view.hasLeft()) {
-            judgeView(call, difference -> Clause.L2);
-            finish(sends(call, false), call);
+            judgeView(call, difference -> IDLE);
+            finishIdle(sends(call, false), call);
             return;
         }
         List<Member> candidates = view.activeOthers();
         Sends sends = sends(call, false);
         probes.ticked(call);
         List<MemberUpdate> replaced = new ArrayList<>(timeouts.forget(call));
-        replaced.addAll(timeouts.follow(call, false));
+        replaced.addAll(timeouts.follow(call, false, relays.unanswered(call)));
         pings.judgeNumbers(call, false);
         pings.judgeTick(candidates, sends, call);
         List<Send> gossips = sends.take(Gossip.class);
-        beliefs.judgeReports(call.actions(), findings);
-        fanout.judgeReceivers(gossips, candidates, Clause.G3);
+        beliefs.judgeReports(call.actions(), referee);
+        fanout.judgeReceivers(gossips, candidates, Clause.G3_DISTINCT_RECEIVERS);
         sends.judgeForm(replaced);
         queue.count(sends, candidates.size() + 1 - view.clusterSize());
         fanout.judgeTick(gossips, candidates, replaced, sends, call);
-        findings.flush();
+        endCall();
     }
 
     /**
@@ -114,25 +123,28 @@ public final class Model {
      *
      * @param stale whether the name is unknown, or has fired before
      */
-    public void timer(Call call, boolean stale) {
+    public void timer(String name, Call call, boolean stale) {
         Sends sends = sends(call, false);
         if (view.hasLeft()) {
             Difference.between(view, call.view()).stream()
                     .filter(difference -> !difference.isStep(MemberState.SUSPECT, MemberState.DEAD))
-                    .forEach(difference -> difference.blame(Clause.L2, view, findings));
+                    .forEach(difference -> difference.blame(IDLE, view, referee));
             view.follow(call.view());
-            finish(sends, call);
+            finishIdle(sends, call);
         } else if (stale && !sends.all().isEmpty()) {
-            findings.diverge(Clause.T5, "no message for a timer that is unknown or has fired", call.actions());
-            findings.flush();
+            Clause.T5.stop(
+                    referee,
+                    "no message, since the member does not wait for the timer \"" + name + "\"",
+                    call.actions());
+            endCall();
         } else {
             int sizeBefore = view.clusterSize();
-            probes.judgeRequests(sends.take(PingReq.class), call);
-            List<MemberUpdate> replaced = timeouts.follow(call, stale);
-            beliefs.judgeReports(call.actions(), findings);
+            probes.judgeRequests(relays.withoutOwn(sends.take(PingReq.class)), call);
+            List<MemberUpdate> replaced = timeouts.follow(call, stale, relays.fired(name));
+            beliefs.judgeReports(call.actions(), referee);
             sends.judgeForm(replaced);
             queue.count(sends, sizeBefore - view.clusterSize());
-            findings.flush();
+            endCall();
         }
     }
 
@@ -140,9 +152,9 @@ public final class Model {
     public void settled(Instant now) {
         if (!view.hasLeft()) {
             Call nothing = new Call(now, Actions.NONE, List.of());
-            suspicions.judgeOverdue(nothing, findings);
+            suspicions.judgeOverdue(nothing, referee);
             probes.judgeOverdue(nothing);
-            findings.flush();
+            endCall();
         }
     }
 
@@ -154,7 +166,7 @@ public final class Model {
         if (message instanceof Ping ping) {
             answers.judgeAck(from, ping.seq(), ping.from(), sends);
         } else if (message instanceof PingReq request && view.isSelf(request.target())) {
-            answers.judgeAck(from, request.seq(), request.from(), sends);
+            answers.judgeRequestForItself(from, request, sends);
         } else if (message instanceof PingReq request) {
             relays.judgeRequest(from, request, sends, call);
         } else if (message instanceof Ack ack) {
@@ -188,7 +200,7 @@ public final class Model {
                     : MergeBlame.ofOther(
                             difference, before.getOrDefault(difference.id(), difference.expected()), about);
         });
-        suspicions.judgeTimers(call, 0, findings);
+        suspicions.judgeTimers(call, 0, referee);
         return refuting;
     }
 
@@ -196,54 +208,80 @@ public final class Model {
     public void updateMetadata(String key, String value, Call call) {
         Map<String, String> metadata = new TreeMap<>(view.self().metadata());
         metadata.put(key, value);
-        renew(MemberState.ALIVE, metadata, view.hasLeft() ? Clause.L1 : Clause.K1, call);
+        renew(
+                MemberState.ALIVE,
+                metadata,
+                call,
+                difference -> difference.isInContentOnly() && !difference.isInTimeOnly()
+                        ? Clause.K1_STORES_THE_PAIR.since("updateMetadata stores its pair and keeps the others")
+                        : Clause.K1_RAISES_INCARNATION.since(
+                                "updateMetadata makes a new own claim, one incarnation higher"));
     }
 
     /** The host has called {@code leave}. */
     public void leave(Call call) {
-        renew(MemberState.LEFT, view.self().metadata(), Clause.L1, call);
+        renew(
+                MemberState.LEFT,
+                view.self().metadata(),
+                call,
+                difference ->
+                        Clause.L1_OWN_CLAIM_IS_LEFT.since("leave makes a new own claim: LEFT, one incarnation higher"));
     }
 
-    private void renew(MemberState state, Map<String, String> metadata, Clause clause, Call call) {
+    private void renew(MemberState state, Map<String, String> metadata, Call call, Function<Difference, Reason> blame) {
         boolean renewed = !view.hasLeft();
         if (renewed) {
             beliefs.renew(state, view.self().incarnation() + 1, metadata, call.now());
         }
-        judgeView(call, difference -> clause);
+        judgeView(call, renewed ? blame : difference -> AFTER_LEAVE);
         Sends sends = sends(call, renewed);
         if (renewed) {
             fanout.judgeAnnouncement(sends);
         } else if (!sends.all().isEmpty()) {
-            findings.diverge(Clause.L1, "no message, since the member has left", call.actions());
+            Clause.L1_LATER_CALLS_DO_NOTHING.stop(referee, "no message, since the member has left", call.actions());
         }
         finish(sends, call);
     }
 
-    /** A call that must change nothing, by that clause, has ended. */
-    public void unchanged(Clause clause, Call call) {
-        judgeView(call, difference -> clause);
-        findings.flush();
+    /** A call that must change nothing, for that reason, has ended. */
+    public void unchanged(Reason reason, Call call) {
+        judgeView(call, difference -> reason);
+        endCall();
     }
 
-    private void judgeView(Call call, Function<Difference, Clause> blame) {
-        view.judge(call.view(), blame, findings);
+    private void judgeView(Call call, Function<Difference, Reason> blame) {
+        view.judge(call.view(), blame, referee);
     }
 
     private Sends sends(Call call, boolean renewed) {
-        return new Sends(call, renewed, config, view, findings);
+        return new Sends(call, renewed, config, view, referee);
+    }
+
+    /** A tick or a timer after {@code leave}. */
+    private void finishIdle(Sends sends, Call call) {
+        List<Send> sent = sends.take(GossipMessage.class);
+        if (!sent.isEmpty()) {
+            IDLE.clause().note(referee, "no message, since the member has left", Wording.ofAll(sent));
+        }
+        finish(sends, call);
     }
 
     private void finish(Sends sends, Call call) {
         sends.judgeForm(List.of());
         if (!view.hasLeft()) {
-            beliefs.judgeReports(call.actions(), findings);
+            beliefs.judgeReports(call.actions(), referee);
             queue.count(sends, 0);
         } else if (call.actions().changes().stream().anyMatch(change -> view.isSelf(change.member()))) {
-            findings.add(
-                    Clause.M4,
-                    "no report about itself",
+            Clause.M4_NO_OTHER_REPORT.note(
+                    referee,
+                    "no MembershipChange about the member itself",
                     Wording.ofAll(call.actions().changes()));
         }
-        findings.flush();
+        endCall();
+    }
+
+    private void endCall() {
+        referee.endCall();
+        view.unpin();
     }
 }

@@ -3,8 +3,11 @@ package gossipkit.tests.swim.model;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.Referee;
 import gossipkit.tests.swim.Active;
+import gossipkit.tests.swim.harness.ViewText;
 import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.model.Clause.Reason;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +42,7 @@ final class NewsQueue {
     }
 
     private final View view;
-    private final Findings findings;
+    private final Referee referee;
     private final Map<MemberId, Entry> entries = new LinkedHashMap<>();
 
     /** Members of whom a losing claim came after their update was retired. */
@@ -48,9 +51,9 @@ final class NewsQueue {
     /** How many calls have sent a message that had no room for more. */
     private int fullCalls;
 
-    NewsQueue(View view, Findings findings) {
+    NewsQueue(View view, Referee referee) {
         this.view = view;
-        this.findings = findings;
+        this.referee = referee;
     }
 
     void add(MemberUpdate claim) {
@@ -90,36 +93,50 @@ final class NewsQueue {
                 countCopy(claim, Sends.isWholeView(send) ? 0 : 1);
             }
         });
+        // A second copy in one message breaks G1. Whether the member has counted it is no matter of G2.
+        sends.repeatedCopies().forEach(claim -> countCopy(claim, 0));
     }
 
     private void judgeCopy(Send send, MemberUpdate claim, int limit) {
         Entry entry = entries.get(claim.id());
         boolean held = view.claim(claim.id()).equals(Optional.of(claim));
         if (held && entry == null) {
-            findings.add(whyNotQueued(claim), "no " + Wording.of(claim) + ", which is not queued", Wording.of(send));
+            Reason reason = whyNotQueued(claim);
+            reason.clause()
+                    .note(
+                            referee,
+                            "no " + Wording.of(claim) + " in this message, since " + reason.why(),
+                            Wording.of(send));
         } else if (held && entry.sends >= limit) {
-            findings.add(
-                    Clause.G2,
-                    Wording.of(claim) + " in at most " + limit + " messages, with n = " + view.clusterSize(),
-                    "in message number " + (entry.sends + 1) + ": " + Wording.of(send));
+            Clause.G2_NOT_TOO_OFTEN.note(
+                    referee,
+                    Wording.of(claim) + " in at most " + count(limit),
+                    "in " + (entry.sends + 1) + " messages; the last is " + Wording.of(send));
         } else if (held) {
             entry.everChosen = true;
-            entry.passedOver.ifPresent(tick -> findings.add(
-                    Clause.G3,
-                    tick.due() + " messages in the tick "
-                            + Wording.ofAny(tick.call().now()) + ", since " + Wording.of(claim) + " was still queued",
-                    tick.call().actions().sends().size() + ", and a later message has that update"));
+            entry.passedOver.ifPresent(tick -> Clause.G3_FANOUT_IS_USED.note(
+                    referee,
+                    tick.due() + " messages from the tick at "
+                            + ViewText.time(tick.call().now()) + ", since " + Wording.of(claim) + " was still queued",
+                    Wording.count(tick.call().actions().sends())));
             entry.passedOver = Optional.empty();
         }
     }
 
-    private Clause whyNotQueued(MemberUpdate claim) {
+    private Reason whyNotQueued(MemberUpdate claim) {
         if (view.isDeadStranger(claim.id())) {
-            return Clause.M4;
+            return Clause.M4_DEAD_STRANGER_IS_NOT_PASSED_ON.since("the first claim about it was " + claim.state());
         } else if (view.isSelf(claim.id()) && claim.incarnation() == 0) {
-            return Clause.V2_NOTHING_QUEUED;
+            return Clause.V2_NOTHING_QUEUED.since("the first own claim is never queued");
         }
-        return heardInVain.contains(claim.id()) ? Clause.M3 : Clause.G2;
+        return heardInVain.contains(claim.id())
+                ? Clause.M3_LOSER_IS_NOT_PASSED_ON.since("it was sent often enough, and no claim has won since then")
+                : Clause.G2_RETIRED_STAYS_RETIRED.since("it was sent often enough, and has left the queue");
+    }
+
+    /** {@code 6 messages (3 x L(n), with n = 2)}. */
+    private String count(int limit) {
+        return limit + " messages (3 x L(n), with n = " + view.clusterSize() + ")";
     }
 
     private void countCopy(MemberUpdate claim, int sends) {
@@ -157,11 +174,11 @@ final class NewsQueue {
             Entry entry = entries.get(claim.id());
             entry.mayBeRetired = true;
             boolean neverQueued = !entry.everChosen && entry.fullCallsBefore == fullCalls && !view.isSelf(claim.id());
-            findings.add(
-                    neverQueued ? Clause.M4 : Clause.G2,
-                    Wording.of(claim) + " in " + limit(view.clusterSize()) + " messages, with n = "
-                            + view.clusterSize(),
-                    "in " + entry.sends + ", and then a tick without news");
+            (neverQueued ? Clause.M4_WINNER_IS_QUEUED : Clause.G2_OFTEN_ENOUGH)
+                    .note(
+                            referee,
+                            Wording.of(claim) + " in " + count(limit(view.clusterSize())),
+                            "in " + entry.sends + " of them, and then a tick that sends no update");
         }
         int limit = limit(view.clusterSize() + deaths);
         entries.values().removeIf(entry -> entry.sends >= limit);

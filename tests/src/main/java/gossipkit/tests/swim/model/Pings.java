@@ -3,6 +3,7 @@ package gossipkit.tests.swim.model;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.Member;
+import gossipkit.tests.Referee;
 import gossipkit.tests.swim.harness.Wording;
 import java.util.List;
 import java.util.Optional;
@@ -14,15 +15,15 @@ final class Pings {
     private final View view;
     private final ProbeOrder order;
     private final Probes probes;
-    private final Findings findings;
+    private final Referee referee;
     private OptionalLong lastSeq = OptionalLong.empty();
     private boolean lastRelayed;
 
-    Pings(View view, ProbeOrder order, Probes probes, Findings findings) {
+    Pings(View view, ProbeOrder order, Probes probes, Referee referee) {
         this.view = view;
         this.order = order;
         this.probes = probes;
-        this.findings = findings;
+        this.referee = referee;
     }
 
     /** @param candidates the others that were ALIVE or SUSPECT when the tick began */
@@ -32,7 +33,13 @@ final class Pings {
             return;
         }
         if (pings.size() != 1 || !(pings.get(0).message() instanceof Ping ping && view.isSelf(ping.from()))) {
-            findings.diverge(Clause.P1, "one Ping from " + view.self().id() + " in a tick", Wording.withSenders(pings));
+            Clause.P1_ONE_PING_PER_TICK.stop(
+                    referee,
+                    candidates.isEmpty()
+                            ? "no Ping, since no other member is ALIVE or SUSPECT"
+                            : "one Ping from " + view.self().id() + " to one of "
+                                    + Wording.list(candidates, Wording::of),
+                    pings.isEmpty() ? "no Ping from tick()" : Wording.withSenders(pings));
             return;
         }
         Send send = pings.get(0);
@@ -40,21 +47,20 @@ final class Pings {
                 .filter(member -> member.address().equals(send.to()))
                 .findFirst();
         if (target.isEmpty()) {
-            boolean known =
-                    view.all().stream().anyMatch(member -> member.address().equals(send.to()));
-            findings.diverge(
-                    known ? Clause.G5_PING : Clause.P1,
-                    "a Ping only to the address that the view has for an ALIVE or SUSPECT other",
-                    Wording.of(send));
+            (view.at(send.to()).isPresent() ? Clause.G5_PING_ONLY_ACTIVE_OTHERS : Clause.P1_CURRENT_ADDRESS)
+                    .stop(
+                            referee,
+                            "a Ping only to another member that is ALIVE or SUSPECT, at the address in the view",
+                            Wording.nameOf(ping) + " to " + view.describe(send.to()));
             return;
         }
-        order.pinged(target.get().id(), findings);
+        order.pinged(target.get().id(), referee);
         probes.pinged(ping.seq(), target.get(), call);
         // A Ping may lack a suspicion of the same instant.
         if (view.get(target.get().id()).orElseThrow().lastUpdate().equals(call.now())) {
             sends.allowAccusation(send, target.get().id());
         } else {
-            sends.demandAccusation(send, target.get().id(), Clause.T6);
+            sends.demandAccusation(send, target.get().id(), Clause.T6_PING_CARRIES_SUSPICION);
         }
     }
 
@@ -62,12 +68,13 @@ final class Pings {
     void judgeNumbers(Call call, boolean relayed) {
         for (Ping ping : call.actions().messages(Ping.class)) {
             if (lastSeq.isPresent() && ping.seq() <= lastSeq.getAsLong()) {
-                String expected = "a Ping with a seq above " + lastSeq.getAsLong();
+                String expected = "a Ping with a seq above " + lastSeq.getAsLong() + ", the seq of the "
+                        + (lastRelayed ? "relayed Ping" : "Ping") + " before it";
                 if (relayed || lastRelayed) {
                     // Two open Pings may share a seq now, so nobody can tell what an Ack answers.
-                    findings.diverge(Clause.P2_RELAYED, expected, Wording.nameOf(ping));
+                    Clause.P2_RELAYED_PING.stop(referee, expected, Wording.nameOf(ping));
                 } else {
-                    findings.add(Clause.P2, expected, Wording.nameOf(ping));
+                    Clause.P2_INCREASING.note(referee, expected, Wording.nameOf(ping));
                 }
             }
             lastSeq = OptionalLong.of(ping.seq());

@@ -1,6 +1,7 @@
 package gossipkit.tests.swim.model;
 
 import gossipkit.swim.MemberId;
+import gossipkit.tests.Referee;
 import gossipkit.tests.swim.harness.Wording;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,11 @@ final class ProbeOrder {
     private final NavigableSet<Integer> starts = new TreeSet<>(Set.of(0));
     private int turn;
 
+    /** Whether a claim has won since the first Ping. */
+    private boolean changed;
+
     void update(MemberId id, boolean active) {
+        changed |= turn > 0;
         if (active) {
             members.putIfAbsent(id, new Turns(turn));
         } else {
@@ -45,7 +50,7 @@ final class ProbeOrder {
     }
 
     /** A tick has pinged that member. */
-    void pinged(MemberId id, Findings findings) {
+    void pinged(MemberId id, Referee referee) {
         Turns target = members.getOrDefault(id, new Turns(turn));
         int earliest = starts.first();
         boolean waiting = members.values().stream().anyMatch(member -> member.isWaitingSince(earliest));
@@ -53,10 +58,11 @@ final class ProbeOrder {
         if (starts.isEmpty() && waiting) {
             List<MemberId> rest = new ArrayList<>(members.keySet());
             rest.removeIf(member -> !members.get(member).isWaitingSince(earliest));
-            findings.add(
-                    Clause.P1,
-                    "a Ping to the rest of this pass first: " + Wording.ofAny(rest),
-                    "another Ping to " + id);
+            (changed ? Clause.P1_PASS_SURVIVES_CHANGES : Clause.P1_ONCE_PER_PASS)
+                    .note(
+                            referee,
+                            "a Ping to a member that has had none in this pass: " + Wording.ofAny(rest),
+                            "a second Ping to " + id + " in this pass");
         }
         if (starts.isEmpty() || !waiting) {
             starts.add(turn);

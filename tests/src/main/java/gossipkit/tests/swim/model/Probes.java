@@ -1,6 +1,5 @@
 package gossipkit.tests.swim.model;
 
-import gossipkit.net.Address;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage.Ack;
@@ -8,9 +7,10 @@ import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
+import gossipkit.tests.Referee;
 import gossipkit.tests.swim.harness.ViewText;
 import gossipkit.tests.swim.harness.Wording;
-import java.time.Instant;
+import gossipkit.tests.swim.model.Clause.Reason;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,33 +19,19 @@ import java.util.Optional;
 /** P4 to P6: the member's own probes. */
 final class Probes {
 
-    private static final class Probe {
-        private final Member target;
-        private final Instant start;
-        private boolean timeoutHandled;
-        private boolean tickAfterPeriod;
-        private boolean answered;
-        private boolean answeredAfterTimeout;
-        private boolean answeredLate;
-        private boolean invalidAck;
-
-        Probe(Member target, Instant start) {
-            this.target = target;
-            this.start = start;
-        }
-    }
-
     private final GossipConfig config;
     private final View view;
-    private final Findings findings;
+    private final Referee referee;
+    private final PingReqs requests;
 
     /** By seq. One that is answered stays until its period is over, to tell which rule a later suspicion breaks. */
     private final Map<Long, Probe> probes = new LinkedHashMap<>();
 
-    Probes(GossipConfig config, View view, Findings findings) {
+    Probes(GossipConfig config, View view, Referee referee) {
         this.config = config;
         this.view = view;
-        this.findings = findings;
+        this.referee = referee;
+        this.requests = new PingReqs(config, view, referee);
     }
 
     void ticked(Call call) {
@@ -53,14 +39,14 @@ final class Probes {
     }
 
     void pinged(long seq, Member target, Call call) {
-        probes.put(seq, new Probe(target, call.now()));
+        probes.put(seq, new Probe(seq, target, call.now()));
     }
 
     void acknowledged(Ack ack, Call call) {
         probes.forEach((seq, probe) -> {
             boolean fromTarget = probe.target.id().equals(ack.from());
             if (seq != ack.seq() || !fromTarget) {
-                probe.invalidAck |= seq == ack.seq() || fromTarget;
+                probe.invalidAck = seq == ack.seq() || fromTarget ? Optional.of(ack) : probe.invalidAck;
             } else if (call.isAtLeast(config.probeInterval(), probe.start)) {
                 probe.answeredLate = true;
             } else if (!probe.answered) {
@@ -85,125 +71,119 @@ final class Probes {
     }
 
     /** The member has suspected another one on its own: what that breaks, if anything. */
-    Optional<Clause> suspected(MemberId id, Call call) {
-        Clause broken = Clause.P5;
+    Optional<Reason> suspected(MemberId id, Call call) {
+        Reason broken = changedSincePing(id).orElse(Clause.P5_ONLY_AFTER_FAILED_PROBE.since("no probe of it is open"));
+        boolean explained = false;
         for (Probe probe : probes.values()) {
-            if (!probe.target.id().equals(id) || !isUnchanged(probe)) {
+            if (!probe.target.id().equals(id) || !probe.isUnchangedIn(view)) {
                 continue;
             }
             boolean timeout = isTimedOut(probe, call);
             boolean over = call.isAtLeast(config.probeInterval(), probe.start);
             if (probe.answered) {
-                broken = probe.answeredAfterTimeout ? Clause.P6_WHICH_ACK : Clause.P6;
-            } else if (over || timeout && relayCandidates(probe).isEmpty()) {
+                broken = (probe.answeredAfterTimeout ? Clause.P6_ACK_AFTER_TIMEOUT : Clause.P6_ACK_ENDS_PROBE)
+                        .since("a valid Ack has answered " + probe);
+            } else if (over || timeout && probe.relayCandidatesIn(view).isEmpty()) {
                 probe.timeoutHandled = true;
                 return Optional.empty();
             } else if (timeout && call.actions().sends(PingReq.class).isEmpty()) {
                 probe.timeoutHandled = true;
-                broken = Clause.P4;
+                broken = Clause.P4_RELAYS_ARE_ASKED.since("at probeTimeout the member has to send PingReqs, and wait");
+            } else if (!explained) {
+                broken = Clause.P5_NOT_TOO_EARLY.since(
+                        probe + " may be answered until " + ViewText.time(probe.start.plus(config.probeInterval())));
             }
+            explained = true;
         }
         return Optional.of(broken);
     }
 
-    /** P4: the PingReqs of a tick or a timer. */
-    void judgeRequests(List<Send> requests, Call call) {
-        if (requests.isEmpty()) {
+    /** Why a probe of that member may not make it SUSPECT, if the member has changed since the Ping. */
+    Optional<Reason> changedSincePing(MemberId id) {
+        return probes.values().stream()
+                .filter(probe -> probe.target.id().equals(id) && !probe.answered && !probe.isUnchangedIn(view))
+                .findFirst()
+                .map(probe -> Clause.P5_TARGET_HAS_CHANGED.since(
+                        probe + " went to " + Wording.of(probe.target) + ", which has changed"));
+    }
+
+    /** P4: the PingReqs of a timer. */
+    void judgeRequests(List<Send> sent, Call call) {
+        if (sent.isEmpty()) {
             return;
         }
-        Probe probe = probes.get(((PingReq) requests.get(0).message()).seq());
-        if (probe != null && probe.answered) {
-            findings.add(
-                    Clause.P6, "no PingReq, since " + probe.target.id() + " has answered", Wording.ofAll(requests));
-        } else if (probe == null || !isTimedOut(probe, call) || !isUnchanged(probe)) {
-            findings.add(
-                    Clause.P4,
-                    "PingReqs only once, at probeTimeout, with the seq of a Ping whose target has not changed",
-                    Wording.ofAll(requests));
+        PingReq first = (PingReq) sent.get(0).message();
+        String found = Wording.withSenders(sent);
+        Optional<Probe> meant = Optional.ofNullable(probes.get(first.seq()))
+                .or(() -> probes.values().stream()
+                        .filter(open -> !open.answered && isTimedOut(open, call))
+                        .findFirst());
+        if (meant.isEmpty()) {
+            Clause.P4_ONCE_AT_TIMEOUT.note(
+                    referee, "no PingReq, since no open probe has reached probeTimeout now", found);
+            return;
+        }
+        Probe probe = meant.get();
+        if (probe.answered) {
+            Clause.P6_ACK_ENDS_PROBE.note(referee, "no PingReq, since a valid Ack has answered " + probe, found);
+        } else if (!isTimedOut(probe, call)) {
+            Clause.P4_ONCE_AT_TIMEOUT.note(
+                    referee,
+                    "PingReqs for " + probe + " only once, at "
+                            + ViewText.time(probe.start.plus(config.probeTimeout())),
+                    "at " + ViewText.time(call.now()) + ": " + found);
+        } else if (!probe.isUnchangedIn(view)) {
+            Clause.P4_TARGET_HAS_CHANGED.note(
+                    referee,
+                    "no PingReq, since " + probe + " went to " + Wording.of(probe.target) + ", and the view now has "
+                            + Wording.ofAny(view.get(probe.target.id())),
+                    found);
         } else {
             probe.timeoutHandled = true;
-            judgeRelays(probe, requests);
+            requests.judge(probe, sent);
         }
-    }
-
-    private void judgeRelays(Probe probe, List<Send> requests) {
-        List<Address> candidates = relayCandidates(probe);
-        int count = Math.min(config.indirectProbes(), candidates.size());
-        long seq = ((PingReq) requests.get(0).message()).seq();
-        long right = requests.stream()
-                .filter(send -> send.message()
-                        .equals(new PingReq(
-                                seq,
-                                view.self().id(),
-                                probe.target.id(),
-                                send.message().updates())))
-                .map(Send::to)
-                .filter(candidates::contains)
-                .distinct()
-                .count();
-        if (right != count || requests.size() != count) {
-            findings.add(Clause.P4, expectedRequests(probe), Wording.withSenders(requests));
-        }
-    }
-
-    private String expectedRequests(Probe probe) {
-        List<Address> candidates = relayCandidates(probe);
-        return candidates.isEmpty()
-                ? "no PingReq, and " + probe.target.id() + " SUSPECT at probeTimeout, since nobody can relay"
-                : "a PingReq from " + view.self().id() + " for " + probe.target.id() + " at probeTimeout to "
-                        + Math.min(config.indirectProbes(), candidates.size()) + " of "
-                        + Wording.list(candidates, Wording::receiver);
     }
 
     /** P4 and P5: all timers that are due have run. */
     void judgeOverdue(Call call) {
         for (Probe probe : probes.values()) {
-            boolean open = !probe.answered && !probe.answeredLate && isUnchanged(probe);
-            boolean alive = open && held(probe).orElseThrow().state() == MemberState.ALIVE;
+            boolean open = !probe.answered && !probe.answeredLate && probe.isUnchangedIn(view);
+            Optional<Member> alive =
+                    view.get(probe.target.id()).filter(held -> open && held.state() == MemberState.ALIVE);
             if (isTimedOut(probe, call)) {
                 probe.timeoutHandled = true;
-                if (alive && relayCandidates(probe).isEmpty()) {
+                if (open && !probe.relayCandidatesIn(view).isEmpty()) {
+                    blame(probe, Clause.P4_RELAYS_ARE_ASKED, requests.expected(probe), "no PingReq");
+                } else if (alive.isPresent()) {
                     view.isOverdue(probe.target.id(), MemberState.SUSPECT);
-                }
-                if (alive || open && !relayCandidates(probe).isEmpty()) {
-                    findings.add(blame(probe, Clause.P4), expectedRequests(probe), "nothing");
+                    blame(probe, Clause.P4_NO_CANDIDATE, requests.expected(probe), alive);
                 }
             }
-            if (alive && probe.tickAfterPeriod) {
+            if (alive.isPresent() && probe.tickAfterPeriod) {
                 view.isOverdue(probe.target.id(), MemberState.SUSPECT);
-                findings.add(
-                        blame(probe, Clause.P5),
-                        probe.target.id() + " to be SUSPECT, since a period has passed without a valid Ack",
-                        held(probe));
+                blame(
+                        probe,
+                        Clause.P5_SILENCE_MAKES_SUSPECT,
+                        probe.target.id() + " SUSPECT, since " + probe
+                                + " has had no valid Ack for a whole probeInterval",
+                        alive);
             }
         }
         probes.values().removeIf(probe -> probe.tickAfterPeriod);
     }
 
-    private static Clause blame(Probe probe, Clause otherwise) {
-        return probe.invalidAck ? Clause.P6_WHICH_ACK : otherwise;
+    /** A probe has not gone on. If an Ack came that nearly fits it, the member has probably taken that for valid. */
+    private void blame(Probe probe, Clause otherwise, String expected, Object found) {
+        probe.invalidAck.ifPresentOrElse(
+                ack -> Clause.P6_OTHER_ACKS_ARE_IGNORED.note(
+                        referee,
+                        expected + "; " + Wording.nameOf(ack) + " does not answer Ping " + probe.seq + " to "
+                                + probe.target.id(),
+                        found),
+                () -> otherwise.note(referee, expected, found));
     }
 
     private boolean isTimedOut(Probe probe, Call call) {
         return !probe.timeoutHandled && call.isAtLeast(config.probeTimeout(), probe.start);
-    }
-
-    /** Whether the target is still ALIVE or SUSPECT at the incarnation that was pinged. */
-    private boolean isUnchanged(Probe probe) {
-        return held(probe)
-                .filter(held -> View.isActive(held) && held.incarnation() == probe.target.incarnation())
-                .isPresent();
-    }
-
-    private Optional<Member> held(Probe probe) {
-        return view.get(probe.target.id());
-    }
-
-    private List<Address> relayCandidates(Probe probe) {
-        return view.activeOthers().stream()
-                .filter(member ->
-                        member.state() == MemberState.ALIVE && !member.id().equals(probe.target.id()))
-                .map(Member::address)
-                .toList();
     }
 }

@@ -7,13 +7,19 @@ import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.Member;
+import gossipkit.swim.MemberId;
+import gossipkit.tests.Referee;
+import gossipkit.tests.swim.harness.ViewText;
 import gossipkit.tests.swim.harness.Wording;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** P7 and P8: the Pings that the member relays for others. Once it has left, it need not (L2). */
 final class Relays {
@@ -26,20 +32,50 @@ final class Relays {
 
     private final GossipConfig config;
     private final View view;
-    private final Findings findings;
+    private final Referee referee;
     private final Map<Long, Relay> open = new HashMap<>();
+    /** The target of the relayed Ping with which each timer was scheduled, by the name of the timer. */
+    private final Map<String, MemberId> timers = new HashMap<>();
+
     private long ticks;
     private Instant lastTick;
 
-    Relays(GossipConfig config, View view, Findings findings) {
+    Relays(GossipConfig config, View view, Referee referee) {
         this.config = config;
         this.view = view;
-        this.findings = findings;
+        this.referee = referee;
     }
 
     void ticked(Call call) {
         ticks++;
         lastTick = call.now();
+    }
+
+    /** The targets of the relayed Pings that a tick might take for failed probes. */
+    Set<MemberId> unanswered(Call call) {
+        return open.values().stream()
+                .filter(relay -> call.isAtLeast(config.probeTimeout(), relay.start()) && !isExpired(relay))
+                .map(relay -> relay.request().target())
+                .collect(Collectors.toSet());
+    }
+
+    /** That timer fires. Returns the target of the relayed Ping that it belongs to, if it belongs to one. */
+    Set<MemberId> fired(String name) {
+        MemberId target = timers.remove(name);
+        return target == null ? Set.of() : Set.of(target);
+    }
+
+    /** Reports the PingReqs that repeat a relayed Ping, and returns the others. */
+    List<Send> withoutOwn(List<Send> requests) {
+        List<Send> own = new ArrayList<>(requests);
+        own.removeIf(send -> !(send.message() instanceof PingReq request
+                && open.containsKey(request.seq())
+                && open.get(request.seq()).request().target().equals(request.target())));
+        if (!own.isEmpty()) {
+            Clause.P7_RELAY_DOES_NOT_PROBE.note(
+                    referee, "no PingReq for a Ping that the member has only relayed", Wording.withSenders(own));
+        }
+        return requests.stream().filter(send -> !own.contains(send)).toList();
     }
 
     /** A PingReq for another member has come. */
@@ -51,22 +87,27 @@ final class Relays {
             return;
         }
         if (target.isEmpty()) {
-            findings.add(
-                    Clause.P7,
-                    "no Ping, since " + request.target() + " is neither ALIVE nor SUSPECT",
+            Clause.P7_ONLY_ACTIVE_TARGET.note(
+                    referee,
+                    "no Ping, since the target " + request.target() + " is "
+                            + view.get(request.target())
+                                    .map(held -> held.state().name())
+                                    .orElse("unknown"),
                     Wording.ofAll(pings));
         } else if (pings.size() == 1
                 && pings.get(0).to().equals(target.get().address())
                 && pings.get(0).message() instanceof Ping ping
                 && view.isSelf(ping.from())) {
             open.put(ping.seq(), new Relay(request, List.of(from, addressOf(request, from)), call.now(), ticks));
-            sends.demandAccusation(pings.get(0), request.target(), Clause.T6);
+            call.actions().timerNames().forEach(name -> timers.put(name, request.target()));
+            sends.demandAccusation(pings.get(0), request.target(), Clause.T6_PING_CARRIES_SUSPICION);
         } else {
-            findings.add(
-                    Clause.P7,
+            Clause.P7_TARGET_IS_PINGED.note(
+                    referee,
                     "one Ping from " + view.self().id() + " to "
-                            + Wording.receiver(target.get().address()),
-                    Wording.withSenders(pings));
+                            + Wording.receiver(target.get().address()) + ", since the target is "
+                            + target.get().state(),
+                    pings.isEmpty() ? "no Ping" : Wording.withSenders(pings));
         }
     }
 
@@ -76,18 +117,23 @@ final class Relays {
         Relay relay = open.get(ack.seq());
         if (relay == null || !relay.request().target().equals(ack.from())) {
             if (!forwarded.isEmpty()) {
-                findings.add(
-                        Clause.P7, "no Ack, since this one answers no open relayed Ping", Wording.ofAll(forwarded));
+                Clause.P7_NO_OTHER_ACK.note(
+                        referee,
+                        "no forwarded Ack, since " + Wording.nameOf(ack)
+                                + " answers no relayed Ping that is still open",
+                        Wording.withSenders(forwarded));
             }
             return;
         }
         open.remove(ack.seq());
         boolean required = !view.hasLeft() && !call.isAtLeast(config.probeTimeout(), relay.start());
         if (!forwarded.isEmpty() && isExpired(relay)) {
-            findings.add(
-                    view.hasLeft() ? Clause.P8_AFTER_LEAVE : Clause.P8,
-                    "no Ack forwarded more than two periods after the PingReq",
-                    Wording.ofAll(forwarded));
+            (view.hasLeft() ? Clause.P8_AFTER_LEAVE : Clause.P8_OLD_RELAY_IS_FORGOTTEN)
+                    .note(
+                            referee,
+                            "no forwarded Ack, since the PingReq came at " + ViewText.time(relay.start())
+                                    + ", more than two periods ago",
+                            Wording.withSenders(forwarded));
         } else if (required || !forwarded.isEmpty()) {
             judgeForwarded(relay, forwarded, sends);
         }
@@ -104,10 +150,12 @@ final class Relays {
                         || addressOf(request, origin).equals(forwarded.get(0).to()))) {
             sends.demandAccusation(forwarded.get(0), request.from(), Clause.T7);
         } else {
-            findings.add(
-                    Clause.P7,
-                    "Ack " + request.seq() + " from " + request.target() + " to " + Wording.receiver(origin),
-                    Wording.ofAll(forwarded));
+            Send right = new Send(origin, new Ack(request.seq(), request.target(), List.of()));
+            (forwarded.size() == 1 ? Clause.P7_FORWARDED_ACK_FIELDS : Clause.P7_ACK_IS_FORWARDED)
+                    .note(
+                            referee,
+                            Wording.withSenders(List.of(right)) + ", as the answer to its PingReq",
+                            forwarded.isEmpty() ? "no Ack" : Wording.withSenders(forwarded));
         }
     }
 

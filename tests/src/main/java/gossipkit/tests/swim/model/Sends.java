@@ -14,13 +14,16 @@ import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.Referee;
 import gossipkit.tests.swim.harness.Wording;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** The messages of one call. Each rule takes those that it explains; what nobody takes should not have been sent. */
 final class Sends {
@@ -29,18 +32,19 @@ final class Sends {
 
     private final GossipConfig config;
     private final View view;
-    private final Findings findings;
+    private final Referee referee;
     private final List<Send> all;
     private final List<Send> unexplained;
     private final Set<Copy> compulsory = new HashSet<>();
     private final Set<MemberId> addressees = new HashSet<>();
+    private final List<MemberUpdate> repeated = new ArrayList<>();
     private final boolean ownClaimFirst;
 
     /** @param renewed whether the call gives the member a new claim about itself */
-    Sends(Call call, boolean renewed, GossipConfig config, View view, Findings findings) {
+    Sends(Call call, boolean renewed, GossipConfig config, View view, Referee referee) {
         this.config = config;
         this.view = view;
-        this.findings = findings;
+        this.referee = referee;
         this.all = call.actions().sends();
         this.unexplained = new ArrayList<>(all);
         this.ownClaimFirst = renewed || view.hasLeft();
@@ -68,8 +72,17 @@ final class Sends {
         return false;
     }
 
+    /** Each claim of each message, once. */
     void forEachCopy(BiConsumer<Send, MemberUpdate> action) {
-        all.forEach(send -> send.message().updates().forEach(claim -> action.accept(send, claim)));
+        for (Send send : all) {
+            List<MemberUpdate> updates = send.message().updates();
+            (repeated.isEmpty() ? updates : new LinkedHashSet<>(updates)).forEach(claim -> action.accept(send, claim));
+        }
+    }
+
+    /** The claims that {@link #judgeForm} has found in a message that had one about the same member already. */
+    List<MemberUpdate> repeatedCopies() {
+        return repeated;
     }
 
     boolean isCompulsory(Send send, MemberId about) {
@@ -90,8 +103,8 @@ final class Sends {
     void demandOwnClaim(Send send, Clause clause) {
         MemberUpdate own = view.ownClaim();
         if (!send.message().updates().contains(own)) {
-            findings.add(
-                    clause, Wording.of(own) + " in the message to " + Wording.receiver(send.to()), Wording.of(send));
+            clause.note(
+                    referee, Wording.of(own) + " in the message to " + Wording.receiver(send.to()), Wording.of(send));
         }
     }
 
@@ -104,7 +117,7 @@ final class Sends {
                     && !isWholeView(send)
                     && carried.contains(view.ownClaim());
             if (!noRoom && !carried.contains(claim)) {
-                findings.add(clause, Wording.of(claim) + " in the message to " + receiver, Wording.of(send));
+                clause.note(referee, Wording.of(claim) + " in the message to " + receiver, Wording.of(send));
             }
         });
     }
@@ -128,30 +141,44 @@ final class Sends {
         Set<Address> receivers = new HashSet<>();
         for (Send send : all) {
             if (send.to().equals(view.self().address())) {
-                findings.add(Clause.G5, "no message to its own address", Wording.of(send));
+                Clause.G5_NOT_TO_ITSELF.note(
+                        referee, "no message to " + send.to() + ", the address of the member itself", Wording.of(send));
             } else if (!receivers.add(send.to())) {
-                findings.add(Clause.G5, "at most one message to " + Wording.receiver(send.to()), Wording.ofAll(all));
+                Clause.G5_ONE_MESSAGE_PER_ADDRESS.note(
+                        referee,
+                        "at most one message to " + Wording.receiver(send.to()) + " from this call",
+                        Wording.ofAll(all.stream()
+                                .filter(one -> one.to().equals(send.to()))
+                                .toList()));
             }
             judgeContent(send, replaced);
         }
-        unexplained.forEach(send -> findings.add(
-                ruleOf(send.message()),
-                "no " + send.message().getClass().getSimpleName() + " from this call",
-                Wording.of(send)));
+        unexplained.forEach(send -> clauseAgainst(send.message())
+                .note(
+                        referee,
+                        "no " + send.message().getClass().getSimpleName() + " from this call",
+                        Wording.of(send)));
     }
 
     private void judgeContent(Send send, List<MemberUpdate> replaced) {
         List<MemberUpdate> updates = send.message().updates();
         if (!isWholeView(send) && updates.size() > config.maxPiggyback()) {
-            findings.add(
-                    Clause.G1,
-                    "no more updates in a message than maxPiggyback, " + config.maxPiggyback(),
-                    updates.size() + " in " + Wording.of(send));
+            Clause.G1_MAX_PIGGYBACK.note(
+                    referee,
+                    "at most maxPiggyback = " + config.maxPiggyback() + " updates in a message",
+                    updates.size() + " updates in " + Wording.of(send));
         }
         Set<MemberId> mentioned = new HashSet<>();
         for (MemberUpdate claim : updates) {
             if (!mentioned.add(claim.id())) {
-                findings.add(Clause.G1, "one update about " + claim.id() + " in a message", Wording.of(send));
+                repeated.add(claim);
+                List<MemberUpdate> about = updates.stream()
+                        .filter(one -> one.id().equals(claim.id()))
+                        .toList();
+                Clause.G1_ONE_UPDATE_PER_MEMBER.note(
+                        referee,
+                        "at most one update about " + claim.id() + " in a message",
+                        about.size() + " in the " + Wording.nameOf(send.message()) + ": " + Wording.ofAny(about));
             } else if (!replaced.contains(claim) && (view.isSelf(claim.id()) || !view.hasLeft())) {
                 judgeClaim(send, claim);
             }
@@ -161,28 +188,33 @@ final class Sends {
     private void judgeClaim(Send send, MemberUpdate claim) {
         Optional<MemberUpdate> held = view.claim(claim.id());
         if (held.isEmpty()) {
-            findings.add(Clause.M6, "no claim about " + claim.id() + ", which is not in the view", Wording.of(send));
+            Clause.M6_QUEUE_FORGETS_TOO.note(
+                    referee, "no claim about " + claim.id() + ", which is not in the view", Wording.of(send));
         } else if (!held.get().equals(claim)) {
-            findings.add(
-                    view.hasAlwaysLost(claim) ? Clause.M3 : Clause.G1_NEWEST,
-                    "only what the view holds now: " + Wording.withAddress(held.get()),
-                    Wording.withAddress(claim) + " in " + Wording.nameOf(send.message()));
+            Function<MemberUpdate, String> text =
+                    claim.address().equals(held.get().address()) ? Wording::of : Wording::withAddress;
+            (view.hasAlwaysLost(claim) ? Clause.M3_LOSER_IS_NOT_PASSED_ON : Clause.G1_CURRENT_CLAIM)
+                    .note(
+                            referee,
+                            "no other claim about " + claim.id() + " than the one in the view: "
+                                    + text.apply(held.get()),
+                            text.apply(claim) + " in the " + Wording.nameOf(send.message()));
         }
     }
 
-    private Clause ruleOf(GossipMessage message) {
+    private Clause clauseAgainst(GossipMessage message) {
         if (view.hasLeft()) {
-            return Clause.L2;
+            return Clause.L2_NO_OTHER_MESSAGE;
         } else if (message instanceof Gossip) {
-            return Clause.G4;
+            return Clause.G4_NO_OTHER_GOSSIP;
         } else if (message instanceof Ping) {
-            return Clause.P1;
+            return Clause.P1_NO_OTHER_PING;
         } else if (message instanceof PingReq) {
-            return Clause.P4;
+            return Clause.P4_ONCE_AT_TIMEOUT;
         } else if (message instanceof Ack) {
-            return Clause.P3;
+            return Clause.P3_NO_OTHER_ACK;
         }
-        return message instanceof Sync ? Clause.J2 : Clause.J1;
+        return message instanceof Sync ? Clause.J2 : Clause.J1_NOTHING_ELSE;
     }
 
     static boolean isWholeView(Send send) {

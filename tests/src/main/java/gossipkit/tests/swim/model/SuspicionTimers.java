@@ -1,11 +1,11 @@
 package gossipkit.tests.swim.model;
 
-import gossipkit.swim.GossipAction.ScheduleTimer;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.Referee;
 import gossipkit.tests.swim.Active;
 import gossipkit.tests.swim.harness.ViewText;
 import gossipkit.tests.swim.harness.Wording;
@@ -22,8 +22,8 @@ import java.util.TreeMap;
 /** T2 and T3: when each suspicion ends. */
 final class SuspicionTimers {
 
-    /** @param sizeFactor L(n) just after the claim */
-    private record Begun(MemberUpdate claim, int sizeFactor) {}
+    /** @param size n just after the claim */
+    private record Begun(MemberUpdate claim, int size) {}
 
     private record Timer(MemberUpdate claim, Instant start, Duration delay) {
         boolean isDue(Call call) {
@@ -54,10 +54,10 @@ final class SuspicionTimers {
     /** The view has a new claim about another member. */
     void update(MemberUpdate claim, Instant now) {
         Optional.ofNullable(begun.remove(claim.id()))
-                .ifPresent(brief -> outdated.add(new Timer(brief.claim(), now, delay(brief.sizeFactor()))));
+                .ifPresent(brief -> outdated.add(new Timer(brief.claim(), now, delay(brief.size()))));
         Optional.ofNullable(running.remove(claim.id())).ifPresent(outdated::add);
         if (claim.state() == MemberState.SUSPECT) {
-            begun.put(claim.id(), new Begun(claim, Active.sizeFactor(view.clusterSize() - 1)));
+            begun.put(claim.id(), new Begun(claim, view.clusterSize()));
         }
     }
 
@@ -73,26 +73,40 @@ final class SuspicionTimers {
      *
      * @param deaths how many members died in the same instant, so that n may count them or not
      */
-    void judgeTimers(Call call, int deaths, Findings findings) {
+    void judgeTimers(Call call, int deaths, Referee referee) {
         noteRestarts(call);
         List<Duration> delays = begun.isEmpty() ? List.of() : call.actions().timers();
         for (Begun suspicion : begun.values()) {
-            Duration delay = delay(suspicion.sizeFactor());
+            Duration delay = delay(suspicion.size());
             if (deaths > 0 && !delays.contains(delay)) {
-                delay = delay(Active.sizeFactor(view.clusterSize() - 1 + deaths));
+                delay = delay(view.clusterSize() + deaths);
             }
             if (delays.contains(delay)) {
                 running.put(suspicion.claim().id(), new Timer(suspicion.claim(), call.now(), delay));
             } else {
-                findings.add(
-                        Clause.T2,
-                        "a timer of " + delay.toMillis() + " ms for " + Wording.of(suspicion.claim()),
-                        Wording.ofAll(call.actions().all().stream()
-                                .filter(ScheduleTimer.class::isInstance)
-                                .toList()));
+                reportMissing(suspicion, call, referee);
             }
         }
         begun.clear();
+    }
+
+    private void reportMissing(Begun suspicion, Call call, Referee referee) {
+        List<Duration> delays = call.actions().timers();
+        boolean probing = !call.actions().sends(Ping.class).isEmpty();
+        Duration probeMax = config.probeInterval().multipliedBy(2);
+        boolean none = delays.stream().allMatch(delay -> probing && delay.compareTo(probeMax) <= 0);
+        String formula = "probeTimeout %s x suspicionMultiplier %d x L(n) %d, with n = %d"
+                .formatted(
+                        Wording.ofAny(config.probeTimeout()),
+                        config.suspicionMultiplier(),
+                        Active.sizeFactor(suspicion.size() - 1),
+                        suspicion.size());
+        (none ? Clause.T2_TIMER_IS_SCHEDULED : Clause.T2_DELAY)
+                .note(
+                        referee,
+                        "a timer of " + Wording.ofAny(delay(suspicion.size())) + " for " + Wording.of(suspicion.claim())
+                                + ": " + formula,
+                        delays.isEmpty() ? "no timer" : "only timers of " + Wording.ofAny(delays));
     }
 
     /** Only a timer that belongs to no new suspicion and to no relayed Ping is taken for a restart. */
@@ -100,14 +114,14 @@ final class SuspicionTimers {
         if (!repeatedInCall.isEmpty()
                 && begun.isEmpty()
                 && call.actions().sends(Ping.class).isEmpty()
-                && call.actions().timers().contains(delay(Active.sizeFactor(view.clusterSize() - 1)))) {
+                && call.actions().timers().contains(delay(view.clusterSize()))) {
             restarted.addAll(repeatedInCall);
         }
         repeatedInCall.clear();
     }
 
-    private Duration delay(int sizeFactor) {
-        return config.probeTimeout().multipliedBy((long) config.suspicionMultiplier() * sizeFactor);
+    private Duration delay(int size) {
+        return config.probeTimeout().multipliedBy((long) config.suspicionMultiplier() * Active.sizeFactor(size - 1));
     }
 
     /** Whether the suspect may be declared dead now. */
@@ -119,6 +133,14 @@ final class SuspicionTimers {
                         .anyMatch(old -> old.isDue(call) && old.claim().equals(timer.claim()));
     }
 
+    /** The suspicion of that member that is over, but whose timer fires now. */
+    Optional<MemberUpdate> outdatedNow(MemberId id, Call call) {
+        return outdated.stream()
+                .filter(old -> old.claim().id().equals(id) && old.isDue(call))
+                .map(Timer::claim)
+                .findFirst();
+    }
+
     /** When the suspicion of that member ends, if one runs. */
     Optional<String> note(MemberId id) {
         return Optional.ofNullable(running.get(id))
@@ -126,14 +148,17 @@ final class SuspicionTimers {
     }
 
     /** T3: all timers that are due have run. */
-    void judgeOverdue(Call call, Findings findings) {
+    void judgeOverdue(Call call, Referee referee) {
         for (Timer timer : running.values()) {
             if (timer.isDue(call)) {
                 view.isOverdue(timer.claim().id(), MemberState.DEAD);
-                findings.add(
-                        restarted.contains(timer) ? Clause.T4 : Clause.T3,
-                        timer.claim().id() + " to be DEAD " + timer.delay().toMillis() + " ms after its suspicion",
-                        timer.claim());
+                (restarted.contains(timer) ? Clause.T4 : Clause.T3_SUSPECT_DIES)
+                        .note(
+                                referee,
+                                timer.claim().id() + " DEAD, since the timer of its suspicion has fired (scheduled at "
+                                        + ViewText.time(timer.start()) + ", with the delay "
+                                        + Wording.ofAny(timer.delay()) + ")",
+                                timer.claim());
             }
         }
         running.values().removeIf(timer -> timer.isDue(call));

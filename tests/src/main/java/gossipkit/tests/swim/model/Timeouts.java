@@ -2,36 +2,41 @@ package gossipkit.tests.swim.model;
 
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.Member;
+import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.Referee;
+import gossipkit.tests.swim.model.Clause.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 
 /** What a tick or a timer changes in the view: it may suspect (P5), declare dead (T3) and, if it is a tick, forget (M6). */
 final class Timeouts {
 
+    private static final Reason STALE = Clause.T5.since("the member does not wait for a timer of this name");
+
     private final GossipConfig config;
     private final View view;
     private final Beliefs beliefs;
-    private final Probes probes;
+    private final TimeoutBlame blame;
     private final SuspicionTimers suspicions;
-    private final Findings findings;
+    private final Referee referee;
 
     Timeouts(
             GossipConfig config,
             View view,
             Beliefs beliefs,
-            Probes probes,
+            TimeoutBlame blame,
             SuspicionTimers suspicions,
-            Findings findings) {
+            Referee referee) {
         this.config = config;
         this.view = view;
         this.beliefs = beliefs;
-        this.probes = probes;
+        this.blame = blame;
         this.suspicions = suspicions;
-        this.findings = findings;
+        this.referee = referee;
     }
 
     /** M6: forgets what a tick has to forget. Returns the claims that are gone. */
@@ -49,31 +54,32 @@ final class Timeouts {
      * Takes over the suspicions and deaths that the call has made, and reports those that it may not make now.
      *
      * @param staleTimer whether it is a timer that the member does not wait for
+     * @param relayed the targets of relayed Pings that the call might take for failed probes
      * @return the claims that they replace
      */
-    List<MemberUpdate> follow(Call call, boolean staleTimer) {
-        List<Difference> differences = new ArrayList<>(Difference.between(view, call.view()));
+    List<MemberUpdate> follow(Call call, boolean staleTimer, Set<MemberId> relayed) {
+        List<Difference> differences = Difference.between(view, call.view());
+        List<Difference> steps = new ArrayList<>(differences);
+        steps.removeIf(difference -> !isOwnStep(difference));
         // Deaths first, so that each suspicion sees the same n.
-        differences.sort(Comparator.comparing(difference -> !difference.isFound(MemberState.DEAD)));
+        steps.sort(Comparator.comparing(step -> !step.isFound(MemberState.DEAD)));
         List<MemberUpdate> replaced = new ArrayList<>();
         int sizeBefore = view.clusterSize();
-        for (Difference difference : differences) {
-            Optional<Clause> broken = brokenBy(difference, call).map(clause -> staleTimer ? Clause.T5 : clause);
-            if (broken.isPresent() && !isOwnStep(difference)) {
-                difference.blame(broken.get(), view, findings);
-                return replaced;
-            }
-            broken.ifPresent(clause -> difference.report(clause, findings));
-            MemberUpdate old = difference.expected().orElseThrow().toUpdate();
-            MemberState state = difference.found().orElseThrow().state();
+        for (Difference step : steps) {
+            blame.ofStep(step, call, relayed)
+                    .ifPresent(reason -> step.report(staleTimer ? STALE : reason, view, referee));
+            MemberUpdate old = step.expected().orElseThrow().toUpdate();
+            MemberState state = step.found().orElseThrow().state();
             beliefs.adopt(
                     new MemberUpdate(old.id(), state, old.incarnation(), old.address(), old.metadata()), call.now());
             replaced.add(old);
         }
         if (!differences.isEmpty()) {
-            Difference.between(view, call.view()).forEach(difference -> difference.blame(Clause.M2, view, findings));
+            Difference.between(view, call.view())
+                    .forEach(difference ->
+                            difference.blame(staleTimer ? STALE : blame.ofOther(difference, call), view, referee));
         }
-        suspicions.judgeTimers(call, sizeBefore - view.clusterSize(), findings);
+        suspicions.judgeTimers(call, sizeBefore - view.clusterSize(), referee);
         return replaced;
     }
 
@@ -81,27 +87,5 @@ final class Timeouts {
         return !view.isSelf(difference.id())
                 && (difference.isStep(MemberState.ALIVE, MemberState.SUSPECT)
                         || difference.isStep(MemberState.SUSPECT, MemberState.DEAD));
-    }
-
-    private Optional<Clause> brokenBy(Difference difference, Call call) {
-        if (view.isSelf(difference.id())) {
-            return Optional.of(difference.isFound(MemberState.ALIVE) ? Clause.S5 : Clause.S6);
-        } else if (difference.isStep(MemberState.ALIVE, MemberState.SUSPECT)) {
-            return probes.suspected(difference.id(), call);
-        } else if (difference.isStep(MemberState.SUSPECT, MemberState.DEAD)) {
-            return suspicions.allowsDeath(difference.id(), call) ? Optional.empty() : Optional.of(Clause.T3);
-        } else if (difference.expected().isEmpty() || difference.found().isEmpty()) {
-            return Optional.of(Clause.M6);
-        }
-        return Optional.of(ruleAgainst(difference));
-    }
-
-    private Clause ruleAgainst(Difference difference) {
-        if (difference.isInContentOnly()) {
-            return Clause.M2;
-        } else if (!difference.isFound(MemberState.DEAD)) {
-            return Clause.P5;
-        }
-        return difference.isExpected(MemberState.ALIVE) && probes.isProbing(difference.id()) ? Clause.T1 : Clause.T3;
     }
 }

@@ -1,10 +1,14 @@
 package gossipkit.tests.swim.model;
 
+import gossipkit.net.Address;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.Referee;
 import gossipkit.tests.swim.Active;
+import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.model.Clause.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,6 +37,9 @@ final class View {
 
     /** For each claim that was heard, whether it has ever won. */
     private final Map<MemberUpdate, Boolean> heard = new HashMap<>();
+
+    /** What the model held of others before it took over a mistake of this call. */
+    private final Map<MemberId, Member> pinned = new HashMap<>();
 
     private int clusterSize = 1;
 
@@ -78,6 +85,21 @@ final class View {
         return active;
     }
 
+    /** Whose address that is, and in which state the member is: for a receiver that should get no message. */
+    String describe(Address address) {
+        return Wording.receiver(address)
+                + at(address)
+                        .map(member -> isSelf(member.id()) ? ", the member itself" : ", which is " + member.state())
+                        .orElse(", an address that no member in the view has now");
+    }
+
+    /** The member with that address. */
+    Optional<Member> at(Address address) {
+        return sorted.stream()
+                .filter(member -> member.address().equals(address))
+                .findFirst();
+    }
+
     boolean isDeadStranger(MemberId id) {
         return deadStrangers.contains(id);
     }
@@ -87,8 +109,19 @@ final class View {
         overdue.put(members.get(id), state);
     }
 
-    /** That member, in the state that it should have. */
-    Member asItIsDue(Member held) {
+    /** A failure of this call shows what is held of that member now, whatever the model takes over later. */
+    void pin(MemberId id) {
+        pinned.putIfAbsent(id, members.get(id));
+    }
+
+    /** The call has not failed the check. */
+    void unpin() {
+        pinned.clear();
+    }
+
+    /** That member as it should be. */
+    Member asItIsDue(Member followed) {
+        Member held = pinned.getOrDefault(followed.id(), followed);
         MemberState state = overdue.getOrDefault(held, held.state());
         return new Member(held.id(), state, held.incarnation(), held.address(), held.metadata(), held.lastUpdate());
     }
@@ -155,11 +188,14 @@ final class View {
     }
 
     /** Compares with what {@code allMembers()} has returned. */
-    void judge(List<Member> found, Function<Difference, Clause> blame, Findings findings) {
+    void judge(List<Member> found, Function<Difference, Reason> blame, Referee referee) {
         List<Difference> differences = Difference.between(this, found);
-        differences.forEach(difference -> difference.blame(blame.apply(difference), this, findings));
+        differences.forEach(difference -> difference.blame(blame.apply(difference), this, referee));
         if (differences.isEmpty() && !isSortedById(found)) {
-            findings.add(Clause.V1, "each member once in allMembers(), sorted by id", found);
+            List<MemberId> right = sorted.stream().map(Member::id).toList();
+            List<MemberId> ids = found.stream().map(Member::id).toList();
+            Clause.V1_SORTED_BY_ID.note(
+                    referee, "the ids in allMembers(): " + Wording.against(right, ids), Wording.against(ids, right));
         }
     }
 

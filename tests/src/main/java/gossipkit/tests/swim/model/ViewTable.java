@@ -2,6 +2,7 @@ package gossipkit.tests.swim.model;
 
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.Member;
+import gossipkit.swim.MemberState;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.protocol.PendingTimers;
 import gossipkit.tests.swim.harness.ViewText;
@@ -18,8 +19,11 @@ record ViewTable(GossipConfig config, View view, Probes probes, SuspicionTimers 
     Holdings beside(List<Member> found) {
         Map<String, String> notes = new HashMap<>();
         List<Member> expected = view.all().stream().map(view::asItIsDue).toList();
-        for (Member member : view.all()) {
-            String note = Stream.of(probes.note(member.id()), suspicions.note(member.id()), retention(member))
+        for (Member member : expected) {
+            String note = Stream.of(
+                            probes.note(member.id()),
+                            suspicions.note(member.id()).filter(end -> member.state() == MemberState.SUSPECT),
+                            retention(member))
                     .flatMap(Optional::stream)
                     .collect(Collectors.joining("; "));
             if (!note.isEmpty()) {
@@ -31,6 +35,7 @@ record ViewTable(GossipConfig config, View view, Probes probes, SuspicionTimers 
 
     private Optional<String> retention(Member member) {
         return Optional.of(member)
+                .filter(gone -> view.get(gone.id()).equals(Optional.of(gone)))
                 .filter(gone -> !View.isActive(gone) && !view.isSelf(gone.id()))
                 .filter(gone -> config.deadRetention().compareTo(PendingTimers.FOR_EVER) < 0)
                 .map(gone -> "kept until " + ViewText.time(gone.lastUpdate().plus(config.deadRetention())));

@@ -39,6 +39,7 @@ class ClauseTest {
             List<String> rules = Stream.of(Clause.values())
                     .filter(clause -> clause.task() == TASKS.indexOf(checks) + 1)
                     .map(Clause::rule)
+                    .distinct()
                     .toList();
 
             assertThat(check.rules()).as(checks.getSimpleName()).containsExactlyInAnyOrderElementsOf(rules);

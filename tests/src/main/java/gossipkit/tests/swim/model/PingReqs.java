@@ -1,0 +1,66 @@
+package gossipkit.tests.swim.model;
+
+import gossipkit.net.Address;
+import gossipkit.swim.GossipAction.Send;
+import gossipkit.swim.GossipConfig;
+import gossipkit.swim.GossipMessage.PingReq;
+import gossipkit.tests.Referee;
+import gossipkit.tests.swim.harness.Wording;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** P4: to whom the PingReqs of a probe go, and what they say. */
+record PingReqs(GossipConfig config, View view, Referee referee) {
+
+    /** Those are sent, at the right time. */
+    void judge(Probe probe, List<Send> requests) {
+        List<Address> candidates = probe.relayCandidatesIn(view);
+        Set<Address> asked = new HashSet<>();
+        for (Send send : requests) {
+            PingReq right = new PingReq(
+                    probe.seq,
+                    view.self().id(),
+                    probe.target.id(),
+                    send.message().updates());
+            if (!send.message().equals(right)) {
+                Clause.P4_PING_REQ_FIELDS.note(
+                        referee,
+                        Wording.withSenders(List.of(new Send(send.to(), right))),
+                        Wording.withSenders(List.of(send)));
+                return;
+            } else if (!candidates.contains(send.to()) || !asked.add(send.to())) {
+                Clause.P4_WHO_MAY_RELAY.note(referee, expected(probe), wrongRelay(probe, send.to(), candidates));
+                return;
+            }
+        }
+        if (requests.size() != Math.min(config.indirectProbes(), candidates.size())) {
+            Clause.P4_NUMBER_OF_RELAYS.note(
+                    referee,
+                    expected(probe),
+                    "PingReqs to " + requests.size() + ": "
+                            + Wording.list(requests, send -> Wording.receiver(send.to())));
+        }
+    }
+
+    private String wrongRelay(Probe probe, Address relay, List<Address> candidates) {
+        if (candidates.contains(relay)) {
+            return "two PingReqs to " + Wording.receiver(relay);
+        }
+        return "a PingReq to "
+                + (relay.equals(probe.target.address())
+                        ? Wording.receiver(relay) + ", the target itself"
+                        : view.describe(relay));
+    }
+
+    /** What has to happen at the timeout of that probe. */
+    String expected(Probe probe) {
+        List<Address> candidates = probe.relayCandidatesIn(view);
+        return candidates.isEmpty()
+                ? "no PingReq, and " + probe.target.id() + " SUSPECT at probeTimeout, since no other member is ALIVE"
+                : "PingReqs for " + probe.target.id() + " at probeTimeout, to "
+                        + Math.min(config.indirectProbes(), candidates.size()) + " of "
+                        + Wording.list(candidates, Wording::receiver) + " (indirectProbes is " + config.indirectProbes()
+                        + ")";
+    }
+}

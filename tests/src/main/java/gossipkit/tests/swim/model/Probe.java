@@ -1,0 +1,54 @@
+package gossipkit.tests.swim.model;
+
+import gossipkit.net.Address;
+import gossipkit.swim.GossipMessage.Ack;
+import gossipkit.swim.Member;
+import gossipkit.swim.MemberState;
+import gossipkit.tests.swim.harness.ViewText;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** A Ping of a tick, and what has become of it. */
+final class Probe {
+
+    final long seq;
+    final Member target;
+    final Instant start;
+    boolean timeoutHandled;
+    boolean tickAfterPeriod;
+    boolean answered;
+    boolean answeredAfterTimeout;
+    boolean answeredLate;
+
+    /** The last Ack that had its seq or its target, but not both. */
+    Optional<Ack> invalidAck = Optional.empty();
+
+    Probe(long seq, Member target, Instant start) {
+        this.seq = seq;
+        this.target = target;
+        this.start = start;
+    }
+
+    /** Whether the target is still ALIVE or SUSPECT at the incarnation that was pinged. */
+    boolean isUnchangedIn(View view) {
+        return view.get(target.id())
+                .filter(held -> View.isActive(held) && held.incarnation() == target.incarnation())
+                .isPresent();
+    }
+
+    /** The addresses of the members that may be asked to relay it. */
+    List<Address> relayCandidatesIn(View view) {
+        return view.activeOthers().stream()
+                .filter(member ->
+                        member.state() == MemberState.ALIVE && !member.id().equals(target.id()))
+                .map(Member::address)
+                .toList();
+    }
+
+    /** {@code Ping 3 of 1000 ms}. */
+    @Override
+    public String toString() {
+        return "Ping " + seq + " (sent at " + ViewText.time(start) + ")";
+    }
+}

@@ -1,0 +1,87 @@
+package gossipkit.tests.swim.model;
+
+import gossipkit.swim.GossipConfig;
+import gossipkit.swim.Member;
+import gossipkit.swim.MemberId;
+import gossipkit.swim.MemberState;
+import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.swim.harness.ViewText;
+import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.model.Clause.Reason;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the clause that is broken when a tick or a timer has changed the view. */
+record TimeoutBlame(GossipConfig config, View view, Probes probes, SuspicionTimers suspicions) {
+
+    /**
+     * Another member went from ALIVE to SUSPECT, or from SUSPECT to DEAD: what that breaks, if anything.
+     *
+     * @param relayed the targets of relayed Pings that the call might take for failed probes
+     */
+    Optional<Reason> ofStep(Difference step, Call call, Set<MemberId> relayed) {
+        MemberId id = step.id();
+        if (step.isFound(MemberState.SUSPECT)) {
+            return probes.suspected(id, call)
+                    .map(reason -> relayed.contains(id)
+                            ? Clause.P7_RELAY_DOES_NOT_PROBE.since(
+                                    "a Ping that the member has only relayed is no reason to suspect")
+                            : reason);
+        } else if (suspicions.allowsDeath(id, call)) {
+            return Optional.empty();
+        }
+        String end = "its " + suspicions.note(id).orElseThrow();
+        return Optional.of(suspicions
+                .outdatedNow(id, call)
+                .map(old -> Clause.T3_TIMER_OF_ONE_SUSPICION.since(
+                        end + "; now only the older timer for " + Wording.of(old) + " is due"))
+                .orElse(Clause.T3_NOT_TOO_EARLY.since(end)));
+    }
+
+    /** A change that no tick or timer may ever make. */
+    Reason ofOther(Difference difference, Call call) {
+        if (view.isSelf(difference.id())) {
+            return difference.isFound(MemberState.ALIVE)
+                    ? Clause.S5_NO_OTHER_CHANGE.since("a tick or a timer does not change the own claim")
+                    : Clause.S6.since("it is the member itself, and has not left");
+        } else if (difference.expected().isEmpty()) {
+            Member kept = difference.found().orElseThrow();
+            return View.isActive(kept)
+                    ? Clause.M6_QUEUE_FORGETS_TOO.since("it is unknown or forgotten, and no claim about it has come")
+                    : Clause.M6_FORGOTTEN_AFTER_RETENTION.since(retention(kept));
+        } else if (difference.found().isEmpty()) {
+            Member gone = difference.expected().orElseThrow();
+            return View.isActive(gone)
+                    ? Clause.M6_ONLY_DEAD_OR_LEFT.since("it is neither DEAD nor LEFT")
+                    : Clause.M6_NOT_TOO_EARLY.since(retention(gone));
+        } else if (difference.isInContentOnly()) {
+            return difference.isInTimeOnly()
+                    ? Clause.M2_LAST_UPDATE.since("the claim about it last changed then")
+                    : Clause.M2_CONTENT_STAYS.since("a tick or a timer changes only the state");
+        }
+        return difference.isFound(MemberState.DEAD) ? ofDeath(difference, call) : ofSuspicion(difference);
+    }
+
+    private String retention(Member gone) {
+        return "it became " + gone.state() + " at " + ViewText.time(gone.lastUpdate()) + ", and deadRetention is "
+                + Wording.ofAny(config.deadRetention());
+    }
+
+    private Reason ofDeath(Difference difference, Call call) {
+        Optional<MemberUpdate> old = suspicions.outdatedNow(difference.id(), call);
+        if (old.isPresent()) {
+            return Clause.T3_TIMER_OF_ONE_SUSPICION.since(
+                    "the suspicion " + Wording.of(old.get()) + ", whose timer is due now, is over");
+        } else if (difference.isExpected(MemberState.ALIVE) && probes.isProbing(difference.id())) {
+            return Clause.T1.since("a failed probe can only make it SUSPECT, never DEAD");
+        }
+        return Clause.T3_ONLY_STATE_CHANGES.since("only a SUSPECT member becomes DEAD, and at the same incarnation");
+    }
+
+    private Reason ofSuspicion(Difference difference) {
+        return probes.changedSincePing(difference.id())
+                .filter(changed -> difference.isFound(MemberState.SUSPECT))
+                .orElse(Clause.P5_ONLY_STATE_CHANGES.since(
+                        "a failed probe only makes an ALIVE member SUSPECT, at the same incarnation"));
+    }
+}
