@@ -1,64 +1,117 @@
 @echo off
 rem Runs the kit: builds it first if it did not come built, then hands over to gossipkit.grading.cli.Kit.
-setlocal
+rem Paths stay in quotes and out of blocks: they may contain an ampersand or a parenthesis.
+setlocal DisableDelayedExpansion
 for %%I in ("%~dp0..") do set "root=%%~fI"
-rem The package has a copy of this script in its top folder.
-if exist "%~dp0grading\gossipkit-grading.jar" for %%I in ("%~dp0.") do set "root=%%~fI"
-set "jar=%root%\grading\target\gossipkit-grading.jar"
-set "stamp=%root%\grading\target\kit.stamp"
+rem A backslash at the end, as in E:\, would escape a quote.
+if "%root:~-1%"=="\" set "root=%root%."
+set "name=grading\kit"
 
 set "java=java"
-if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java.exe"
+if not defined JAVA_HOME goto options
+set "JAVA_HOME=%JAVA_HOME:"=%"
+set "java=%JAVA_HOME%\bin\java.exe"
+if exist "%java%" goto options
+>&2 echo kit: JAVA_HOME is "%JAVA_HOME%", which has no bin\java.exe: set it to the folder of a JDK, or remove it
+exit /b 4
+
+:options
+rem As in gossipkit.grading.core.base.JavaOptions: the user's tuning may clash with the kit's, which yields.
+set "tuning="
+for %%V in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do if defined %%V call :note_tuning %%V
+set "flags=-XX:-UsePerfData"
+if not defined tuning set "flags=%flags% -XX:+UseSerialGC"
+rem Grades are over before the second compiler pays. Long simulations are not.
+if /i not "%~1"=="simulate" set "flags=%flags% -XX:TieredStopAtLevel=1"
+
+set "jar=%root%\grading\jars\kit.jar"
+if exist "%jar%" goto run
+
+rem The package has a copy of this script in its top folder.
+if exist "%~dp0grading\gossipkit-grading.jar" for %%I in ("%~dp0.") do set "root=%%~fI"
+set "jar=%root%\grading\gossipkit-grading.jar"
+if not exist "%jar%" goto checkout
+set "name=%~dpn0"
+for %%I in (kit.cmd) do if /i "%%~$PATH:I"=="%~f0" set "name=kit"
+goto run
+
+:checkout
+set "jar=%root%\grading\target\gossipkit-grading.jar"
+"%java%" %flags% -cp "%jar%" gossipkit.grading.start.UpToDate "%root%" >nul 2>&1
+if "%errorlevel%"=="0" goto run
+call :check_java
+if errorlevel 1 exit /b 4
+call :build
+if errorlevel 1 exit /b 4
+
+:run
+rem A JVM that cannot start, or that dies, ends with status 1 too. So the kit adds 100 to its own statuses but 0.
+"%java%" %flags% -Dfile.encoding=UTF-8 "-Dgossipkit.home=%root%" "-Dgossipkit.command=%name%" -Dgossipkit.statusOffset=100 -jar "%jar%" %*
+set "status=%errorlevel%"
+for %%S in (0 130) do if "%status%"=="%%S" exit /b %%S
+for %%S in (1 2 3 4) do if "%status%"=="10%%S" exit /b %%S
+call :check_java
+if errorlevel 1 exit /b 4
+"%java%" --dry-run -jar "%jar%" >nul 2>&1
+if not "%errorlevel%"=="0" goto cannot_open
+>&2 echo kit: Java ended with status %status% before the kit had a result: see above
+if defined tuning >&2 echo kit: if Java lacks memory or refuses an option, change or remove%tuning%
+exit /b 4
+
+:cannot_open
+rem Java reads its arguments in the code page of the system.
+>&2 echo kit: Java cannot open "%jar%". If this path has a semicolon, or letters that the language of this Windows lacks, move the kit to a folder such as C:\gossip-kit
+exit /b 4
+
+:note_tuning
+setlocal EnableDelayedExpansion
+set "value=!%1!"
+set "rest=!value:-X=!"
+if defined rest set "rest=!rest:@=!"
+if "!rest!"=="!value!" exit /b 0
+endlocal
+set "tuning=%tuning% %1"
+exit /b 0
+
+:check_java
 "%java%" -version >nul 2>&1
-if not "%errorlevel%"=="0" (
-  echo kit: no java found, or it does not start: install a JDK, 17 or newer>&2
-  exit /b 4
-)
+if "%errorlevel%"=="0" goto check_version
+if defined tuning goto refuses_options
+>&2 echo kit: no java found, or it does not start: install a JDK, 17 or newer, or set JAVA_HOME to one
+exit /b 1
 
-if exist "%root%\grading\jars\kit.jar" (
-  set "jar=%root%\grading\jars\kit.jar"
-  goto run
-)
+:refuses_options
+>&2 echo kit: Java does not start: change or remove%tuning%, or install a JDK, 17 or newer
+exit /b 1
 
-if exist "%root%\grading\gossipkit-grading.jar" (
-  set "jar=%root%\grading\gossipkit-grading.jar"
-  goto run
-)
+:check_version
+rem Only a JDK has this module, and only Java 17 and newer know this option.
+"%java%" --enable-native-access=ALL-UNNAMED --describe-module jdk.compiler >nul 2>&1
+if "%errorlevel%"=="0" exit /b 0
+>&2 echo kit: "%java%" is older than Java 17, or has no compiler: install a JDK, 17 or newer, and set JAVA_HOME to it
+exit /b 1
 
-rem The learner's class is not part of the kit: it may not even compile. Neither is the reference.
-powershell -NoProfile -Command ^
-  "$stamp = Get-Item -LiteralPath $env:stamp -ErrorAction SilentlyContinue;" ^
-  "if (-not $stamp -or -not (Test-Path -LiteralPath $env:jar)) { exit 1 };" ^
-  "$kit = 'exercise', 'tests', 'mutants', 'grading\remote', 'grading\core', 'grading\report', 'grading\cluster', 'grading\learners', 'grading\instructor', 'grading' | ForEach-Object { \"$env:root\$_\pom.xml\", \"$env:root\$_\src\main\" };" ^
-  "$newer = Get-ChildItem -Path (@(\"$env:root\pom.xml\") + $kit) -Recurse -ErrorAction SilentlyContinue |" ^
-  "  Where-Object { $_.FullName -notlike '*\exercise\src\main\java\gossipkit\exercise\*' -and $_.LastWriteTime -gt $stamp.LastWriteTime };" ^
-  "if ($newer) { exit 1 } else { exit 0 }"
-if not errorlevel 1 goto run
+:build
+for %%I in (mvn.cmd mvn.exe) do if not "%%~$PATH:I"=="" goto run_maven
+>&2 echo kit: no mvn found: install Maven 3.8 or newer
+exit /b 1
 
-where mvn >nul 2>&1
-if errorlevel 1 (
-  echo kit: no mvn found: install Maven 3.8 or newer>&2
-  exit /b 4
-)
-echo Building the kit (the first time: about a minute)...>&2
+:run_maven
+>&2 echo Building the kit (the first time: about a minute)...
+setlocal
+rem Maven chooses a collector of its own, in .mvn\jvm.config.
+for %%V in (%tuning%) do set "%%V="
 pushd "%root%"
 if not exist grading\target mkdir grading\target
 type nul >grading\target\kit.stamp.next
 call mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true -Dzip.skip=true "-Dstarter.excluded=gossipkit/exercise/**" -pl grading -am package >grading\target\kit-build.log 2>&1
-if errorlevel 1 (
-  type grading\target\kit-build.log>&2
-  echo kit: the kit itself does not build: see above>&2
-  popd
-  exit /b 4
-)
+if errorlevel 1 goto build_failed
 move /y grading\target\kit.stamp.next grading\target\kit.stamp >nul
 popd
+exit /b 0
 
-:run
-rem A JVM that cannot start, or that dies, ends with status 1 too. So the kit adds 100 to its own statuses but 0.
-"%java%" -XX:+UseSerialGC -XX:-UsePerfData -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 "-Dgossipkit.home=%root%" -Dgossipkit.statusOffset=100 -jar "%jar%" %*
-set "status=%errorlevel%"
-for %%S in (0 130) do if "%status%"=="%%S" exit /b %%S
-for %%S in (1 2 3 4) do if "%status%"=="10%%S" exit /b %%S
-echo kit: Java ended with status %status% before the kit had a result. It needs a JDK, 17 or newer: see above>&2
-exit /b 4
+:build_failed
+>&2 type grading\target\kit-build.log
+>&2 echo kit: the kit itself does not build: see above
+popd
+exit /b 1

@@ -1,8 +1,8 @@
 package gossipkit.mutants;
 
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.submission.MutantModule.Refreshed;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Map;
@@ -29,7 +29,7 @@ final class CatalogueRefresh {
 
     private static void refresh(String id, Path file, SortedMap<String, String> reference, Refreshed result)
             throws IOException {
-        String old = Files.readString(file);
+        String old = TextFile.contentOf(file);
         try {
             String text = refreshed(id, old, reference);
             if (text.equals(old)) {

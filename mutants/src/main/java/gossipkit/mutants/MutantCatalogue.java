@@ -1,6 +1,7 @@
 package gossipkit.mutants;
 
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
@@ -44,8 +45,9 @@ record MutantCatalogue(Lab lab, List<MutantDiff> diffs) {
         try {
             CodeSources.read(CodeSources.of(MutantCatalogue.class), root -> {
                 try (Stream<Path> folders = Files.list(root.resolve("gossipkit/mutants"))) {
-                    for (Path folder :
-                            folders.filter(Files::isDirectory).sorted().toList()) {
+                    for (Path folder : folders.filter(Files::isDirectory)
+                            .sorted(PathOrder.PORTABLE)
+                            .toList()) {
                         String lab = folder.getFileName().toString().replace("/", "");
                         labs.add(in(folder, Labs.of(lab)));
                     }
@@ -110,7 +112,7 @@ record MutantCatalogue(Lab lab, List<MutantDiff> diffs) {
         List<MutantDiff> diffs = new ArrayList<>();
         for (Map.Entry<String, Path> file : files(folder).entrySet()) {
             try {
-                diffs.add(MutantDiff.parse(file.getKey(), Files.readString(file.getValue())));
+                diffs.add(MutantDiff.parse(file.getKey(), TextFile.contentOf(file.getValue())));
             } catch (BrokenMutant e) {
                 throw e.in(file.getKey());
             }

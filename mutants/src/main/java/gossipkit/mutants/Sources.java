@@ -1,5 +1,6 @@
 package gossipkit.mutants;
 
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ final class Sources {
             for (Path file :
                     entries.filter(entry -> entry.toString().endsWith(".java")).toList()) {
                 sources.put(
-                        file.getFileName().toString(), Files.readString(file).replace("\r\n", "\n"));
+                        file.getFileName().toString(), TextFile.contentOf(file).replace("\r\n", "\n"));
             }
         }
         return sources;

@@ -1,5 +1,6 @@
 package gossipkit.mutants;
 
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -48,7 +49,7 @@ record Workshop(Path solution, Path diffs, Path drafts) {
         List<String> header = MutantHeader.blank(id);
         List<String> misfits = List.of();
         if (Files.exists(diff(id))) {
-            Refit refit = new Refit(Files.readString(diff(id)), sources);
+            Refit refit = new Refit(TextFile.contentOf(diff(id)), sources);
             sources = refit.mutated();
             header = refit.header();
             misfits = refit.misfits();
@@ -67,7 +68,7 @@ record Workshop(Path solution, Path diffs, Path drafts) {
     void close(String id) throws IOException {
         SortedMap<String, String> edited = Sources.read(folder(id));
         try {
-            List<String> header = Files.readString(folder(id).resolve(HEADER))
+            List<String> header = TextFile.contentOf(folder(id).resolve(HEADER))
                     .stripTrailing()
                     .lines()
                     .toList();

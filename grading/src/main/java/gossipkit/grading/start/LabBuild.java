@@ -8,7 +8,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Brings the built kit up to date after an edit of labs, without Maven. It compiles the packages that have changed and
@@ -101,7 +99,7 @@ public final class LabBuild {
         packages.addAll(changed.get(checks));
         Result result = packages.isEmpty()
                 ? Result.BUILT
-                : new LabCompiler(vocabularies, checks, jars, new PackageUses(inputs(), this::isOfALab))
+                : new LabCompiler(vocabularies, checks, jars, new PackageUses(UpToDate.inputs(root), this::isOfALab))
                         .compile(packages, out);
         if (result == Result.BUILT) {
             copy(cards, changed.get(cards));
@@ -119,33 +117,8 @@ public final class LabBuild {
         return lab.matches() && labs.contains(lab.group(1));
     }
 
-    /** The poms and the main sources of the modules that the launcher builds. */
-    private List<Path> inputs() throws IOException {
-        List<Path> modules = new ArrayList<>();
-        Stream.of("", "exercise", "tests", "mutants", "grading")
-                .map(root::resolve)
-                .forEach(modules::add);
-        try (Stream<Path> ofGrader = Files.list(root.resolve("grading"))) {
-            ofGrader.forEach(modules::add);
-        }
-        return modules.stream()
-                .flatMap(module -> Stream.of(module.resolve("pom.xml"), module.resolve("src/main")))
-                .filter(Files::exists)
-                .toList();
-    }
-
     private boolean hasOtherChanges(List<ModuleSources> trees) throws IOException {
-        for (Path input : inputs()) {
-            try (Stream<Path> newer = Files.find(
-                    input,
-                    Integer.MAX_VALUE,
-                    (path, attributes) -> attributes.lastModifiedTime().compareTo(built) > 0)) {
-                if (newer.anyMatch(path -> trees.stream().noneMatch(tree -> path.startsWith(tree.root())))) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return UpToDate.hasChanged(root, built, path -> trees.stream().noneMatch(tree -> path.startsWith(tree.root())));
     }
 
     private void copy(ModuleSources resources, Set<String> folders) throws IOException {

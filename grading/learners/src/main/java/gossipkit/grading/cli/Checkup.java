@@ -1,6 +1,7 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.sandbox.Box;
@@ -16,7 +17,7 @@ import java.util.TreeSet;
 /** What a machine has of the things that a kit uses, and what to do about the rest. */
 final class Checkup {
 
-    private static final boolean LINUX = System.getProperty("os.name").equals("Linux");
+    private static final boolean LINUX = OperatingSystem.LINUX.isCurrent();
     /** The packages that the strongest sandbox is made of. */
     private static final Set<String> SANDBOX_PACKAGES = Set.of("bubblewrap", "util-linux");
 

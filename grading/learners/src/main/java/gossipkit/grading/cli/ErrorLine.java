@@ -1,9 +1,11 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.JavaOptions;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Grader;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Optional;
 
 /** Turns whatever ended a command into one line for the user, and an exit status. */
@@ -40,7 +42,9 @@ public final class ErrorLine {
             return firstLine(failure);
         }
         if (failure instanceof OutOfMemoryError) {
-            return "the kit ran out of memory: " + firstLine(failure);
+            List<String> tuning = JavaOptions.inherited().tuning();
+            return "the kit ran out of memory: " + firstLine(failure)
+                    + (tuning.isEmpty() ? "" : ". Allow a larger heap in " + String.join(" and ", tuning));
         }
         String what = failure instanceof Error ? failure.toString() : firstLine(failure);
         return "the grader itself failed: " + what + " (--debug shows the stack trace)";

@@ -3,6 +3,7 @@ package gossipkit.grading.cli;
 import gossipkit.grading.compat.NumberSeed;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +92,7 @@ public final class HiddenSeedOption {
                 throw new UsageError("other users can read the file of --hidden-seed, and submissions may run as one of"
                         + " them: chmod 600 it first");
             }
-            return Files.readString(file);
+            return TextFile.contentOf(file);
         } catch (IOException e) {
             throw new UsageError("the file of --hidden-seed cannot be read as text: "
                     + e.getClass().getSimpleName());

@@ -157,14 +157,14 @@ public final class Kit implements Runnable {
     public static void main(String[] arguments) {
         // Reports must be the same bytes in every locale.
         Locale.setDefault(Locale.ENGLISH);
-        PrintWriter err = new PrintWriter(System.err, true);
+        PrintWriter err = StandardOutput.errors();
         StandardOutput out = new StandardOutput();
         int status;
         try {
             CourseLaunch.of(List.of(arguments), System.getenv(CourseLaunch.VARIABLE))
                     .ifPresent(CourseLaunch::run);
             LauncherScript.follow();
-            status = commandLineFor(arguments).setOut(out.writer()).execute(arguments);
+            status = commandLineFor(arguments).setOut(out.writer()).setErr(err).execute(arguments);
         } catch (RuntimeException | Error e) {
             // The JVM would end with status 1, which means "not passed".
             status = ErrorLine.print(e, err);

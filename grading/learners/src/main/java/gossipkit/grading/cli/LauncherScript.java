@@ -1,5 +1,6 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.base.OperatingSystem;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -21,9 +22,9 @@ final class LauncherScript {
         return status == ExitStatus.OK.code() ? status : status + STATUS_OFFSET;
     }
 
-    /** Ends this process when the script is gone: a script cannot pass on {@code kill -9}. */
+    /** Ends this process when the script is gone: a script cannot pass on {@code kill -9}. Windows gives an orphan no new parent, so there it cannot be seen. */
     static void follow() {
-        Optional<Long> script = STATUS_OFFSET == 0 ? Optional.empty() : parent();
+        Optional<Long> script = STATUS_OFFSET == 0 || OperatingSystem.WINDOWS.isCurrent() ? Optional.empty() : parent();
         if (script.isEmpty()) {
             return;
         }

@@ -10,6 +10,7 @@ import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Properties;
 import java.util.regex.Pattern;
 
 /** The standard output of the commands. Unlike {@code System.out}, it remembers that something was not written. */
@@ -20,13 +21,25 @@ final class StandardOutput extends OutputStream {
             Pattern.compile("(?i)broken pipe|pipe is being closed|pipe has been ended");
 
     private final OutputStream out = new FileOutputStream(FileDescriptor.out);
-    private final PrintWriter writer = new PrintWriter(new OutputStreamWriter(this, charset()), true);
+    private final PrintWriter writer =
+            new PrintWriter(new OutputStreamWriter(this, charset("stdout", System.getProperties())), true);
     private volatile IOException failure;
 
-    /** The console of Windows has an encoding of its own. */
-    private static Charset charset() {
-        String console = System.getProperty("sun.stdout.encoding");
-        return console != null && Charset.isSupported(console) ? Charset.forName(console) : StandardCharsets.UTF_8;
+    /** Standard error, in the encoding that its reader expects. */
+    static PrintWriter errors() {
+        return new PrintWriter(new OutputStreamWriter(System.err, charset("stderr", System.getProperties())), true);
+    }
+
+    /**
+     * A console of Windows has a code page of its own; files and pipes get UTF-8. Java 17 has a property only for a
+     * console. Later ones always have another, which repeats {@code native.encoding} unless there is a console.
+     */
+    static Charset charset(String stream, Properties system) {
+        String console = system.getProperty(stream + ".encoding", "");
+        if (console.isEmpty() || console.equals(system.getProperty("native.encoding"))) {
+            console = system.getProperty("sun." + stream + ".encoding", "UTF-8");
+        }
+        return Charset.isSupported(console) ? Charset.forName(console) : StandardCharsets.UTF_8;
     }
 
     PrintWriter writer() {

@@ -1,10 +1,12 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,9 +55,7 @@ public record Starters(KitFolder kit) {
             return Optional.empty();
         }
         Properties checksums = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            checksums.load(reader);
-        }
+        checksums.load(new StringReader(TextFile.contentOf(file)));
         return Optional.ofNullable(checksums.getProperty(lab.id()));
     }
 
@@ -63,11 +63,14 @@ public record Starters(KitFolder kit) {
     private String code(Lab lab) throws IOException {
         StringBuilder code = new StringBuilder();
         try (Stream<Path> files = Files.list(kit.exercise(lab))) {
-            for (Path file : files.filter(Starters::isSource).sorted().toList()) {
-                code.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+            for (Path file :
+                    files.filter(Starters::isSource).sorted(PathOrder.PORTABLE).toList()) {
+                code.append(TextFile.contentOf(file));
             }
         }
-        return code.toString().replaceAll("\\s", "");
+        // One character for each byte of UTF-8, as in the checksums of earlier releases.
+        byte[] bytes = code.toString().replaceAll("\\s", "").getBytes(StandardCharsets.UTF_8);
+        return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
     private static boolean isSource(Path file) {

@@ -3,6 +3,7 @@ package gossipkit.grading.compat;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -80,7 +81,7 @@ public final class Upgrade {
     }
 
     private static SortedSet<Path> files(List<Path> paths) throws IOException {
-        SortedSet<Path> files = new TreeSet<>();
+        SortedSet<Path> files = new TreeSet<>(PathOrder.PORTABLE);
         for (Path path : paths) {
             if (Files.notExists(path)) {
                 throw new UsageError("there is no file or folder " + path);

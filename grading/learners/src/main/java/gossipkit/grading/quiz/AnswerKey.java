@@ -3,6 +3,7 @@ package gossipkit.grading.quiz;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ public record AnswerKey(List<Answer> answers) {
                     .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
                     .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
                     .build()
-                    .readValue(file.toFile(), AnswerKey.class);
+                    .readValue(TextFile.contentOf(file), AnswerKey.class);
         } catch (IOException e) {
             String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             throw new GraderFault("cannot read " + file.getFileName() + ": " + reason, e);

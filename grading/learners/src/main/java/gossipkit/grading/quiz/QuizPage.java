@@ -1,8 +1,8 @@
 package gossipkit.grading.quiz;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class QuizPage {
     public static List<Question> read(Path page) {
         try {
             QuizPage reader = new QuizPage();
-            Files.readAllLines(page).forEach(reader::line);
+            TextFile.contentOf(page).lines().forEach(reader::line);
             reader.endQuestion();
             return reader.questions;
         } catch (IOException e) {

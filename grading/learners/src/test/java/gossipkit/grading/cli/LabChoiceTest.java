@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.Token;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +70,14 @@ class LabChoiceTest {
     @Test
     void otherLineEndsDoNotBeginALab() throws IOException {
         folder.edit(RUMOUR, "\n", "\r\n");
+
+        assertThat(Labs.all()).noneMatch(new Starters(folder.kit())::isBegun);
+    }
+
+    @Test
+    void anotherEncodingDoesNotBeginALab() throws IOException {
+        Path file = folder.kit().exercise(RUMOUR).resolve("RumourProtocol.java");
+        Files.writeString(file, Files.readString(file), StandardCharsets.UTF_16);
 
         assertThat(Labs.all()).noneMatch(new Starters(folder.kit())::isBegun);
     }

@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +26,9 @@ class ScriptStatusTest {
     private static final String KIT = "grading/kit";
     private static final String GRADE = "grade.sh";
     private static final String ANSWERS_CHECKS = """
-            case "$1" in
-              -version) echo 'openjdk version "17.0.9"' >&2; exit 0 ;;
-              --describe-module) exit 0 ;;
+            case "$*" in
+              *-version) echo 'openjdk version "17.0.9"' >&2; exit 0 ;;
+              *--describe-module*) exit 0 ;;
             esac
             """;
 
@@ -147,6 +148,43 @@ class ScriptStatusTest {
                 .startsWith(temporary + "/")
                 .endsWith("/kit.jar");
         assertThat(temporary).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {KIT, GRADE})
+    void theKitsTuningYieldsToThatOfTheUser(String script) throws Exception {
+        java(ANSWERS_CHECKS + "printf '%s\\n' \"$@\"");
+
+        assertThat(run(script, "labs").lines()).contains("-XX:+UseSerialGC");
+        assertThat(run(script, "labs", Map.of("_JAVA_OPTIONS", "-Xmx64m")).lines())
+                .noneMatch(flag -> flag.matches("-Xm.*|.*GC"));
+    }
+
+    @Test
+    void aJavaThatFailsUnderTheUsersSettingsNamesThem() throws Exception {
+        java("exit 1");
+        install("limited", "#!/usr/bin/env bash\nulimit -v 500000; exec grading/kit labs\n");
+
+        Script said = run("limited", "", Map.of("JDK_JAVA_OPTIONS", "-Xmx1m"));
+
+        assertThat(said.status()).isEqualTo(4);
+        assertThat(said.lines()).last().asString().contains("unset JDK_JAVA_OPTIONS", "raise ulimit -v");
+    }
+
+    /** As on a Mac, where one program starts any JDK. */
+    @Test
+    void eachJdkBehindTheSameProgramHasArchivesOfItsOwn() throws Exception {
+        java("""
+                case "$*" in
+                  *-XshowSettings*) echo "    java.home = /jdks/$JDK" >&2; exit 0 ;;
+                  *" archive "*) touch "${*: -1}/kit.aot"; exit 0 ;;
+                esac
+                """ + ANSWERS_CHECKS + "echo \"$*\"");
+        Files.setLastModifiedTime(folder.resolve("grading/jars/kit.jar"), FileTime.fromMillis(0));
+        run(KIT, "grade", Map.of("JDK", "25"));
+
+        assertThat(run(KIT, "grade", Map.of("JDK", "25")).lines()).anyMatch(line -> line.contains("AOTCache"));
+        assertThat(run(KIT, "labs", Map.of("JDK", "17")).lines()).noneMatch(line -> line.contains("AOTCache"));
     }
 
     @Test

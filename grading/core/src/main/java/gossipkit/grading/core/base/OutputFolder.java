@@ -92,7 +92,7 @@ public final class OutputFolder {
             try {
                 Files.deleteIfExists(unfinished);
                 content.writeTo(unfinished);
-                move(unfinished, file);
+                BusyFile.retry(() -> move(unfinished, file));
             } finally {
                 Files.deleteIfExists(unfinished);
             }
@@ -108,7 +108,7 @@ public final class OutputFolder {
      */
     public void delete(String name) {
         try {
-            Files.deleteIfExists(folder.resolve(name));
+            BusyFile.retry(() -> Files.deleteIfExists(folder.resolve(name)));
         } catch (IOException e) {
             throw unwritable(folder.resolve(name), e);
         }
@@ -132,7 +132,9 @@ public final class OutputFolder {
 
     /** The error for a place that cannot be written to. */
     public static UsageError unwritable(Path path, IOException why) {
-        String advice = FileErrors.isDiskFull(why) ? "" : "; choose another folder with --out";
+        boolean open = OperatingSystem.WINDOWS.isCurrent() && Files.isRegularFile(path) && BusyFile.mayBeOpen(why);
+        String cure = open ? "; close it if another program has it open" : "; choose another folder with --out";
+        String advice = FileErrors.isDiskFull(why) ? "" : cure;
         return new UsageError("cannot write to " + path + ": " + FileErrors.reason(why) + advice, why);
     }
 }

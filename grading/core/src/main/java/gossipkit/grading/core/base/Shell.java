@@ -1,6 +1,5 @@
 package gossipkit.grading.core.base;
 
-import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -64,7 +63,7 @@ public enum Shell {
 
     /** The shell that the launcher names. Without a launcher, as under Maven, it is the usual one of this system. */
     static Shell ofUser() {
-        String usual = File.separatorChar == '\\' ? "windows" : "posix";
+        String usual = OperatingSystem.WINDOWS.isCurrent() ? "windows" : "posix";
         return valueOf(System.getProperty("gossipkit.shell", usual).toUpperCase(Locale.ROOT));
     }
 

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -51,21 +50,38 @@ public record TemporaryFolder(Path path) implements AutoCloseable {
     }
 
     /**
-     * Deletes it with all that is in it; twice does no harm.
+     * Deletes it with all that is in it; twice does no harm. What Windows holds open is deleted when this JVM ends.
      *
-     * @throws GraderFault if something is left
+     * @throws GraderFault if something else is left
      */
     @Override
     public void close() {
         try (Stream<Path> found = Files.walk(path)) {
-            List<Path> deepestFirst = found.sorted(Comparator.reverseOrder()).toList();
-            for (Path file : deepestFirst) {
-                Files.deleteIfExists(file);
-            }
+            delete(found.sorted().toList());
         } catch (NoSuchFileException alreadyGone) {
             return;
         } catch (IOException e) {
             throw new GraderFault("temporary files are left in " + path + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static void delete(List<Path> parentsFirst) throws IOException {
+        boolean windows = OperatingSystem.WINDOWS.isCurrent();
+        try {
+            BusyFile.retry(() -> {
+                for (int i = parentsFirst.size() - 1; i >= 0; i--) {
+                    if (windows) {
+                        // Windows deletes no read-only file, and those of git are.
+                        parentsFirst.get(i).toFile().setWritable(true);
+                    }
+                    Files.deleteIfExists(parentsFirst.get(i));
+                }
+            });
+        } catch (IOException e) {
+            if (!windows || !BusyFile.mayBeOpen(e)) {
+                throw e;
+            }
+            parentsFirst.forEach(file -> file.toFile().deleteOnExit());
         }
     }
 }

@@ -33,10 +33,15 @@ public final class TextFile {
             if (Files.size(file) > BYTES_MAX) {
                 throw new UsageError(name + " is larger than 10 MB: is it the right file?");
             }
-            return decode(Files.readAllBytes(file));
+            return contentOf(file);
         } catch (IOException e) {
             throw new UsageError(name + " cannot be read: " + e.getClass().getSimpleName());
         }
+    }
+
+    /** The text of a file, for a caller who has words of its own for a failure. */
+    public static String contentOf(Path file) throws IOException {
+        return decode(Files.readAllBytes(file));
     }
 
     /** The text in these bytes: UTF-8, UTF-16 or Windows-1252, with or without a byte order mark. */

@@ -3,6 +3,7 @@ package gossipkit.grading.core.base;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Starts the Java that runs now once more. */
 public final class ThisJava {
@@ -18,6 +19,9 @@ public final class ThisJava {
      * the heap grows with what is alive.
      */
     private static final List<String> SMALL_HEAP = List.of("-XX:+UseSerialGC", "-Xms96m", "-Xmn32m");
+
+    /** The launcher sets it under {@code ulimit -v}, where Java would reserve more addresses than it may have. */
+    private static final String HEAP_MAX = "gossipkit.heapMax";
 
     private ThisJava() {}
 
@@ -37,12 +41,27 @@ public final class ThisJava {
         return options;
     }
 
-    /** The beginning of a command line, to be added to. {@code grading/kit} has the same flags. */
+    /** The beginning of a command line, to be added to. The launchers have the same flags. */
     public static List<String> command() {
+        return command(JavaOptions.inherited());
+    }
+
+    /** The same for a process that does not inherit the user's {@link JavaOptions}. */
+    public static List<String> commandInEmptyEnvironment() {
+        return command(new JavaOptions(Map.of()));
+    }
+
+    static List<String> command(JavaOptions ofUser) {
+        boolean yields = !ofUser.tuning().isEmpty();
         List<String> command =
                 new ArrayList<>(List.of(home().resolve("bin/java").toString()));
         command.addAll(QUICK_START);
-        command.addAll(SMALL_HEAP);
+        command.addAll(yields ? List.of() : SMALL_HEAP);
+        String heapMax = System.getProperty(HEAP_MAX);
+        if (heapMax != null) {
+            command.addAll(List.of("-D" + HEAP_MAX + "=" + heapMax, "-XX:CompressedClassSpaceSize=128m"));
+            command.addAll(yields ? List.of() : List.of("-Xmx" + heapMax));
+        }
         return command;
     }
 }

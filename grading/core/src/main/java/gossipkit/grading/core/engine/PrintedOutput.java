@@ -40,7 +40,8 @@ public final class PrintedOutput extends OutputStream implements AutoCloseable {
 
     /** What was printed so far, as it came: not yet safe to print. */
     public synchronized String text() {
-        return kept.toString(StandardCharsets.UTF_8) + (cut ? "\n... and more" : "");
+        return kept.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n")
+                + (cut ? "\n... and more" : "");
     }
 
     @Override

@@ -30,9 +30,14 @@ public record Box(String level, String keepsFrom, Optional<String> stronger, Lis
         return command.contains(WORKING_FOLDER);
     }
 
+    /** What it does. Reports say only this: the way to a stronger box differs from system to system. */
+    String protection() {
+        return "(" + level + "), without access to " + keepsFrom;
+    }
+
     /** What it does, and how to get more. */
     public String text() {
-        return "(" + level + "), without access to " + keepsFrom
+        return protection()
                 + stronger.map(how -> "; for a stronger sandbox: " + how).orElse("");
     }
 }

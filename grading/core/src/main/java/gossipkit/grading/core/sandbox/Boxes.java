@@ -2,6 +2,7 @@ package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.tests.Check;
@@ -39,6 +40,9 @@ final class Boxes {
 
     /** The best one that works here, or else one that hides nothing. */
     Box best() {
+        if (!OperatingSystem.LINUX.isCurrent()) {
+            return plain();
+        }
         Box bwrap = bwrap();
         return works(bwrap)
                 ? bwrap

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ final class Bubblewrap {
 
     /** What to do on a machine where it does not work: a command, if there is one. */
     static String howToGet() {
-        if (!Files.isDirectory(Path.of("/proc/self"))) {
+        if (!OperatingSystem.LINUX.isCurrent()) {
             return "run the kit on Linux, which may be in Docker or WSL";
         }
         SearchPath path = SearchPath.ofThisProcess();

@@ -1,5 +1,8 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.OperatingSystem;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,27 +19,47 @@ import java.util.stream.Stream;
  */
 final class ChildEnvironment {
 
-    /** The locale and the time zone of the machine must change nothing that a submission can see. */
+    /** The locale, the time zone and the line ends of the machine must change nothing that a submission can see. */
     static final List<String> JVM_FLAGS = List.of(
             "-Dfile.encoding=UTF-8",
             "-Duser.language=en",
             "-Duser.country=",
             "-Duser.script=",
             "-Duser.variant=",
-            "-Duser.timezone=UTC");
+            "-Duser.timezone=UTC",
+            "-Dline.separator=\n");
 
-    private static final Set<String> INHERITED = Set.of("PATH", "SystemRoot", "LOCPATH");
+    private static final Set<String> INHERITED =
+            Set.of("PATH", "SystemRoot", "SYSTEMROOT", "LOCPATH", "MALLOC_ARENA_MAX");
     private static final String CHARACTER_TYPE = "LC_CTYPE";
 
     private ChildEnvironment() {}
 
-    /** A builder for the command, with this environment. */
+    /**
+     * A builder for the command, with this environment.
+     *
+     * @throws GraderFault if a JVM could not read the command
+     */
     static ProcessBuilder builder(List<String> command) {
+        if (OperatingSystem.WINDOWS.isCurrent()) {
+            requireReadable(command, Charset.forName(System.getProperty("sun.jnu.encoding")));
+        }
         ProcessBuilder builder = new ProcessBuilder(command);
         Map<String, String> environment = builder.environment();
         environment.keySet().retainAll(INHERITED);
         environment.put(CHARACTER_TYPE, locale());
         return builder;
+    }
+
+    /** On Windows, Java reads its arguments in the code page of the system. The user's name may have other letters. */
+    static void requireReadable(List<String> command, Charset codePage) {
+        for (String word : command) {
+            if (!codePage.newEncoder().canEncode(word)) {
+                throw new GraderFault("Java cannot open " + word.replaceFirst("^-[^=]*=", "")
+                        + ": it has letters that the language of this Windows lacks. If it is a temporary folder, set"
+                        + " the variable TMP to a folder such as C:\\Temp");
+            }
+        }
     }
 
     /** The options by which bubblewrap clears the environment, but keeps the locale. */

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.OwnerOnly;
 import gossipkit.grading.core.base.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ final class HostFolder {
         TemporaryFolder folder = TemporaryFolder.createForAll("host");
         try {
             content.writeTo(folder.path());
-            for (Path file : all(folder.path())) {
+            for (Path file : OwnerOnly.isSupported() ? all(folder.path()) : List.<Path>of()) {
                 String access = Files.isDirectory(file) ? "rwxr-xr-x" : "rw-r--r--";
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(access));
             }

@@ -54,7 +54,7 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
 
     /** The same for a report. */
     public Isolation isolation() {
-        return Isolation.process(box.level(), "the submission ran in a separate process " + box.text());
+        return Isolation.process(box.level(), "the submission ran in a separate process " + box.protection());
     }
 
     /**

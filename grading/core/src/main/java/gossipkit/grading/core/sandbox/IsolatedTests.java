@@ -44,7 +44,7 @@ public final class IsolatedTests implements AutoCloseable {
 
     /** The same for a report. */
     public Isolation isolation() {
-        return Isolation.process(box.level(), "the tests ran in a separate process " + box.text());
+        return Isolation.process(box.level(), "the tests ran in a separate process " + box.protection());
     }
 
     /**

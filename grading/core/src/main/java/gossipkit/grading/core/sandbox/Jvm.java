@@ -1,12 +1,14 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.ClassArchives;
+import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.remote.host.Host;
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.host.Probe;
 import gossipkit.grading.remote.testrunner.TestHost;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +25,7 @@ final class Jvm {
             "-Xlog:disable",
             "-Xlog:all=error:stderr",
             "-XX:+DisableAttachMechanism",
-            "-XX:ErrorFile=/dev/null");
+            "-XX:ErrorFile=" + (OperatingSystem.WINDOWS.isCurrent() ? "NUL" : "/dev/null"));
 
     private static final String ENDS_WITHOUT_MEMORY = "-XX:+ExitOnOutOfMemoryError";
 
@@ -86,7 +88,7 @@ final class Jvm {
 
     private static List<String> boxed(Box box, List<String> limits, Path files, Class<?> main) {
         List<String> command = new ArrayList<>(box.command());
-        command.addAll(ThisJava.command());
+        command.addAll(ThisJava.commandInEmptyEnvironment());
         command.add(ENDS_WITHOUT_MEMORY);
         command.addAll(limits);
         command.addAll(SAME_ORDER);
@@ -97,12 +99,12 @@ final class Jvm {
             // The host chooses the order of sets by it.
             command.add("--sun-misc-unsafe-memory-access=allow");
         }
-        Path classPath = Files.isDirectory(files) ? files.resolve("*") : files;
+        String classPath = Files.isDirectory(files) ? files + File.separator + "*" : files.toString();
         if (box.showsArchive() && Files.exists(files.resolveSibling(HostArchive.FILE))) {
             command.add("-XX:SharedArchiveFile=" + HostArchive.FILE);
-            classPath = files.getFileName();
+            classPath = files.getFileName().toString();
         }
-        command.addAll(List.of("-cp", classPath.toString(), main.getName()));
+        command.addAll(List.of("-cp", classPath, main.getName()));
         return command;
     }
 
@@ -112,7 +114,7 @@ final class Jvm {
      * @param folder for temporary files, whoever may have to delete them
      */
     static List<String> compiler(Path folder) {
-        List<String> command = ThisJava.command();
+        List<String> command = ThisJava.commandInEmptyEnvironment();
         command.add(ENDS_WITHOUT_MEMORY);
         command.addAll(SILENT);
         command.addAll(ChildEnvironment.JVM_FLAGS);

@@ -19,6 +19,9 @@ final class ProcessorTime {
 
     private static final boolean TELLS_OF_THREADS = Files.exists(Path.of("/proc/self/schedstat"));
 
+    /** Where the system does not tell: a process with a twentieth of a core computes. A waiting JVM uses far less. */
+    private static final int ASSUMED_WAIT = 19;
+
     private final Map<Path, Times> threads = new HashMap<>();
     private boolean stopped;
 
@@ -43,13 +46,19 @@ final class ProcessorTime {
     static ProcessorTime of(ProcessHandle process) {
         ProcessorTime all = new ProcessorTime();
         all.addWithDescendants(process);
-        return all;
+        return TELLS_OF_THREADS ? all : all.withAssumedWait();
     }
 
     static ProcessorTime ofThisProcess() {
         ProcessorTime own = new ProcessorTime();
         own.add(ProcessHandle.current());
         return own;
+    }
+
+    /** Without this, a process that gets little of a loaded machine would look idle, and its author would be blamed. */
+    private ProcessorTime withAssumedWait() {
+        threads.replaceAll((thread, times) -> new Times(times.used, ASSUMED_WAIT * times.used));
+        return this;
     }
 
     private void addWithDescendants(ProcessHandle process) {

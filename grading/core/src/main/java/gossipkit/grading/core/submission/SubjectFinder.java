@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
@@ -69,6 +70,10 @@ public final class SubjectFinder {
     }
 
     private Path unambiguous(String name, Path folder) {
+        if (OperatingSystem.WINDOWS.isCurrent() && name.contains(":")) {
+            // No file can have that name.
+            return folder;
+        }
         Path beside = here.resolve(name).toAbsolutePath().normalize();
         if (Files.exists(beside) && !folder.toAbsolutePath().normalize().startsWith(beside)) {
             throw new UsageError("\"" + name + "\" may be " + beside + " or the kit's own " + folder + ": write ./"

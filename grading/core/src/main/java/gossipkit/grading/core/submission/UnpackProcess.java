@@ -38,7 +38,8 @@ final class UnpackProcess {
     private static final int CHUNK_BYTES = 65_536;
 
     /** What a JVM needs to start from a path that is not ASCII. Other variables may hold secrets. */
-    private static final Set<String> INHERITED = Set.of("PATH", "SystemRoot", "LOCPATH", "LC_ALL", "LC_CTYPE", "LANG");
+    private static final Set<String> INHERITED =
+            Set.of("PATH", "SystemRoot", "SYSTEMROOT", "LOCPATH", "MALLOC_ARENA_MAX", "LC_ALL", "LC_CTYPE", "LANG");
 
     private static final UnpackProcess SHARED = new UnpackProcess();
 
@@ -166,7 +167,7 @@ final class UnpackProcess {
     }
 
     private static Process start() throws IOException {
-        List<String> command = ThisJava.command();
+        List<String> command = ThisJava.commandInEmptyEnvironment();
         command.addAll(List.of(
                 "-Xmx" + HEAP_MEGABYTES + "m",
                 "-XX:+ExitOnOutOfMemoryError",

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.OutputFolder;
@@ -106,7 +107,7 @@ final class ReportWriter implements Pipeline.Reports {
                     order.privateOut(),
                     submission,
                     full,
-                    placeOf(submission, full).toString(),
+                    PathOrder.withSlashes(placeOf(submission, full)),
                     feedback);
         }
         add(Grade.of(submission, report));

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.PathOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ final class StaleReports {
         }
         try (Stream<Path> folders = Files.list(reports)) {
             int moved = 0;
-            for (Path folder : folders.sorted().toList()) {
+            for (Path folder : folders.sorted(PathOrder.PORTABLE).toList()) {
                 if (REPORTS.stream().map(folder::resolve).anyMatch(Files::exists) && !isAmong(folder, written)) {
                     Files.move(folder, freePlace(Files.createDirectories(top.resolve(ASIDE)), folder));
                     moved++;

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ final class EquivalentMutations {
      */
     static EquivalentMutations read(Path file) {
         try {
-            return parse(Files.exists(file) ? Files.readAllLines(file) : List.of());
+            return parse(Files.exists(file) ? TextFile.contentOf(file).lines().toList() : List.of());
         } catch (IOException e) {
             throw new UsageError("cannot read " + file + ", the list of equivalent mutations");
         }

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.mutation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import java.io.IOException;
@@ -37,7 +38,7 @@ record History(int schema, List<Snapshot> reports) {
             return new History(SCHEMA, List.of());
         }
         try {
-            History history = MAPPER.readValue(Files.readString(file), History.class);
+            History history = MAPPER.readValue(TextFile.contentOf(file), History.class);
             if (history == null
                     || history.reports == null
                     || !history.reports.stream().allMatch(History::isWhole)) {

@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ public record KillsTable(List<String> remarks, Map<String, Integer> checks) {
         try {
             List<String> remarks = new ArrayList<>();
             Map<String, Integer> checks = new TreeMap<>();
-            for (String line : Files.readAllLines(file)) {
+            for (String line : TextFile.contentOf(file).lines().toList()) {
                 if (line.isBlank() || line.startsWith("#")) {
                     remarks.add(line);
                 } else {

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.JavaOptions;
 import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.ThisJava;
@@ -162,9 +163,10 @@ final class PitProcess {
                         .collect(Collectors.joining(",")));
         command.add("--fullMutationMatrix=" + target.isReference());
         command.add("--threads=" + Runtime.getRuntime().availableProcessors());
-        command.add(
-                "--jvmArgs=-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Xmx512m,-Djqwik.shrinking.default=OFF,-Djqwik.database=,-D"
-                        + SharedRuns.MUTATING + "=true");
+        String collector = JavaOptions.inherited().tuning().isEmpty() ? "-XX:+UseSerialGC," : "";
+        command.add("--jvmArgs=" + collector
+                + "-XX:TieredStopAtLevel=1,-Xmx512m,-Djqwik.shrinking.default=OFF,-Djqwik.database=,-D"
+                + SharedRuns.MUTATING + "=true");
         return command;
     }
 

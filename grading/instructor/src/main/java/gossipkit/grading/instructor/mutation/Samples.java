@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -51,7 +52,9 @@ public final class Samples {
     private static List<SubjectSources> in(Path samples, Subjects subjects) {
         List<SubjectSources> found = new ArrayList<>();
         try (Stream<Path> folders = Files.list(samples)) {
-            for (Path folder : folders.filter(Files::isDirectory).sorted().toList()) {
+            for (Path folder : folders.filter(Files::isDirectory)
+                    .sorted(PathOrder.PORTABLE)
+                    .toList()) {
                 found.add(subjects.find(folder));
             }
         } catch (IOException | Ungradable e) {

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -59,7 +60,7 @@ final class ClassesReview {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(parent)) {
-            return entries.filter(Files::isDirectory).sorted().toList();
+            return entries.filter(Files::isDirectory).sorted(PathOrder.PORTABLE).toList();
         } catch (IOException e) {
             throw new GraderFault(parent + " cannot be read: " + e.getMessage(), e);
         }

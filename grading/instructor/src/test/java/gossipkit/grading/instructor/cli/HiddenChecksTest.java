@@ -16,6 +16,7 @@ import gossipkit.grading.core.submission.Subjects;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -133,10 +134,20 @@ class HiddenChecksTest {
 
         String secret = Files.readString(file).strip();
         assertThat(said).doesNotContain(secret);
-        KitRun.of("grade", "solution:versions", "--item", "compare", "--hidden-seed", file)
-                .ending(0);
         assertMisuse("exists already", "hidden-seed", "--out", file.toString());
         assertThat(file).hasContent(secret);
+        KitRun.of("grade", "solution:versions", "--item", "compare", "--hidden-seed", file)
+                .ending(0);
+    }
+
+    @Test
+    void aSecretIsTheSameAsPowerShellWritesIt() throws IOException {
+        Object[] grade = {"grade", "solution:versions", "--item", "compare", "--hidden-seed", secretFile};
+        String inUtf8 = KitRun.of(grade).ending(0);
+
+        Files.writeString(Path.of(secretFile), "\ufeff" + SECRET + "\r\n", StandardCharsets.UTF_16LE);
+
+        assertThat(KitRun.of(grade).ending(0)).isEqualTo(inUtf8);
     }
 
     @Test

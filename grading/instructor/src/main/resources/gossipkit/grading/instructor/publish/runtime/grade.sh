@@ -35,7 +35,11 @@ if [ "$(LC_ALL=C.UTF-8 locale charmap 2>&1)" = UTF-8 ] || [ "$(locale charmap 2>
 fi
 
 # Platforms limit memory, and Java would size its first heap by the whole server.
-flags=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xms32m)
+flags=(-XX:TieredStopAtLevel=1 -XX:-UsePerfData)
+case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+  *-X* | *@*) ;; # The platform's own tuning may clash with these.
+  *) flags+=(-XX:+UseSerialGC -Xms32m) ;;
+esac
 if [ -e "$here/hidden-seed" ]; then
   flags+=("-Dgossipkit.hiddenSeed=$here/hidden-seed")
 elif [ -n "${GOSSIPKIT_SEED_PIPE:-}" ]; then

@@ -1,0 +1,56 @@
+package gossipkit.grading.core.base;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Windows does not move, replace or delete a file that another program has open. A virus scanner opens each new file,
+ * and a killed process lets go of its files a moment later. So the kit waits for them.
+ */
+public final class BusyFile {
+
+    private static final int TRIES = OperatingSystem.WINDOWS.isCurrent() ? 40 : 1;
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    private BusyFile() {}
+
+    /** Moves, replaces or deletes a file. */
+    @FunctionalInterface
+    public interface Change {
+        void apply() throws IOException;
+    }
+
+    /**
+     * Makes that change as soon as the file is free.
+     *
+     * @throws IOException if it fails for another reason, or for two seconds
+     */
+    public static void retry(Change change) throws IOException {
+        retry(change, TRIES);
+    }
+
+    static void retry(Change change, int tries) throws IOException {
+        for (int tried = 1; ; tried++) {
+            try {
+                change.apply();
+                return;
+            } catch (FileSystemException refused) {
+                if (tried == tries || !mayBeOpen(refused)) {
+                    throw refused;
+                }
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        }
+    }
+
+    /** Whether an open file can cause that failure on Windows. A sharing violation has no class of its own. */
+    static boolean mayBeOpen(IOException failure) {
+        return failure instanceof AccessDeniedException
+                || failure instanceof DirectoryNotEmptyException
+                || failure.getClass() == FileSystemException.class;
+    }
+}

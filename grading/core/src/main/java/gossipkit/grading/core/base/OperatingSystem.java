@@ -1,0 +1,15 @@
+package gossipkit.grading.core.base;
+
+/** The systems that the kit tells apart. */
+public enum OperatingSystem {
+    LINUX,
+    WINDOWS,
+    /** macOS, and the rest of the Unix family. */
+    OTHER;
+
+    /** Whether the kit runs on this one now. */
+    public boolean isCurrent() {
+        String name = System.getProperty("os.name");
+        return this == (name.equals("Linux") ? LINUX : name.startsWith("Windows") ? WINDOWS : OTHER);
+    }
+}

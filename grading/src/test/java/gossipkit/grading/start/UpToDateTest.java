@@ -1,0 +1,41 @@
+package gossipkit.grading.start;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.OutputFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UpToDateTest {
+
+    private static final Instant BUILT = Instant.parse("2100-01-01T00:00:00Z");
+
+    @TempDir
+    private Path root;
+
+    @ParameterizedTest
+    @CsvSource({
+        "pom.xml, false",
+        "grading/core/src/main/java/A.java, false",
+        "exercise/src/main/java/gossipkit/swim/A.java, false",
+        "exercise/src/main/java/gossipkit/exercise/swim/A.java, true",
+        "solution/src/main/java/A.java, true"
+    })
+    void onlyAnEditOfTheKitItselfNeedsABuild(String edited, boolean built) throws IOException {
+        write("grading/target/kit.stamp", BUILT);
+        write(edited, BUILT.plusSeconds(10));
+
+        assertThat(UpToDate.isBuilt(root)).isEqualTo(built);
+    }
+
+    private void write(String path, Instant time) throws IOException {
+        OutputFolder.writeFile(root.resolve(path), "");
+        Files.setLastModifiedTime(root.resolve(path), FileTime.from(time));
+    }
+}
