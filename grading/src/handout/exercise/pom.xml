@@ -16,6 +16,8 @@
   <properties>
     <!-- Which lab PIT changes: all, or one with -Dlab=NAME. -->
     <lab>*</lab>
+    <!-- It names no collector, since JAVA_TOOL_OPTIONS may. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xmx2g</argLine>
   </properties>
 
   <!-- The built grader and simulator. -->
@@ -51,6 +53,28 @@
 
   <build>
     <plugins>
+      <!-- A mirror of "*" also takes the place of grading-jars. So the grader is put where Maven looks first. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>install-grader</id>
+            <phase>validate</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${settings.localRepository}/gossipkit</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>../grading/jars/gossipkit</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

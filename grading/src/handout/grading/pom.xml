@@ -13,6 +13,11 @@
   <artifactId>grading</artifactId>
   <description>A test class for each task. The grader itself comes built.</description>
 
+  <properties>
+    <!-- It names no collector, since JAVA_TOOL_OPTIONS may. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xmx2g</argLine>
+  </properties>
+
   <repositories>
     <repository>
       <id>grading-jars</id>

@@ -60,8 +60,18 @@ class BuiltHandoutTest {
         handout = folder.resolve("handout");
         new Handout(KIT.root(), List.of(Swim.LAB), SECRETS::search).write(handout);
         useLocalRepository();
+        hideTheRepositoryOfJars();
         tests = run("mvn", "-B", "-q", "test", "-Dtest=BootstrapTest");
         starter = run("grading/kit", "grade", "--json");
+    }
+
+    /** A mirror of all repositories does the same. */
+    private static void hideTheRepositoryOfJars() throws IOException {
+        for (String module : List.of("exercise", "grading")) {
+            Path pom = handout.resolve(module + "/pom.xml");
+            assertThat(pom).content().contains("jars</url>");
+            Files.writeString(pom, Files.readString(pom).replace("jars</url>", "mirror</url>"));
+        }
     }
 
     /** With the libraries that have just built the kit itself. */

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
@@ -106,7 +108,7 @@ public final class Card {
 
     private static List<Path> variants(KitFolder kit, Lab lab) {
         try (Stream<Path> entries = Files.list(kit.variants(lab))) {
-            return entries.filter(Files::isDirectory).sorted().toList();
+            return entries.filter(Files::isDirectory).sorted(PathOrder.PORTABLE).toList();
         } catch (IOException e) {
             throw new GraderFault("cannot write the card: " + e.getMessage(), e);
         }
@@ -138,7 +140,7 @@ public final class Card {
     private static JsonNode read(Path file, String advice) {
         String name = Harmless.part(file.toString(), Harmless.CHARS_MAX);
         try {
-            return JSON.readTree(Files.readString(file));
+            return JSON.readTree(TextFile.contentOf(file));
         } catch (JsonProcessingException e) {
             int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
             throw new UsageError(name + " is not JSON, see line " + line + "; " + advice);

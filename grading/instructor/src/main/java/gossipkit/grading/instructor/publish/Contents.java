@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.cli.Starters;
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -13,7 +14,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * What goes to learners: the files that are named here, and no others. Of the grader they get the source of the checks,
@@ -22,13 +22,7 @@ import java.util.stream.Stream;
 final class Contents {
 
     private static final List<String> FILES = List.of(
-            ".gitattributes",
-            ".gitignore",
-            ".mvn/jvm.config",
-            "LICENSE",
-            "pom.xml",
-            KitCommand.SCRIPT,
-            KitCommand.SCRIPT + ".cmd");
+            ".gitattributes", ".gitignore", "LICENSE", "pom.xml", KitCommand.SCRIPT, KitCommand.SCRIPT + ".cmd");
     /** Of each lab, by its name. */
     private static final List<String> FOLDERS = List.of(
             "exercise/%s",
@@ -106,16 +100,14 @@ final class Contents {
     }
 
     private void addAll(Path root, Path folder) throws IOException {
-        try (Stream<Path> found = Files.walk(folder)) {
-            for (Path file : found.filter(Files::isRegularFile).toList()) {
-                add(root, file);
-            }
+        for (Path file : PortableFiles.in(folder).values()) {
+            add(root, file);
         }
     }
 
     private void add(Path root, Path file) throws IOException {
-        String path = root.relativize(file).toString().replace('\\', '/');
-        byte[] content = Files.readAllBytes(file);
+        String path = PathOrder.withSlashes(root.relativize(file));
+        byte[] content = PortableFiles.read(file);
         if (path.endsWith(".md") || path.endsWith(".xml")) {
             add(path, Cuts.cut(path, new String(content, StandardCharsets.UTF_8)));
         } else {

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.base.BusyFile;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
@@ -60,7 +61,7 @@ public final class Handout {
             Optional<String> commit =
                     Git.isInstalled() ? Optional.of(commitFirst(unfinished.path())) : Optional.empty();
             Files.deleteIfExists(target);
-            Files.move(unfinished.path(), target);
+            BusyFile.retry(() -> Files.move(unfinished.path(), target));
             return new Written(files.size(), commit);
         } catch (IOException e) {
             throw new UsageError("cannot write the handout to " + folder + ": " + e.getMessage(), e);

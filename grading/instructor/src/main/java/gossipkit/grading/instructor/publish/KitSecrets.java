@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
@@ -54,7 +55,7 @@ public final class KitSecrets {
         }
         if (lab.bonus().isPresent()) {
             Path bonus = kit.exercise(lab).resolve(lab.bonus().get().file());
-            texts.put(bonus.toString(), Files.readString(bonus));
+            texts.put(bonus.toString(), TextFile.contentOf(bonus));
         }
         return texts;
     }
@@ -64,7 +65,7 @@ public final class KitSecrets {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file :
                     files.filter(path -> path.toString().endsWith(".java")).toList()) {
-                texts.put(root.relativize(file).toString().replace('\\', '/'), Files.readString(file));
+                texts.put(root.relativize(file).toString().replace('\\', '/'), TextFile.contentOf(file));
             }
         }
         return texts;

@@ -1,11 +1,9 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -29,9 +27,9 @@ final class SourceJars {
         for (String module : MODULES) {
             SortedMap<String, byte[]> sources = new TreeMap<>();
             for (Map.Entry<String, Path> file :
-                    CodeSources.filesIn(kit.resolve(module + "/src/main/java")).entrySet()) {
+                    PortableFiles.in(kit.resolve(module + "/src/main/java")).entrySet()) {
                 if (belongs(file.getKey(), labs)) {
-                    sources.put(file.getKey(), Files.readAllBytes(file.getValue()));
+                    sources.put(file.getKey(), PortableFiles.read(file.getValue()));
                 }
             }
             jars.put(BuiltGrader.pathOf("gossipkit-" + module, version) + "-sources.jar", sources);
