@@ -23,6 +23,7 @@
 <th scope="col">rules without a check</th>
 <th scope="col">since the last report</th>
 <th scope="col">first failure names the rule</th>
+<th scope="col">changed line among the suspects</th>
 </tr></thead>
 <tbody>
 @for(InstructorReport report : page.reports())
@@ -36,6 +37,7 @@
 <td>${report.unguardedText()}</td>
 <td><a href="${link}#changes">${report.changesText()}</a></td>
 <td><a href="${link}#first-failures">${report.matrix().firstFailures().toString()}</a></td>
+<td><a href="${link}#first-failures">${report.matrix().suspects().toString()}</a></td>
 </tr>
 @endfor
 </tbody>
@@ -53,6 +55,7 @@
 <dt>PIT on the variants</dt><dd>The same for other correct implementations. This is the better estimate, and a lower bound: some survivors change no behaviour, but have no proof.</dd>
 <dt>open survivors</dt><dd>Mutants that no check notices, without a proof that none can.</dd>
 <dt>first failure names the rule</dt><dd>Known mutants whose report begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
+<dt>changed line among the suspects</dt><dd>Known mutants for which one of the five suspect lines in a learner's report is a line that the mutant changes.</dd>
 </dl>
 </section>
 </main>

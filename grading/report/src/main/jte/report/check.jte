@@ -3,6 +3,7 @@
 @import gossipkit.grading.core.result.CheckReport
 @import gossipkit.grading.report.text.FailureText
 @import gossipkit.grading.report.html.ReportPage
+@import gossipkit.grading.report.html.SuspectsView
 
 @param CheckReport check
 @param ReportPage page
@@ -28,6 +29,9 @@
 @template.report.drawing(drawing = Drawing.of(check.diagram().get()), name = check.inWords())
 @endif
 @template.piece.hints(hints = check.hints(page.hintSteps()))
+@if(check.suspects().areShownWith(page.hintSteps()))
+@template.report.suspects(view = new SuspectsView(check.suspects()))
+@endif
 @if(check.replayCommand(page.subject()).isPresent())
 <div><p class="eyebrow">Run it again</p>
 @template.piece.command(line = check.replayCommand(page.subject()).get())

@@ -76,8 +76,7 @@ public record Standing(Grades grades, String chosen, int hints, String activity,
 
     private Standing pressed(Key key, CheckReport shown) {
         return switch (key) {
-            case HINT ->
-                lookingAt(shown, Math.min(hints + 1, Math.max(1, shown.hints().size())));
+            case HINT -> lookingAt(shown, Math.min(hints + 1, Math.max(1, shown.hintSteps())));
             case NEXT -> lookingAt(failure(position() + 1), 1);
             case PREVIOUS -> lookingAt(failure(position() - 1), 1);
             case MORE, ALL, QUIT -> this;

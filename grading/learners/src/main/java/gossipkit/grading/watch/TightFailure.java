@@ -4,6 +4,7 @@ import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.Labelled;
 import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.SuspectsText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ final class TightFailure {
     private final List<String> text = new ArrayList<>();
     private final List<String> state;
     private final List<String> diagram;
-    private final List<String> hint;
+    private final List<String> hint = new ArrayList<>();
 
     /** @param hints how many hints the user has asked for */
     TightFailure(CheckReport check, int hints, Paint paint, int columns) {
@@ -34,9 +35,10 @@ final class TightFailure {
                 .filter(line -> !line.isBlank())
                 .toList();
         List<String> shown = check.hints(hints);
-        hint = shown.isEmpty()
-                ? List.of()
-                : Labelled.lines("hint " + shown.size(), shown.get(shown.size() - 1), columns);
+        if (!shown.isEmpty()) {
+            hint.addAll(Labelled.lines("hint " + shown.size(), shown.get(shown.size() - 1), columns));
+        }
+        hint.addAll(SuspectsText.brief(check.suspects(), hints, columns));
     }
 
     /** At most that many lines; empty if even the shortest form needs more. No line is shortened. */

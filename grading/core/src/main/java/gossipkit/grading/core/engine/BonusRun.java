@@ -23,14 +23,15 @@ final class BonusRun {
      * @param checks one result for each bonus check, in the catalogue's order; none if there is no bonus to speak of
      * @param problem why it could not be graded, if there is one that could not
      * @param printed what it printed meanwhile, as it came
+     * @param passed the runs that held
      */
-    record Result(List<CheckResult> checks, Optional<String> problem, String printed) {
+    record Result(List<CheckResult> checks, Optional<String> problem, String printed, List<Sample> passed) {
 
         /** There is none, or none that anybody has begun to write. */
         static final Result NONE = without(Optional.empty());
 
         static Result without(Optional<String> problem) {
-            return new Result(List.of(), problem, "");
+            return new Result(List.of(), problem, "", List.of());
         }
     }
 
@@ -88,6 +89,6 @@ final class BonusRun {
 
     private static Result joined(SuiteResult essential, SuiteResult others) {
         SuiteResult both = SuiteResult.of(List.of(essential, others));
-        return new Result(both.checks(), Optional.empty(), both.printed());
+        return new Result(both.checks(), Optional.empty(), both.printed(), both.passed());
     }
 }

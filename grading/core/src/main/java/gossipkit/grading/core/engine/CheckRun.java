@@ -1,6 +1,7 @@
 package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.lab.CheckInfo;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
@@ -13,6 +14,7 @@ final class CheckRun {
 
     private final CheckInfo check;
     private final SuiteSettings settings;
+    private final List<Sample> passed = new ArrayList<>();
     private int satisfied;
     private int triesSinceFailure;
     private Diagnosis firstFailure;
@@ -32,10 +34,14 @@ final class CheckRun {
             return TryExecutionResult.satisfied();
         }
         lastSample = sample;
+        long callsBefore = GuardedObject.calls();
         DiagnosedTry tried = stopwatch.timed(() -> DiagnosedTry.of(executor, sample));
         tried.diagnosis().ifPresent(diagnosis -> failed(diagnosis, sample));
         if (tried.result().isSatisfied()) {
             satisfied++;
+            if (settings.explain()) {
+                passed.add(new Sample(check, sample, GuardedObject.calls() - callsBefore));
+            }
         }
         return tried.result();
     }
@@ -64,6 +70,11 @@ final class CheckRun {
 
     void ended(PropertyExecutionResult propertyResult) {
         result = propertyResult;
+    }
+
+    /** The tries that held, if failures are to be explained. */
+    List<Sample> passed() {
+        return passed;
     }
 
     Optional<Diagnosis> failure() {

@@ -18,10 +18,13 @@ import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Grades subjects, one after another; nothing else knows how to. */
@@ -33,6 +36,11 @@ public final class Grader {
     private final CheckCatalogue catalogue;
     private final Suite suite;
     private final BonusRun bonusRun;
+    private final SuspectSearch suspects;
+
+    /** By check. An item alone has too few passing runs to compare with, and those of older sources can be tried. */
+    private final Map<String, List<Sample>> passedInSteps = new TreeMap<>();
+
     private final String version = KitVersion.text();
 
     /**
@@ -43,6 +51,7 @@ public final class Grader {
         this.catalogue = catalogue;
         this.suite = new Suite(catalogue, settings);
         this.bonusRun = new BonusRun(catalogue, suite);
+        this.suspects = new SuspectSearch(settings);
     }
 
     /** What it grades answers to. */
@@ -105,11 +114,20 @@ public final class Grader {
                 seed,
                 only,
                 Progress.NONE,
-                () -> SuiteResult.of(runnable(subject, only).stream()
+                () -> withEarlierRuns(SuiteResult.of(runnable(subject, only).stream()
                         .takeWhile(check -> !stopped.getAsBoolean())
                         .map(check -> suite.runMore(subject, seed, List.of(check), Progress.NONE))
-                        .toList()));
+                        .toList())));
         return Optional.of(report).filter(whole -> !stopped.getAsBoolean());
+    }
+
+    private SuiteResult withEarlierRuns(SuiteResult step) {
+        passedInSteps.putAll(step.passed().stream()
+                .collect(Collectors.groupingBy(sample -> sample.check().id())));
+        return new SuiteResult(
+                step.checks(),
+                step.printed(),
+                passedInSteps.values().stream().flatMap(List::stream).toList());
     }
 
     private GradeReport grade(
@@ -123,14 +141,21 @@ public final class Grader {
             }
             BonusRun.Result bonus = item.isEmpty() ? bonusRun.of(subject, seed, progress) : alone(subject, item.get());
             List<CheckResult> checks = suite.minimised(subject, result.checks());
-            BonusRun.Result shownBonus =
-                    new BonusRun.Result(suite.minimised(subject, bonus.checks()), bonus.problem(), bonus.printed());
-            return graded(subject, seed, Rubric.items(catalogue.lab(), checks, item), result.printed(), shownBonus)
+            BonusRun.Result shownBonus = new BonusRun.Result(
+                    suite.minimised(subject, bonus.checks()), bonus.problem(), bonus.printed(), bonus.passed());
+            GradeReport report = graded(
+                            subject, seed, Rubric.items(catalogue.lab(), checks, item), result.printed(), shownBonus)
                     .withGuarantees(Rubric.guarantees(checks));
+            return suspects.addTo(
+                    report, subject, both(checks, shownBonus.checks()), both(result.passed(), bonus.passed()));
         } catch (GraderFault fault) {
             String reason = told(fault);
             return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.GRADER_ERROR, reason);
         }
+    }
+
+    private static <T> List<T> both(List<T> ofBase, List<T> ofBonus) {
+        return Stream.concat(ofBase.stream(), ofBonus.stream()).toList();
     }
 
     /** Those that were asked for; of the bonus only if there is one. */

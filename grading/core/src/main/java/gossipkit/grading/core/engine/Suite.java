@@ -83,7 +83,7 @@ public final class Suite {
             List<CheckResult> results = checks.stream()
                     .map(check -> result(subject, seed, check, run.runOf(check), successes.has(check)))
                     .toList();
-            return new SuiteResult(otherOrder.judge(results), printed.text());
+            return new SuiteResult(otherOrder.judge(results), printed.text(), run.passed());
         }
     }
 

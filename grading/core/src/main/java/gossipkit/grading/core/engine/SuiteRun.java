@@ -88,6 +88,10 @@ final class SuiteRun {
         return runs.get(check.method());
     }
 
+    List<Sample> passed() {
+        return runs.values().stream().flatMap(run -> run.passed().stream()).toList();
+    }
+
     boolean shrinks() {
         return settings.shrinkTriesMax() > 0;
     }

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param diagram the run that is told of
  * @param alone whether one member runs in it, among others that the check plays
  * @param history whether that run was generated, and is no scene that was written for one purpose
+ * @param suspects where its cause may be; only the first failure of a report has any
  */
 public record CheckReport(
         String id,
@@ -44,11 +45,14 @@ public record CheckReport(
         Optional<String> replay,
         Optional<Diagram> diagram,
         boolean alone,
-        boolean history) {
+        boolean history,
+        Suspects suspects) {
 
     /** Makes the text safe to print. */
     public CheckReport {
         replay = replay.map(token -> Harmless.line(token, Harmless.CHARS_MAX));
+        // Absent in the grades that earlier releases have kept.
+        suspects = suspects == null ? Suspects.NONE : suspects;
     }
 
     /** One of a scene. */
@@ -64,7 +68,20 @@ public record CheckReport(
             Optional<String> replay,
             Optional<Diagram> diagram,
             boolean alone) {
-        this(id, essential, hidden, rules, outcome, broken, message, hints, replay, diagram, alone, false);
+        this(
+                id,
+                essential,
+                hidden,
+                rules,
+                outcome,
+                broken,
+                message,
+                hints,
+                replay,
+                diagram,
+                alone,
+                false,
+                Suspects.NONE);
     }
 
     /** What a report says of that result. */
@@ -84,7 +101,8 @@ public record CheckReport(
                 story.filter(run -> result.outcome() != Outcome.NOT_RUN)
                         .flatMap(run -> Diagram.of(run, result.failure().flatMap(Failure::about), result.prints())),
                 story.map(CheckReport::isAlone).orElse(false),
-                result.playsHistory());
+                result.playsHistory(),
+                Suspects.NONE);
     }
 
     private static List<Rule> broken(CheckResult result) {
@@ -151,7 +169,7 @@ public record CheckReport(
     public CheckReport toldBy(Lab lab) {
         Optional<Message> anew = message.map(told -> Message.of(lab, id, told.failure()));
         return new CheckReport(
-                id, essential, hidden, rules, outcome, broken, anew, hints, replay, diagram, alone, history);
+                id, essential, hidden, rules, outcome, broken, anew, hints, replay, diagram, alone, history, suspects);
     }
 
     /** What the member held when the check failed, if the lab tells it. */
@@ -162,6 +180,11 @@ public record CheckReport(
     /** Whether its diagram has lines that the subject printed. */
     public boolean showsPrinted() {
         return diagram.filter(run -> !run.printed().isEmpty()).isPresent();
+    }
+
+    /** How many steps of help there are: its hints, and its suspects with one of them. */
+    public int hintSteps() {
+        return Math.max(hints.size(), suspects.lines().isEmpty() ? 0 : Suspects.FROM_HINT);
     }
 
     /** As many of the hints as are to be shown. */
@@ -197,7 +220,8 @@ public record CheckReport(
                 Optional.empty(),
                 Optional.empty(),
                 alone,
-                history);
+                history,
+                Suspects.NONE);
     }
 
     /** The same without what holds the seed. */
@@ -214,7 +238,8 @@ public record CheckReport(
                 Optional.empty(),
                 diagram.map(Diagram::withoutSeed),
                 alone,
-                history);
+                history,
+                suspects);
     }
 
     /** The same with the name of the check in place of its token, for a command that is short enough to type. */
@@ -231,7 +256,8 @@ public record CheckReport(
                 replay.map(token -> id),
                 diagram,
                 alone,
-                history);
+                history,
+                suspects);
     }
 
     /** The same without the drawing of the run, for where there is no room for it. */
@@ -248,7 +274,14 @@ public record CheckReport(
                 replay,
                 Optional.empty(),
                 alone,
-                history);
+                history,
+                suspects);
+    }
+
+    /** The same with those suspects. */
+    public CheckReport withSuspects(Suspects found) {
+        return new CheckReport(
+                id, essential, hidden, rules, outcome, broken, message, hints, replay, diagram, alone, history, found);
     }
 
     /** In words: what follows the item in its id. */

@@ -39,6 +39,11 @@ public record Failure(
     /** A line of the subject. */
     public record Place(String file, int line) {
 
+        /** Whether that one is in the same file, and at most so many lines away. */
+        public boolean isWithin(int lines, Place other) {
+            return file.equals(other.file) && Math.abs(line - other.line) <= lines;
+        }
+
         /** {@code GossipProtocol.java:87}. */
         @Override
         public String toString() {

@@ -266,6 +266,15 @@ public record GradeReport(
         return failureGroups().stream().findFirst();
     }
 
+    /** The lines that may cause the first failure of a public check. */
+    public Suspects suspects() {
+        return allFailures().stream()
+                .map(CheckReport::suspects)
+                .filter(found -> !found.lines().isEmpty())
+                .findFirst()
+                .orElse(Suspects.NONE);
+    }
+
     /** The failures of code that is written, by cause; those of the bonus last. None if there is no grade. */
     public List<FailureGroup> failureGroups() {
         return Stream.of(items, bonusItems)

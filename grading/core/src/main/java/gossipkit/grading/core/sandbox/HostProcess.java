@@ -6,6 +6,7 @@ import gossipkit.grading.core.sandbox.HostGone.Reason;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.client.Pipe;
+import gossipkit.grading.remote.host.Coverage;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.EndlessCall;
@@ -14,6 +15,7 @@ import gossipkit.grading.remote.host.Observations;
 import gossipkit.grading.remote.host.Protocol;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -89,6 +91,13 @@ final class HostProcess implements Pipe, AutoCloseable {
     @Override
     public long exchanges() {
         return exchanges;
+    }
+
+    /** See {@link Coverage#take}. */
+    BitSet takeCoverage() {
+        request.clear();
+        request.u8(Protocol.COVERAGE);
+        return exchange(() -> "reading the coverage", Coverage::read);
     }
 
     /** Its members will not be called again. */

@@ -8,6 +8,7 @@ import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
@@ -64,7 +65,7 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
      */
     @Override
     public LoadedSubject load(SubjectSources sources) throws Ungradable {
-        return load(compile(sources));
+        return LoadedSubject.from(new Origin(sources, compile(sources), this::load));
     }
 
     /** Ends the compiler's process, which holds a quarter of a grade's memory. */
@@ -72,7 +73,7 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
     public LoadedSubject loadLast(SubjectSources sources) throws Ungradable {
         CompiledSubject compiled = compile(sources);
         compiler.close();
-        return load(compiled);
+        return LoadedSubject.from(new Origin(sources, compiled, this::load));
     }
 
     /** @throws Ungradable as {@link #load(SubjectSources)} */

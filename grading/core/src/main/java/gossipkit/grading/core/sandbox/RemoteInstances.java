@@ -14,6 +14,7 @@ import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Observations;
 import gossipkit.grading.remote.host.Protocol;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -123,6 +124,11 @@ final class RemoteInstances implements Instances {
         request.u8(Protocol.TURN);
         request.i32(condition);
         host.exchange(() -> "turning a condition", answer -> null);
+    }
+
+    @Override
+    public BitSet takeCoverage() {
+        return living().takeCoverage();
     }
 
     @Override

@@ -2,9 +2,11 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.remote.host.Branches;
+import gossipkit.grading.remote.host.Coverage;
 import gossipkit.grading.remote.host.Observations;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.BitSet;
 import java.util.Optional;
 
 /** Makes the objects of one class of a subject, wherever they run. */
@@ -61,6 +63,11 @@ public interface Instances extends AutoCloseable {
     /** Calls {@link Branches#turn} where the objects run. */
     default void turn(int condition) {
         Branches.turn(condition);
+    }
+
+    /** The probes that the objects have reached since this was last asked, see {@link Coverage}. */
+    default BitSet takeCoverage() {
+        return Coverage.take();
     }
 
     /** A run is over: none of the objects made so far will be called again. */

@@ -2,6 +2,7 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.lab.Lab;
+import java.util.Optional;
 
 /**
  * A subject that was found, compiled, found free of forbidden uses, and loaded.
@@ -12,13 +13,39 @@ import gossipkit.grading.core.lab.Lab;
  * @param instances makes its objects
  * @param bonus its second class
  * @param budget what it may use up in a grade
+ * @param origin what it was made from; empty if it was not loaded from sources
  */
-public record LoadedSubject(String name, Lab lab, Isolation isolation, Instances instances, Bonus bonus, Budget budget)
+public record LoadedSubject(
+        String name,
+        Lab lab,
+        Isolation isolation,
+        Instances instances,
+        Bonus bonus,
+        Budget budget,
+        Optional<Origin> origin)
         implements AutoCloseable {
+
+    /** One whose sources are not known. */
+    public LoadedSubject(String name, Lab lab, Isolation isolation, Instances instances, Bonus bonus, Budget budget) {
+        this(name, lab, isolation, instances, bonus, budget, Optional.empty());
+    }
 
     /** One in this process, without the second class, that has used up nothing yet. */
     public LoadedSubject(String name, Lab lab, Instances instances) {
         this(name, lab, Isolation.NONE, instances, Bonus.NONE, new Budget());
+    }
+
+    /** Loads what those sources were compiled to. */
+    public static LoadedSubject from(Origin origin) throws Ungradable {
+        LoadedSubject loaded = origin.loader().load(origin.compiled());
+        return new LoadedSubject(
+                loaded.name,
+                loaded.lab,
+                loaded.isolation,
+                loaded.instances,
+                loaded.bonus,
+                loaded.budget,
+                Optional.of(origin));
     }
 
     /** How many round trips through a pipe it has cost so far, with its bonus. */

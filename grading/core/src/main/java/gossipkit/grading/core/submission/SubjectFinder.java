@@ -36,9 +36,12 @@ public final class SubjectFinder {
 
     /** Whether an argument has the form of a subject of the kit. No file is read. */
     public static boolean isOfKit(String argument) {
-        return argument.equals(Starter.OF_FLAGSHIP)
-                || Labs.has(argument)
-                || argument.equals(Reference.OF_FLAGSHIP)
+        return argument.equals(Starter.OF_FLAGSHIP) || Labs.has(argument) || isReferenceOrMutant(argument);
+    }
+
+    /** Whether that argument names code that gives the solution away. */
+    public static boolean isReferenceOrMutant(String argument) {
+        return argument.equals(Reference.OF_FLAGSHIP)
                 || argument.startsWith(Reference.PREFIX)
                 || argument.startsWith(Mutant.PREFIX);
     }

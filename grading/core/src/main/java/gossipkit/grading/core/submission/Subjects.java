@@ -71,7 +71,7 @@ public final class Subjects implements SubjectLoader {
 
     @Override
     public LoadedSubject load(SubjectSources sources) throws Ungradable {
-        return load(compile(sources));
+        return LoadedSubject.from(new Origin(sources, compile(sources), this::load));
     }
 
     /** Parses, reads and loads. */

@@ -36,6 +36,11 @@ final class InstructorOptions {
         MutantRun run(Equipment equipment, Lab lab) {
             return new MutantRun(equipment.subjects(), equipment.outcomes(lab), seed, seeds);
         }
+
+        /** The same with whole reports, as a learner gets them. This takes longer. */
+        MutantRun explainedRun(Equipment equipment, Lab lab) {
+            return new MutantRun(equipment.subjects(), equipment.grader(lab), seed, seeds);
+        }
     }
 
     /** {@code --jobs} and {@code --queue}: how many submissions are graded at the same time, and where. */

@@ -125,7 +125,7 @@ final class ReportCommand implements Callable<Integer> {
             }
             return labReports.of(
                     lab,
-                    seeds.run(equipment, lab),
+                    seeds.explainedRun(equipment, lab),
                     pit.find(checks),
                     (done, total) -> progress.show("known mutants, " + (done - 1) + " of " + (total - 1)));
         }

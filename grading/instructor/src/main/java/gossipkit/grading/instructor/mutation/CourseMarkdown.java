@@ -15,8 +15,8 @@ final class CourseMarkdown {
                 # How good the checks are
 
                 | lab | known mutants killed | PIT, reference | PIT, variants | open survivors | rules without a check \
-                | since the last report | first failure names the rule |
-                |---|---|---|---|---|---|---|---|
+                | since the last report | first failure names the rule | changed line among the suspects |
+                |---|---|---|---|---|---|---|---|---|
                 """);
         reports.forEach(report -> text.append(row(report)));
         text.append('\n').append(InstructorMarkdown.of(main));
@@ -41,7 +41,8 @@ final class CourseMarkdown {
                 report.openSurvivorsText(),
                 report.unguardedText(),
                 report.changesText(),
-                report.matrix().firstFailures().toString());
+                report.matrix().firstFailures().toString(),
+                report.matrix().suspects().toString());
         return "| " + String.join(" | ", cells) + " |\n";
     }
 }

@@ -70,7 +70,8 @@ public final class InstructorMarkdown {
                 .map(result -> "`mutant:" + result.mutant().id() + "` " + result.firstFailureText())
                 .toList();
         return "## First failures\n\nThe first failure names the mutant's rule: " + matrix.firstFailures() + ".\n\n"
-                + (misleading.isEmpty() ? "" : list(misleading) + "\n");
+                + (misleading.isEmpty() ? "" : list(misleading) + "\n")
+                + "A changed line is among the five suspect lines: " + matrix.suspects() + ".\n\n";
     }
 
     private static String changes(InstructorReport report) {

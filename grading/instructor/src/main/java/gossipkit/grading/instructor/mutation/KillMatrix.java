@@ -25,6 +25,12 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
         return new Score(mutants.size() - misleading().size(), mutants.size());
     }
 
+    /** The share of the mutants with a changed line among their suspects, if their grades have explained failures. */
+    public Score suspects() {
+        return new Score(
+                (int) mutants.stream().filter(MutantResult::leadsToItsLine).count(), mutants.size());
+    }
+
     /** The mutants whose first failure does not name their rule. */
     public List<MutantResult> misleading() {
         return mutants.stream().filter(result -> !result.leadsToItsRule()).toList();

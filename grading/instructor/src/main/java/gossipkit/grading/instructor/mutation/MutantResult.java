@@ -73,6 +73,11 @@ public record MutantResult(
         return first.flatMap(FirstFailure::rule).filter(mutant.rule()::equals).isPresent();
     }
 
+    /** Whether the suspects of its first failure include a line with its mistake. */
+    public boolean leadsToItsLine() {
+        return first.filter(FirstFailure::lineFound).isPresent();
+    }
+
     /** {@code breaks M1, but its first failure names P4 in ping_ack}. */
     public String firstFailureText() {
         return "breaks " + mutant.rule()

@@ -6,6 +6,7 @@ import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
@@ -16,6 +17,7 @@ import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.mutation.MutantResult.Status;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,7 +43,7 @@ public final class MutantRun {
 
     /**
      * @param subjects has the reference and the mutants
-     * @param grader need not explain failures
+     * @param grader need not explain failures, unless the suspect lines are to be judged
      * @param seed the first seed
      * @param seeds with how many seeds in a row
      */
@@ -103,12 +105,14 @@ public final class MutantRun {
 
     private MutantResult result(KnownMutant mutant) {
         try {
-            List<GradeReport> reports =
-                    reports(subjects.load(subjects.mutant(mutant).sources()));
+            LoadedSubject subject = subjects.load(subjects.mutant(mutant).sources());
+            List<GradeReport> reports = reports(subject);
+            boolean lineFound = isMistakeAmong(reports.get(0).suspects().lines(), subject);
             Optional<Points> bonus =
                     Optional.of(best(reports, GradeReport::bonus)).filter(points -> mutant.bonus());
             Points score = best(reports, GradeReport::score);
-            Optional<FirstFailure> first = reports.get(0).firstFailure().map(FirstFailure::of);
+            Optional<FirstFailure> first =
+                    reports.get(0).firstFailure().map(group -> FirstFailure.of(group, lineFound));
             return new MutantResult(mutant, status(reports), score, bonus, lost(reports), killers(reports), first);
         } catch (Ungradable why) {
             if (why.verdict() != Verdict.NOT_COMPILED) {
@@ -116,6 +120,15 @@ public final class MutantRun {
             }
             return new MutantResult(mutant, Status.NOT_COMPILED, Points.ZERO, Optional.empty(), Map.of(), List.of());
         }
+    }
+
+    private boolean isMistakeAmong(List<Place> suspects, LoadedSubject mutant) throws Ungradable {
+        return !suspects.isEmpty()
+                && !Collections.disjoint(
+                        suspects,
+                        ChangedLines.of(
+                                subjects.reference(grader.lab()).sources().files(),
+                                mutant.origin().orElseThrow()));
     }
 
     private static Points best(List<GradeReport> reports, Function<GradeReport, Points> points) {

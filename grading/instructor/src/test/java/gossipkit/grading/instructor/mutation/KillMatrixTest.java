@@ -76,7 +76,7 @@ class KillMatrixTest {
     }
 
     private static MutantResult naming(String rule) {
-        FirstFailure first = new FirstFailure("leave", Optional.ofNullable(rule));
+        FirstFailure first = new FirstFailure("leave", Optional.ofNullable(rule), false);
         return new MutantResult(
                 MUTANT, Status.KILLED, Points.ZERO, Optional.empty(), Map.of(), List.of(), Optional.of(first));
     }

@@ -134,7 +134,21 @@ final class Calls {
     }
 
     private Object construct(Object[] arguments) throws Throwable {
-        return (Object) constructor.invokeExact(arguments);
+        Coverage.beginCall();
+        try {
+            return (Object) constructor.invokeExact(arguments);
+        } finally {
+            Coverage.endCall();
+        }
+    }
+
+    private static Object invoke(MethodHandle method, Hosted object, Object[] arguments) throws Throwable {
+        Coverage.beginCall();
+        try {
+            return (Object) method.invokeExact(object.itself(), arguments);
+        } finally {
+            Coverage.endCall();
+        }
     }
 
     private Ready read(int call, Hosted object, Decoder from) throws IOException {
@@ -154,6 +168,6 @@ final class Calls {
             arguments[i] = operation.arguments()[i].read(from);
         }
         MethodHandle method = methods.get(operation.number());
-        return to -> object.write(to, operation, (Object) method.invokeExact(object.itself(), arguments));
+        return to -> object.write(to, operation, invoke(method, object, arguments));
     }
 }

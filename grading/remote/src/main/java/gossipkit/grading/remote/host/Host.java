@@ -44,10 +44,10 @@ public final class Host {
     private void handle(Decoder request) throws IOException {
         answer.clear();
         answer.u8(Protocol.ANSWER);
-        if (request.u8() == Protocol.LOAD) {
-            load(request);
-        } else {
-            make(request);
+        switch (request.u8()) {
+            case Protocol.LOAD -> load(request);
+            case Protocol.COVERAGE -> Coverage.write(answer, Coverage.take());
+            default -> make(request);
         }
         int tail = answer.position();
         answer.i64(calls == null ? 0 : calls.takeSteps());

@@ -29,6 +29,9 @@ public final class Protocol {
     /** Calls, until the frame ends. */
     public static final int CALLS = 1;
 
+    /** Asks for the {@link Coverage} since it was last asked for. */
+    public static final int COVERAGE = 2;
+
     /** How a result begins: a value follows. */
     public static final int RETURNED = 0;
     /** What was thrown follows. */

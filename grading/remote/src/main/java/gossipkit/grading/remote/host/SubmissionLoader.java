@@ -15,8 +15,14 @@ public final class SubmissionLoader extends ClassLoader {
     public static final String SHARED = "gossipkit.net";
 
     /** What the kit makes the classes of a submission call. */
-    private static final List<Class<?>> HOOKS =
-            List.of(Steps.class, Waits.class, Branches.class, Statics.class, ForbiddenCall.class, DebugStop.class);
+    private static final List<Class<?>> HOOKS = List.of(
+            Steps.class,
+            Waits.class,
+            Branches.class,
+            Coverage.class,
+            Statics.class,
+            ForbiddenCall.class,
+            DebugStop.class);
 
     private static final String STAND_INS = MemberJvm.class.getPackageName() + ".";
 

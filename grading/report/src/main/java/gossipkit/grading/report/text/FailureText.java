@@ -59,6 +59,7 @@ public final class FailureText {
         for (int i = 0; i < hints.size(); i++) {
             lines.addAll(Labelled.lines(hintSteps == 1 ? "hint" : "hint " + (i + 1), hints.get(i), columns));
         }
+        lines.addAll(SuspectsText.lines(check.suspects(), hintSteps, columns));
         lines.addAll(replay(check));
         return lines;
     }
@@ -83,8 +84,7 @@ public final class FailureText {
 
     /** How to get at the hints that are not shown, if one of these checks has any. */
     public Optional<String> furtherHints(List<CheckReport> checks) {
-        int steps =
-                checks.stream().mapToInt(check -> check.hints().size()).max().orElse(0);
+        int steps = checks.stream().mapToInt(CheckReport::hintSteps).max().orElse(0);
         List<String> further = IntStream.rangeClosed(hintSteps + 1, steps)
                 .mapToObj(step -> "--hint " + step)
                 .toList();

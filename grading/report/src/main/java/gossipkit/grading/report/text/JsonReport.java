@@ -41,6 +41,10 @@ public final class JsonReport {
         putScore(root, report);
         putGuarantees(root, report);
         putItems(root, report.items());
+        ArrayNode suspects = root.putArray("suspects");
+        report.suspects()
+                .lines()
+                .forEach(place -> suspects.addObject().put("file", place.file()).put("line", place.line()));
         report.files().ifPresent(files -> putFiles(root.putObject("files"), files));
         return root;
     }

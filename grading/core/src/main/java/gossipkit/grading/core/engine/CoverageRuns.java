@@ -1,0 +1,81 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.submission.Bonus;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.host.Coverage;
+import java.lang.reflect.InvocationHandler;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+
+/** Repeats runs on a copy of a subject that has probes, and tells which of them each run reaches. */
+final class CoverageRuns {
+
+    private final LoadedSubject copy;
+    private final LoadedSubject recorded;
+    private final long seed;
+    private final KillSwitch killSwitch;
+
+    /** The copy has hung or ended its process, so nothing more is to be learnt from it. */
+    static final class CopyLostException extends Exception {
+
+        private static final long serialVersionUID = 1L;
+    }
+
+    CoverageRuns(LoadedSubject copy, long seed, KillSwitch killSwitch) {
+        this.copy = copy;
+        this.seed = seed;
+        this.killSwitch = killSwitch;
+        Bonus bonus = new Bonus(copy.bonus().instances().map(CoverageRuns::recorded), Optional.empty());
+        this.recorded = new LoadedSubject(
+                copy.name(), copy.lab(), copy.isolation(), recorded(copy.instances()), bonus, copy.budget());
+    }
+
+    /** The probes that the run reaches; empty if it has another outcome this time. */
+    Optional<BitSet> of(CheckInfo check, List<Object> arguments, Outcome expected) throws CopyLostException {
+        Instances instances = check.item().bonus() ? copy.bonus().instances().orElseThrow() : copy.instances();
+        Binding.bind(recorded, seed);
+        try {
+            return killSwitch
+                    .call(() -> run(check, arguments, instances))
+                    .map(ran -> Optional.of(ran.probes()).filter(probes -> ran.outcome() == expected))
+                    .orElseThrow(CopyLostException::new);
+        } catch (TimedOut e) {
+            copy.abandonRun();
+            throw new CopyLostException();
+        }
+    }
+
+    private record Ran(Outcome outcome, BitSet probes) {}
+
+    private Optional<Ran> run(CheckInfo check, List<Object> arguments, Instances instances) {
+        // In this process, a run that hung may have left some.
+        Coverage.take();
+        Optional<Diagnosis> diagnosis = Replay.invoke(check, arguments);
+        copy.endRun();
+        return diagnosis.filter(Diagnosis::isLoss).isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                        new Ran(diagnosis.map(Diagnosis::outcome).orElse(Outcome.PASSED), instances.takeCoverage()));
+    }
+
+    /** Call by call, since a host would else make calls that the class does not get at home. */
+    private static Instances recorded(Instances instances) {
+        return arguments -> {
+            InvocationHandler object = during(() -> instances.callByCall().make(arguments));
+            return (proxy, method, values) -> during(() -> object.invoke(proxy, method, values));
+        };
+    }
+
+    private static <T> T during(GuardedObject.Call<T> call) throws Throwable {
+        Coverage.beginCall();
+        try {
+            return call.make();
+        } finally {
+            Coverage.endCall();
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.lab.CheckInfo;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The arguments of one run of a check. With the seed, they are enough to repeat it.
+ *
+ * @param calls how many calls of the subject the run made
+ */
+public record Sample(CheckInfo check, List<Object> arguments, long calls) {
+
+    /** On the known mistakes, more runs find no more lines. */
+    private static final int CALLS_MAX = 2_000;
+
+    private static final int CALLS_OF_RUN_MAX = 100;
+
+    /**
+     * Short runs of the public checks, few enough to repeat: the first ones of each check, with an equal share of calls.
+     *
+     * @param bonus whether those of the bonus are wanted, or else those of the exercise itself
+     */
+    static List<Sample> fairShare(List<Sample> samples, boolean bonus) {
+        record Queued(Sample sample, long callsOfCheck) {}
+        Map<String, Long> callsSoFar = new HashMap<>();
+        List<Queued> queue = new ArrayList<>();
+        for (Sample sample : samples) {
+            if (sample.isCandidate() && sample.check.item().bonus() == bonus) {
+                queue.add(new Queued(sample, callsSoFar.merge(sample.check.id(), sample.calls, Long::sum)));
+            }
+        }
+        queue.sort(Comparator.comparingLong(Queued::callsOfCheck));
+        List<Sample> chosen = new ArrayList<>();
+        long calls = 0;
+        for (Queued next : queue) {
+            calls += next.sample.calls;
+            if (calls <= CALLS_MAX) {
+                chosen.add(next.sample);
+            }
+        }
+        return chosen;
+    }
+
+    private boolean isCandidate() {
+        return !check.hidden() && !check.isGuarantee() && calls > 0 && calls <= CALLS_OF_RUN_MAX;
+    }
+}

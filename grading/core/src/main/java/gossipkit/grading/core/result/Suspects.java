@@ -1,0 +1,49 @@
+package gossipkit.grading.core.result;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.result.Failure.Place;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The lines of a subject that may cause a failure. They are a guess, and count for nothing.
+ *
+ * @param lines the best guess first
+ * @param source the code around them, file by file, so that a report can be written where the files are not; empty if
+ *     it must not be shown
+ */
+public record Suspects(List<Place> lines, List<SourceLine> source) {
+
+    /** Nothing stands out. */
+    public static final Suspects NONE = new Suspects(List.of(), List.of());
+
+    /** There are never more. */
+    public static final int LINES_MAX = 5;
+
+    /** They are shown with this hint, and the later ones. */
+    public static final int FROM_HINT = 2;
+
+    /** A line of code, safe to print. */
+    public record SourceLine(Place place, String text) {
+
+        private static final int CHARS_MAX = 200;
+
+        /** Makes the text safe to print. */
+        public SourceLine {
+            text = Harmless.block(text.stripTrailing(), CHARS_MAX);
+        }
+    }
+
+    /** Whether there is something to show to a reader who has asked for so many hints. */
+    public boolean areShownWith(int hintSteps) {
+        return hintSteps >= FROM_HINT && !lines.isEmpty();
+    }
+
+    /** The code in that line, if it may be shown. */
+    public Optional<String> codeAt(Place place) {
+        return source.stream()
+                .filter(line -> line.place().equals(place))
+                .map(line -> line.text().strip())
+                .findFirst();
+    }
+}

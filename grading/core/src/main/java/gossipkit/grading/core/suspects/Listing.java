@@ -1,0 +1,44 @@
+package gossipkit.grading.core.suspects;
+
+import gossipkit.grading.core.result.Failure.Place;
+import gossipkit.grading.core.result.Suspects.SourceLine;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The source files of a subject, line by line. */
+public final class Listing {
+
+    /** This is the whole of a usual file, and keeps the report of a huge one small. */
+    private static final int LINES_AROUND = 300;
+
+    private final Map<String, List<String>> files = new HashMap<>();
+
+    /** @param sources the text of each file, by its name */
+    public Listing(Map<String, String> sources) {
+        sources.forEach((file, text) -> files.put(file, text.lines().toList()));
+    }
+
+    /** Whether that line has more than brackets: javac also gives instructions to the brace that ends a block. */
+    public boolean hasCode(Place place) {
+        List<String> lines = files.get(place.file());
+        return place.line() <= lines.size()
+                && lines.get(place.line() - 1).chars().anyMatch(Character::isLetterOrDigit);
+    }
+
+    /** The code around those lines. The file of the first comes first. */
+    public List<SourceLine> around(List<Place> places) {
+        List<SourceLine> around = new ArrayList<>();
+        for (String file : places.stream().map(Place::file).distinct().toList()) {
+            List<String> lines = files.get(file);
+            for (int number = 1; number <= lines.size(); number++) {
+                Place line = new Place(file, number);
+                if (places.stream().anyMatch(place -> place.isWithin(LINES_AROUND, line))) {
+                    around.add(new SourceLine(line, lines.get(number - 1)));
+                }
+            }
+        }
+        return around;
+    }
+}

@@ -1,0 +1,104 @@
+package gossipkit.grading.core.suspects;
+
+import gossipkit.grading.remote.host.Coverage;
+import java.util.Optional;
+import java.util.function.IntBinaryOperator;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.IntInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/**
+ * Puts three kinds of probes into a method: that a line runs, how a comparison comes out, and what a call returns. So a
+ * line that every run executes can still stand out by its values.
+ *
+ * <p>Probes add no jump and no variable: the method keeps its frames and its number of steps.
+ */
+final class MethodProbes {
+
+    private static final String COVERAGE = Type.getInternalName(Coverage.class);
+    private static final String TWO_INTS = "(III)V";
+    private static final String TWO_OBJECTS = "(Ljava/lang/Object;Ljava/lang/Object;I)V";
+
+    private final InsnList code;
+    private final IntBinaryOperator numbers;
+    private int line;
+
+    /** @param numbers takes a line and a count, and returns the first number of so many new probes there */
+    MethodProbes(InsnList code, IntBinaryOperator numbers) {
+        this.code = code;
+        this.numbers = numbers;
+    }
+
+    void insert() {
+        boolean beginsLine = false;
+        for (AbstractInsnNode instruction : code.toArray()) {
+            if (instruction instanceof LineNumberNode number) {
+                line = number.line;
+                beginsLine = true;
+            } else if (instruction.getOpcode() >= 0 && line > 0) {
+                if (beginsLine) {
+                    probeLine(instruction);
+                    beginsLine = false;
+                }
+                comparison(instruction.getOpcode()).ifPresent(probe -> code.insertBefore(instruction, probe));
+                if (instruction instanceof MethodInsnNode call) {
+                    result(Type.getReturnType(call.desc)).ifPresent(probe -> code.insert(call, probe));
+                }
+            }
+        }
+    }
+
+    private void probeLine(AbstractInsnNode first) {
+        InsnList probe = call("reach", "(I)V", 1);
+        // A frame names an object under construction by the label before its NEW: nothing may come between them.
+        if (first.getOpcode() == Opcodes.NEW) {
+            code.insert(first, probe);
+        } else {
+            code.insertBefore(first, probe);
+        }
+    }
+
+    private Optional<InsnList> comparison(int opcode) {
+        if (opcode >= Opcodes.IFEQ && opcode <= Opcodes.IFLE) {
+            return observe(TWO_INTS, Opcodes.DUP, Opcodes.ICONST_0);
+        }
+        if (opcode >= Opcodes.IF_ICMPEQ && opcode <= Opcodes.IF_ICMPLE) {
+            return observe(TWO_INTS, Opcodes.DUP2);
+        }
+        return switch (opcode) {
+            case Opcodes.IF_ACMPEQ, Opcodes.IF_ACMPNE -> observe(TWO_OBJECTS, Opcodes.DUP2);
+            case Opcodes.IFNULL, Opcodes.IFNONNULL -> observe(TWO_OBJECTS, Opcodes.DUP, Opcodes.ACONST_NULL);
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<InsnList> result(Type type) {
+        return switch (type.getSort()) {
+            case Type.BOOLEAN, Type.BYTE, Type.SHORT, Type.INT -> observe(TWO_INTS, Opcodes.DUP, Opcodes.ICONST_0);
+            case Type.LONG -> observe("(JI)V", Opcodes.DUP2);
+            case Type.OBJECT -> observe("(Ljava/lang/Object;I)V", Opcodes.DUP);
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<InsnList> observe(String descriptor, int... operands) {
+        InsnList probe = new InsnList();
+        for (int opcode : operands) {
+            probe.add(new InsnNode(opcode));
+        }
+        probe.add(call("observe", descriptor, Coverage.OUTCOMES));
+        return Optional.of(probe);
+    }
+
+    private InsnList call(String method, String descriptor, int probes) {
+        InsnList call = new InsnList();
+        call.add(new IntInsnNode(Opcodes.SIPUSH, numbers.applyAsInt(line, probes)));
+        call.add(new MethodInsnNode(Opcodes.INVOKESTATIC, COVERAGE, method, descriptor));
+        return call;
+    }
+}

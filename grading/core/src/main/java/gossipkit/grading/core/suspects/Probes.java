@@ -1,0 +1,64 @@
+package gossipkit.grading.core.suspects;
+
+import gossipkit.grading.core.result.Failure.Place;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.remote.host.Coverage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassTooLargeException;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodTooLargeException;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/**
+ * A copy of a subject that reports its {@link Coverage}.
+ *
+ * @param subject the classes with probes in them
+ * @param places the line of each probe, by its number
+ */
+public record Probes(CompiledSubject subject, List<Place> places) {
+
+    /**
+     * @param files the names of the subject's source files; classes from anywhere else get no probes
+     * @return empty if the subject is too large for that
+     */
+    public static Optional<Probes> in(CompiledSubject compiled, Set<String> files) {
+        List<Place> places = new ArrayList<>();
+        SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
+        try {
+            classes.replaceAll((name, bytes) -> probed(bytes, compiled.packageName(), files, places));
+        } catch (MethodTooLargeException | ClassTooLargeException tooLarge) {
+            return Optional.empty();
+        }
+        return places.size() > Coverage.PROBES_MAX
+                ? Optional.empty()
+                : Optional.of(new Probes(compiled.with(classes), List.copyOf(places)));
+    }
+
+    private static byte[] probed(byte[] classFile, String topPackage, Set<String> files, List<Place> places) {
+        ClassNode type = new ClassNode();
+        new ClassReader(classFile).accept(type, 0);
+        String folder = type.name.substring(0, type.name.lastIndexOf('/') + 1);
+        String file = folder.substring(Math.min(folder.length(), topPackage.length() + 1)) + type.sourceFile;
+        if (!files.contains(file) || places.size() > Coverage.PROBES_MAX) {
+            return classFile;
+        }
+        for (MethodNode method : type.methods) {
+            new MethodProbes(method.instructions, (line, count) -> {
+                        places.addAll(Collections.nCopies(count, new Place(file, line)));
+                        return places.size() - count;
+                    })
+                    .insert();
+        }
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.accept(writer);
+        return writer.toByteArray();
+    }
+}

@@ -1,0 +1,84 @@
+package gossipkit.grading.remote.host;
+
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.Optional;
+
+/**
+ * Records which probes the calls of a run reach. Only the copy of a submission in which the grader looks for suspect
+ * lines has probes. The grader numbers them, and only the grader knows their lines.
+ *
+ * <p>What runs between calls is left out, such as the code of a returned collection: a host runs that at other times
+ * than a check does.
+ */
+public final class Coverage {
+
+    /** There are never more probes. */
+    public static final int PROBES_MAX = Short.MAX_VALUE;
+
+    /** How many probes in a row an {@code observe} method chooses from. */
+    public static final int OUTCOMES = 3;
+
+    private static final BitSet REACHED = new BitSet();
+
+    private static boolean inCall;
+
+    private Coverage() {}
+
+    /** A call begins. */
+    public static void beginCall() {
+        inCall = true;
+    }
+
+    /** The call has returned or thrown. */
+    public static void endCall() {
+        inCall = false;
+    }
+
+    /** The probes that were reached since this was last asked. */
+    public static BitSet take() {
+        BitSet taken = (BitSet) REACHED.clone();
+        REACHED.clear();
+        return taken;
+    }
+
+    /** The code has come to that probe. */
+    public static void reach(int probe) {
+        if (inCall) {
+            REACHED.set(probe);
+        }
+    }
+
+    /** Reaches the first probe for less, the second for equal, and the third for greater. */
+    public static void observe(int left, int right, int firstProbe) {
+        observe((long) left - right, firstProbe);
+    }
+
+    /** Reaches the first probe for a negative number, the second for zero, and the third for a positive one. */
+    public static void observe(long value, int firstProbe) {
+        reach(firstProbe + 1 + Long.signum(value));
+    }
+
+    /** Reaches the first probe for the same object, and the second for two objects. */
+    public static void observe(Object left, Object right, int firstProbe) {
+        reach(left == right ? firstProbe : firstProbe + 1);
+    }
+
+    /** Reaches the first probe for null or an empty {@link Optional}, and the second for anything else. */
+    public static void observe(Object value, int firstProbe) {
+        reach(value == null || Optional.empty().equals(value) ? firstProbe : firstProbe + 1);
+    }
+
+    static void write(Encoder to, BitSet probes) {
+        to.blob(probes.toByteArray());
+    }
+
+    /** Reads what another process has written. */
+    public static BitSet read(Decoder from) throws IOException {
+        byte[] bits = from.blob();
+        if (bits.length > PROBES_MAX / Byte.SIZE + 1) {
+            throw new IOException("more probes than there can be");
+        }
+        return BitSet.valueOf(bits);
+    }
+}

@@ -1,0 +1,67 @@
+package gossipkit.grading.report.html;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.result.Failure.Place;
+import gossipkit.grading.core.result.Suspects;
+import gossipkit.grading.core.result.Suspects.SourceLine;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The source of a subject as a page shows it: the suspect lines are marked, and code far from them is folded. */
+public record SuspectsView(Suspects suspects) {
+
+    private static final int LINES_AROUND = 4;
+
+    /**
+     * Lines in a row.
+     *
+     * @param open whether they are near a suspect line
+     */
+    public record Stretch(boolean open, List<SourceLine> lines) {
+
+        /** {@code lines 12 to 40}. */
+        public String range() {
+            int first = lines.get(0).place().line();
+            return lines.size() == 1 ? "line " + first : "lines " + first + " to " + (first + lines.size() - 1);
+        }
+    }
+
+    /** The files whose code is shown. */
+    public List<String> files() {
+        return suspects.source().stream()
+                .map(line -> line.place().file())
+                .distinct()
+                .toList();
+    }
+
+    /** The name of that file, safe to print. */
+    public String title(String file) {
+        return Harmless.line(file, Harmless.CHARS_MAX);
+    }
+
+    /** The code of that file. */
+    public List<Stretch> stretches(String file) {
+        List<Stretch> stretches = new ArrayList<>();
+        Place previous = null;
+        for (SourceLine line : suspects.source()) {
+            Place place = line.place();
+            if (place.file().equals(file)) {
+                if (previous == null || !previous.isWithin(1, place) || isOpen(previous) != isOpen(place)) {
+                    stretches.add(new Stretch(isOpen(place), new ArrayList<>()));
+                }
+                stretches.get(stretches.size() - 1).lines().add(line);
+                previous = place;
+            }
+        }
+        return stretches;
+    }
+
+    private boolean isOpen(Place place) {
+        return suspects.lines().stream().anyMatch(suspect -> suspect.isWithin(LINES_AROUND, place));
+    }
+
+    /** 1 for the best guess, and so on; 0 for a line that is no suspect. */
+    public int rank(Place place) {
+        return suspects.lines().indexOf(place) + 1;
+    }
+}

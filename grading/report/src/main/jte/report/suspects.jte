@@ -1,0 +1,31 @@
+@import gossipkit.grading.report.html.SuspectsView
+@import gossipkit.grading.report.text.SuspectsText
+
+@param SuspectsView view
+
+<div class="suspects"><p class="eyebrow">Suspect lines</p>
+<p>${SuspectsText.GUESS}</p>
+<ol class="hints">
+@for(var place : view.suspects().lines())
+@if(view.files().isEmpty())
+<li class="mono">${SuspectsText.name(place)}</li>
+@else
+<li><a class="mono quoted" href="#suspect-${view.rank(place)}">${SuspectsText.name(place)}</a></li>
+@endif
+@endfor
+</ol>
+@for(var file : view.files())
+<p class="mono quoted file">${view.title(file)}</p>
+<div class="source">
+@for(var stretch : view.stretches(file))
+@if(stretch.open())
+@template.report.source(view = view, lines = stretch.lines())
+@else
+<details><summary>${stretch.range()}</summary>
+@template.report.source(view = view, lines = stretch.lines())
+</details>
+@endif
+@endfor
+</div>
+@endfor
+</div>
