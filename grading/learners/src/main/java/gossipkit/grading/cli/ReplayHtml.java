@@ -3,6 +3,7 @@ package gossipkit.grading.cli;
 import gossipkit.grading.cluster.output.AnimationPage;
 import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.cluster.simulation.SimulatedLabs;
+import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
@@ -29,6 +30,7 @@ final class ReplayHtml {
         }
         List<String> notes = Recording.notes(run.trace()).stream()
                 .map(note -> seedIsHidden ? Diagram.withoutSeed(note) : note)
+                .map(Legible::durations)
                 .toList();
         return AnimationPage.of(page, SimulatedLabs.of(lab), run.trace(), notes);
     }

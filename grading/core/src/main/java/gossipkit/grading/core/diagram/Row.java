@@ -73,6 +73,10 @@ record Row(
         return new Row(event, at, member, mark, both, all, call, done, down, outcome, lastCall || next.lastCall);
     }
 
+    boolean isInput() {
+        return arrow.map(Arrow::input).orElse(false);
+    }
+
     boolean isQuiet() {
         return arrow.map(Arrow::isQuiet).orElse(false);
     }

@@ -47,6 +47,7 @@ final class RowReader {
             reader.read(story.events().get(reader.number));
         }
         reader.settlePending();
+        reader.settleLastInput();
         reader.end(story.end());
         return reader.rows;
     }
@@ -181,6 +182,14 @@ final class RowReader {
                 .withOutcome(outcome);
         rows.add(pendingNumber == lastCall ? row.asLastCall() : row);
         pending = null;
+    }
+
+    /** A trace of the simulator does not tell what a call returned. */
+    private void settleLastInput() {
+        int last = rows.size() - 1;
+        if (story.alone() && last >= 0 && rows.get(last).isInput() && rows.get(last).outcome().isEmpty()) {
+            addOutcome(NO_MESSAGE);
+        }
     }
 
     /** What is not there at the end is as telling as what is. */

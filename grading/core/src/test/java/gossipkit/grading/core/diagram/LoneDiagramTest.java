@@ -67,8 +67,9 @@ class LoneDiagramTest {
     @Test
     void aCallThatThrewHasNotReturnedNothing() {
         trace.called(NOW, "tick()");
+        trace.arrives(NOW, OTHER.address(), OTHER.ping(8));
 
-        assertThat(diagram().text()).doesNotContain("returned");
+        assertThat(diagram().rows()).extracting(DiagramRow::text).containsExactly("tick(); sends nothing", "sends nothing");
     }
 
     @Test
