@@ -1,6 +1,17 @@
 package gossipkit.tests.swim.history;
 
+import static gossipkit.swim.MemberState.DEAD;
+import static gossipkit.swim.MemberState.LEFT;
+import static gossipkit.swim.MemberState.SUSPECT;
+import static gossipkit.tests.swim.history.Incarnation.ONE_HIGHER;
+import static gossipkit.tests.swim.history.Incarnation.ONE_LOWER;
+import static gossipkit.tests.swim.history.Incarnation.SAME;
+import static gossipkit.tests.swim.history.Incarnation.TWO_HIGHER;
+
+import gossipkit.swim.MemberState;
 import gossipkit.tests.Draw;
+import gossipkit.tests.swim.history.Timing.Span;
+import gossipkit.tests.swim.history.Timing.Wait;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -44,28 +55,58 @@ final class Choices {
         return draw.oneIn(oddMemberOneIn) ? draw.of(oddMembers) : peer();
     }
 
-    /** 1 if a message comes from the sender's other address, else 0. */
-    int elsewhere() {
-        return draw.oneIn(elsewhereOneIn) ? 1 : 0;
+    /** Whether a message comes from the sender's other address. */
+    boolean elsewhere() {
+        return draw.oneIn(elsewhereOneIn);
     }
 
-    /** Selects the incarnation at which a peer is first heard of. */
-    int firstIncarnation() {
-        return awkwardNumbers ? incarnation() : 0;
+    /** That peer, perhaps at its other address. */
+    Sender sender(int peer) {
+        return new Sender(peer, elsewhere());
     }
 
-    /** Selects an incarnation. */
-    int incarnation() {
+    /** Any constant of an enum. */
+    <T> T any(T[] constants) {
+        return amongFirst(constants.length, constants);
+    }
+
+    <T> T amongFirst(int count, T[] constants) {
+        return constants[draw.below(count)];
+    }
+
+    MemberState state() {
+        return any(MemberState.values());
+    }
+
+    /** Any state but ALIVE. */
+    MemberState accusation() {
+        return draw.of(List.of(SUSPECT, DEAD, LEFT));
+    }
+
+    /** The incarnation at which a peer is first heard of. */
+    Incarnation firstIncarnation() {
+        return awkwardNumbers ? incarnation() : SAME;
+    }
+
+    Incarnation incarnation() {
+        List<Incarnation> all = Incarnation.ALL;
         if (draw.oneIn(40)) {
-            return Claims.CHOICES - draw.between(1, Claims.HUGE.size());
+            return all.get(all.size() - draw.between(1, Incarnation.HUGE.size()));
         }
         return awkwardNumbers && draw.oneIn(4)
-                ? draw.between(Claims.NEAR, Claims.CHOICES - 1)
-                : draw.of(0, 0, 0, 1, 1, 2, 3);
+                ? draw.of(all.subList(Incarnation.NEAR.size(), all.size()))
+                : draw.of(List.of(SAME, SAME, SAME, ONE_HIGHER, ONE_HIGHER, TWO_HIGHER, ONE_LOWER));
     }
 
-    /** Selects a seq. */
-    int seq() {
-        return draw.of(0, 0, 1, draw.below(20));
+    Incarnation sameOrHigher() {
+        return draw.of(List.of(SAME, ONE_HIGHER));
+    }
+
+    Seq seq() {
+        return draw.of(List.of(Seq.USUAL, Seq.USUAL, Seq.OWN, Seq.choice(draw.below(Seq.CHOICES))));
+    }
+
+    Move anyWait() {
+        return new Wait(amongFirst(5, Span.values()));
     }
 }

@@ -1,41 +1,56 @@
 package gossipkit.tests.swim.history;
 
+import static gossipkit.swim.MemberState.ALIVE;
+import static gossipkit.swim.MemberState.DEAD;
+import static gossipkit.swim.MemberState.LEFT;
+import static gossipkit.swim.MemberState.SUSPECT;
+import static gossipkit.tests.swim.history.Incarnation.ONE_HIGHER;
+import static gossipkit.tests.swim.history.Incarnation.SAME;
+import static gossipkit.tests.swim.history.Sender.from;
+
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Draw;
-import gossipkit.tests.swim.history.Move.Kind;
+import gossipkit.tests.swim.history.Claiming.Claim;
+import gossipkit.tests.swim.history.Delivery.Gossip;
+import gossipkit.tests.swim.history.Delivery.Ping;
+import gossipkit.tests.swim.history.Delivery.Sync;
+import gossipkit.tests.swim.history.Delivery.SyncRequest;
+import gossipkit.tests.swim.history.Timing.Ticks;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The {@link Episodes} in which a member dies and is heard of again. */
 record Comebacks(Draw draw, Choices choices, Consumer<Move> history) {
 
-    private static final int STATES = MemberState.values().length;
-
     /** A member goes, and comes back a little later: newer, or as it was, which wins only if it is forgotten. */
     void secondLife() {
         int who = draw.oneIn(3) ? choices.stranger() : choices.peer();
-        for (int state : new int[] {draw.of(1, 1, 2), draw.of(2, 3), draw.of(0, 1), draw.of(1, 2)}) {
-            add(Kind.CLAIM, who, state, draw.of(0, 0, 1));
-            add(draw.oneIn(3) ? Kind.SYNC_REQUEST : Kind.GOSSIP, choices.peer(), 0, 0);
-            add(Kind.TICKS, 0, 1, draw.of(0, 1, 2));
+        List<MemberState> states = List.of(
+                draw.of(List.of(SUSPECT, SUSPECT, DEAD)),
+                draw.of(List.of(DEAD, LEFT)),
+                draw.of(List.of(ALIVE, SUSPECT)),
+                draw.of(List.of(SUSPECT, DEAD)));
+        for (MemberState state : states) {
+            add(new Claim(who, state, draw.of(List.of(SAME, SAME, ONE_HIGHER))));
+            add(draw.oneIn(3) ? new SyncRequest(from(choices.peer())) : new Gossip(from(choices.peer())));
+            add(Ticks.answered(draw.of(0, 1, 2)));
         }
     }
 
     /** A message comes again after its subject has died, and may be forgotten. Then it is news once more. */
     void lateCopy() {
         int who = choices.stranger();
-        Move carrier =
-                new Move(draw.of(List.of(Kind.SYNC, Kind.GOSSIP, Kind.PING, Kind.SYNC_REQUEST)), choices.peer(), 0, 0);
-        add(Kind.CLAIM, who, 0, Claims.TEN);
-        history.accept(carrier);
-        add(Kind.CLAIM, who, draw.between(2, STATES - 1), 0);
-        add(carrier.kind() == Kind.PING ? Kind.GOSSIP : Kind.PING, choices.peer(), 0, 0);
-        add(Kind.TICKS, 0, 1, 2);
-        add(Kind.CLAIM, who, 0, Claims.TEN);
-        history.accept(carrier);
+        Move news = new Claim(who, ALIVE, Incarnation.exactly(10));
+        Function<Sender, Move> ping = sender -> new Ping(sender, Seq.USUAL);
+        Move carrier = draw.<Function<Sender, Move>>of(List.of(Sync::new, Gossip::new, ping, SyncRequest::new))
+                .apply(from(choices.peer()));
+        add(news, carrier, new Claim(who, draw.of(List.of(DEAD, LEFT)), SAME));
+        add(carrier instanceof Ping ? new Gossip(from(choices.peer())) : ping.apply(from(choices.peer())));
+        add(Ticks.answered(2), news, carrier);
     }
 
-    private void add(Kind kind, int who, int what, int number) {
-        history.accept(new Move(kind, who, what, number));
+    private void add(Move... moves) {
+        List.of(moves).forEach(history);
     }
 }

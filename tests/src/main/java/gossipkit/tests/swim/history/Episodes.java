@@ -1,34 +1,65 @@
 package gossipkit.tests.swim.history;
 
+import static gossipkit.swim.MemberState.ALIVE;
+import static gossipkit.swim.MemberState.DEAD;
+import static gossipkit.swim.MemberState.LEFT;
+import static gossipkit.swim.MemberState.SUSPECT;
+import static gossipkit.tests.swim.history.Incarnation.ONE_HIGHER;
+import static gossipkit.tests.swim.history.Incarnation.SAME;
+import static gossipkit.tests.swim.history.Incarnation.TWO_HIGHER;
+import static gossipkit.tests.swim.history.Move.CROWD;
+import static gossipkit.tests.swim.history.Move.RELAYED;
+import static gossipkit.tests.swim.history.Move.REQUESTER;
+import static gossipkit.tests.swim.history.Move.SELF;
+import static gossipkit.tests.swim.history.Move.TARGET;
+import static gossipkit.tests.swim.history.Sender.from;
+
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Draw;
-import gossipkit.tests.swim.history.Move.Kind;
+import gossipkit.tests.swim.history.Claiming.Claim;
+import gossipkit.tests.swim.history.Claiming.ClaimMany;
+import gossipkit.tests.swim.history.Claiming.Difference;
+import gossipkit.tests.swim.history.Claiming.EarlierLife;
+import gossipkit.tests.swim.history.Delivery.Ack;
+import gossipkit.tests.swim.history.Delivery.AllAcks;
+import gossipkit.tests.swim.history.Delivery.Duplicate;
+import gossipkit.tests.swim.history.Delivery.Flaw;
+import gossipkit.tests.swim.history.Delivery.Gossip;
+import gossipkit.tests.swim.history.Delivery.Ping;
+import gossipkit.tests.swim.history.Delivery.PingReq;
+import gossipkit.tests.swim.history.Delivery.Sync;
+import gossipkit.tests.swim.history.Delivery.SyncRequest;
+import gossipkit.tests.swim.history.HostCall.Bootstrap;
+import gossipkit.tests.swim.history.HostCall.Key;
+import gossipkit.tests.swim.history.HostCall.PassNull;
+import gossipkit.tests.swim.history.HostCall.Query;
+import gossipkit.tests.swim.history.HostCall.Update;
+import gossipkit.tests.swim.history.HostCall.Value;
+import gossipkit.tests.swim.history.Queries.NullCall;
+import gossipkit.tests.swim.history.Timing.Span;
+import gossipkit.tests.swim.history.Timing.StaleTimer;
+import gossipkit.tests.swim.history.Timing.Stall;
+import gossipkit.tests.swim.history.Timing.Ticks;
+import gossipkit.tests.swim.history.Timing.TimerName;
+import gossipkit.tests.swim.history.Timing.Wait;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The parts of which random histories are made. Each is a few moves that belong together. */
-final class Episodes {
-
-    private static final int STATES = MemberState.values().length;
+record Episodes(Draw draw, Choices choices, Consumer<Move> history) {
 
     /** The name of this peer is that of {@link Move#CROWD} with a 1 after it. */
-    private static final int TWIN = 10 * Move.CROWD + 1;
-
-    private final Draw draw;
-    private final Choices choices;
-    private final Consumer<Move> history;
-
-    Episodes(Draw draw, Choices choices, Consumer<Move> history) {
-        this.draw = draw;
-        this.choices = choices;
-        this.history = history;
-    }
+    private static final int TWIN = 10 * CROWD + 1;
 
     /** A message of any kind, with up to four claims. */
     void news() {
         int about = choices.anybody();
         for (int claims = draw.of(0, 1, 1, 1, 2, 3, 4); claims > 0; claims--) {
             about = draw.oneIn(3) ? about : choices.anybody();
-            add(Kind.CLAIM, about, draw.of(0, 0, 0, 1, 1, 2, 3), choices.incarnation());
+            MemberState state = draw.of(List.of(ALIVE, ALIVE, ALIVE, SUSPECT, SUSPECT, DEAD, LEFT));
+            add(new Claim(about, state, choices.incarnation()));
         }
         message();
     }
@@ -36,60 +67,55 @@ final class Episodes {
     /** Claims about the member itself, some of them from an earlier life, and then other news. */
     void rumour() {
         if (draw.oneIn(4)) {
-            add(Kind.UPDATE, 0, draw.below(2), draw.below(2));
-            add(Kind.EARLIER_LIFE, draw.below(4), 0, 0);
+            add(new Update(draw.of(List.of(Key.ROLE, Key.ZONE)), draw.of(List.of(Value.A, Value.B))));
+            add(new EarlierLife(choices.any(Difference.values()), ALIVE, SAME));
             message();
         }
         for (int claims = draw.of(1, 1, 2, 3); claims > 0; claims--) {
             if (draw.oneIn(3)) {
-                add(Kind.EARLIER_LIFE, draw.below(4), draw.of(0, 0, draw.below(STATES)), choices.incarnation());
+                Difference difference = choices.any(Difference.values());
+                add(new EarlierLife(
+                        difference, draw.of(List.of(ALIVE, ALIVE, choices.state())), choices.incarnation()));
             } else {
-                add(Kind.CLAIM, Move.SELF, draw.below(STATES), choices.incarnation());
+                add(new Claim(SELF, choices.state(), choices.incarnation()));
             }
         }
         news();
     }
 
     private void message() {
-        int elsewhere = choices.elsewhere();
+        boolean elsewhere = choices.elsewhere();
         switch (draw.below(8)) {
-            case 0, 1 -> add(Kind.GOSSIP, choices.anybody(), elsewhere, 0);
-            case 2 -> add(Kind.SYNC, choices.anybody(), elsewhere, 0);
-            case 3 -> add(Kind.SYNC_REQUEST, choices.anybody(), elsewhere, 0);
-            case 4, 5 -> add(Kind.PING, choices.anybody(), elsewhere, choices.seq());
-            case 6 -> request(choices.anybody(), draw.oneIn(4) ? Move.SELF : choices.anybody());
+            case 0, 1 -> add(new Gossip(new Sender(choices.anybody(), elsewhere)));
+            case 2 -> add(new Sync(new Sender(choices.anybody(), elsewhere)));
+            case 3 -> add(new SyncRequest(new Sender(choices.anybody(), elsewhere)));
+            case 4, 5 -> add(new Ping(new Sender(choices.anybody(), elsewhere), choices.seq()));
+            case 6 -> request(choices.anybody(), draw.oneIn(4) ? SELF : choices.anybody());
             default -> ack();
         }
     }
 
     void ack() {
-        add(
-                Kind.ACK,
-                draw.oneIn(3) ? choices.anybody() : Move.TARGET,
-                draw.of(0, 0, 0, 1, 1, 2, 4),
-                draw.oneIn(4) ? draw.between(1, 4) : 0);
+        int via = draw.oneIn(3) ? choices.anybody() : TARGET;
+        int back = draw.of(0, 0, 0, 1, 1, 2, 4);
+        add(new Ack(via, back, draw.oneIn(4) ? Flaw.values()[draw.between(1, 4)] : Flaw.NONE));
     }
 
     private void request(int requester, int target) {
-        add(choices.elsewhere() == 1 ? Kind.PING_REQ_FROM_ELSEWHERE : Kind.PING_REQ, requester, target, choices.seq());
+        add(new PingReq(choices.sender(requester), target, choices.seq()));
     }
 
     void relay() {
         request(choices.anybody(), choices.peer());
-        meanwhile(draw.of(Move.REQUESTER, Move.RELAYED));
+        meanwhile(draw.of(REQUESTER, RELAYED));
         if (draw.oneIn(4)) {
-            add(
-                    Kind.CLAIM,
-                    draw.of(Move.SELF, Move.REQUESTER, Move.RELAYED),
-                    draw.below(STATES),
-                    choices.incarnation());
+            add(new Claim(draw.of(SELF, REQUESTER, RELAYED), choices.state(), choices.incarnation()));
         }
         if (draw.oneIn(4)) {
             lateAcks();
         } else if (draw.oneIn(4)) {
             // The answer to a rumour and the forwarded Ack go to one address.
-            add(Kind.CLAIM, Move.SELF, draw.between(1, STATES - 1), 0);
-            add(Kind.ACK, Move.REQUESTER, 0, 0);
+            add(new Claim(SELF, choices.accusation(), SAME), new Ack(REQUESTER, 0, Flaw.NONE));
         } else {
             ack();
         }
@@ -97,100 +123,105 @@ final class Episodes {
 
     /** A tick comes between a relayed Ping and its Ack, which is still in time. The tick may forget either end. */
     void relayAcrossTick() {
-        add(Kind.WAIT, 0, 0, Player.SHORTLY_BEFORE_TICK);
+        add(new Wait(Span.UNTIL_HALF_A_TIMEOUT_BEFORE_TICK));
         request(choices.peer(), choices.peer());
-        add(Kind.CLAIM, draw.of(Move.REQUESTER, Move.RELAYED), draw.between(1, STATES - 1), 0);
-        add(Kind.GOSSIP, choices.peer(), 0, 0);
-        add(Kind.TICKS, 0, 0, 1);
-        add(Kind.ACKS, 0, 0, 0);
+        add(new Claim(draw.of(REQUESTER, RELAYED), choices.accusation(), SAME));
+        add(new Gossip(from(choices.peer())), Ticks.unanswered(1), new AllAcks());
     }
 
     /** Some periods pass, and then each Ping that is still open gets its Ack. */
     private void lateAcks() {
-        add(Kind.TICKS, 0, 1, draw.of(1, 3, 3, 4));
-        add(Kind.ACKS, 0, 0, 0);
+        add(Ticks.answered(draw.of(1, 3, 3, 4)), new AllAcks());
     }
 
     void probe() {
-        add(Kind.TICKS, 0, 0, 1);
-        meanwhile(Move.TARGET);
-        add(Kind.WAIT, 0, 0, 0);
-        meanwhile(Move.TARGET);
+        add(Ticks.unanswered(1));
+        meanwhile(TARGET);
+        add(new Wait(Span.PROBE_TIMEOUT));
+        meanwhile(TARGET);
         if (draw.oneIn(2)) {
-            add(Kind.ACK, draw.of(Move.TARGET, choices.peer(), choices.peer()), 0, draw.of(0, 0, 1, draw.below(5)));
-            add(Kind.TICKS, 0, 1, 1);
+            int via = draw.of(TARGET, choices.peer(), choices.peer());
+            Flaw flaw = draw.of(List.of(Flaw.NONE, Flaw.NONE, Flaw.OTHER_MEMBER, choices.any(Flaw.values())));
+            add(new Ack(via, 0, flaw), Ticks.answered(1));
         } else if (draw.oneIn(4)) {
             // The tick that ends the period comes late.
-            add(Kind.STALL, 0, 0, draw.between(2, 7));
-            add(Kind.TICKS, 0, 1, 1);
+            add(new Stall(draw.between(2, 7)), Ticks.answered(1));
         }
     }
 
     /** Requests that are open at once, and alike in requester, target or seq. Their Acks come in any order, or late. */
     void severalRelays() {
         int requests = draw.of(2, 2, 3, 6);
-        add(Kind.PING_REQ, choices.anybody(), choices.peer(), 0);
+        add(new PingReq(from(choices.anybody()), choices.peer(), Seq.USUAL));
         for (int request = 1; request < requests; request++) {
-            add(
-                    Kind.PING_REQ,
-                    draw.of(Move.REQUESTER, choices.peer()),
-                    draw.of(Move.RELAYED, choices.peer()),
-                    draw.of(0, choices.seq()));
+            Sender sender = from(draw.of(REQUESTER, choices.peer()));
+            add(new PingReq(sender, draw.of(RELAYED, choices.peer()), draw.of(List.of(Seq.USUAL, choices.seq()))));
         }
         if (draw.oneIn(3)) {
             lateAcks();
         } else {
-            draw.shuffled(requests).forEach(back -> add(Kind.ACK, Move.TARGET, back, 0));
+            acksInAnyOrder(requests);
         }
+    }
+
+    private void acksInAnyOrder(int pings) {
+        draw.shuffled(pings).forEach(back -> add(new Ack(TARGET, back, Flaw.NONE)));
     }
 
     /** A member is accused and asks for answers, perhaps with a rumour: compulsory copies compete for room. */
     void accusedMember() {
-        int who = draw.of(choices.peer(), choices.peer(), choices.stranger(), Move.SELF);
-        add(Kind.CLAIM, who, draw.between(1, STATES - 1), draw.below(2));
+        int who = draw.of(choices.peer(), choices.peer(), choices.stranger(), SELF);
+        add(new Claim(who, choices.accusation(), choices.sameOrHigher()));
         for (int question = draw.of(1, 1, 2, 6); question > 0; question--) {
             if (draw.oneIn(2 * question)) {
-                add(Kind.CLAIM, Move.SELF, draw.between(1, STATES - 1), draw.below(2));
+                add(new Claim(SELF, choices.accusation(), choices.sameOrHigher()));
             }
             switch (draw.below(4)) {
-                case 0 -> add(Kind.SYNC_REQUEST, who, choices.elsewhere(), 0);
+                case 0 -> add(new SyncRequest(choices.sender(who)));
                 case 1 -> {
-                    request(who, draw.of(Move.SELF, who, choices.peer(), choices.peer()));
+                    request(who, draw.of(SELF, who, choices.peer(), choices.peer()));
                     ack();
                 }
-                default -> add(Kind.PING, who, choices.elsewhere(), choices.seq());
+                default -> add(new Ping(choices.sender(who), choices.seq()));
             }
         }
     }
 
     /** The same happens to two peers whose names and numbers read alike when they are joined: node10 10, node101 0. */
     void twins() {
-        int state = draw.of(1, 1, 1, 0, 2);
-        add(Kind.CLAIM, Move.CROWD, state, Claims.TEN);
-        add(Kind.PING_REQ, Move.CROWD, choices.peer(), Peers.SEQ_TEN);
-        add(Kind.WAIT, 0, 0, draw.below(2));
-        add(Kind.CLAIM, TWIN, state, Claims.ZERO);
-        add(Kind.PING_REQ, TWIN, Move.RELAYED, Peers.SEQ_ZERO);
-        draw.shuffled(2).forEach(back -> add(Kind.ACK, Move.TARGET, back, 0));
+        MemberState state = draw.of(List.of(SUSPECT, SUSPECT, SUSPECT, ALIVE, DEAD));
+        add(
+                new Claim(CROWD, state, Incarnation.exactly(10)),
+                new PingReq(from(CROWD), choices.peer(), Seq.exactly(10)));
+        add(new Wait(draw.of(List.of(Span.PROBE_TIMEOUT, Span.ONE_MS))));
+        add(new Claim(TWIN, state, Incarnation.exactly(0)), new PingReq(from(TWIN), RELAYED, Seq.exactly(0)));
+        acksInAnyOrder(2);
     }
 
     /** Something happens to that peer, or to all, while a Ping is open. */
     private void meanwhile(int who) {
         switch (draw.below(11)) {
             case 0, 1 -> {
-                add(Kind.CLAIM, who, draw.below(STATES), choices.incarnation());
+                add(new Claim(who, choices.state(), choices.incarnation()));
                 message();
             }
-            case 2 -> add(draw.oneIn(2) ? Kind.PING : Kind.PING_REQ, who, draw.of(0, choices.anybody()), choices.seq());
-            case 3 -> add(Kind.PING_REQ, choices.anybody(), who, choices.seq());
-            case 4 -> add(Kind.WAIT, 0, 0, draw.below(5));
-            case 5 -> news();
-            case 6 -> add(Kind.TICKS, 0, draw.below(2), draw.below(2));
-            case 7 -> {
-                add(Kind.CLAIMS, 2, draw.between(1, STATES - 1), choices.lastPeer() - 1);
-                add(Kind.GOSSIP, choices.peer(), 0, 0);
+            case 2 -> {
+                boolean ping = draw.oneIn(2);
+                int other = draw.of(TARGET, choices.anybody());
+                Seq seq = choices.seq();
+                add(ping ? new Ping(new Sender(who, other == SELF), seq) : new PingReq(from(who), other, seq));
             }
-            case 8 -> add(Kind.STALE_TIMER, 0, 0, draw.of(4, 5));
+            case 3 -> add(new PingReq(from(choices.anybody()), who, choices.seq()));
+            case 4 -> add(choices.anyWait());
+            case 5 -> news();
+            case 6 -> {
+                boolean answered = !draw.oneIn(2);
+                add(new Ticks(draw.below(2), answered));
+            }
+            case 7 ->
+                add(new ClaimMany(2, choices.lastPeer() - 1, choices.accusation()), new Gossip(from(choices.peer())));
+            case 8 ->
+                add(new StaleTimer(0, draw.of(List.of(TimerName.PREFIX_AND_RUNNING, TimerName.RUNNING_AND_SUFFIX))));
             default -> {
                 // Nothing happens.
             }
@@ -200,29 +231,40 @@ final class Episodes {
     /** One message takes a member back and forth between two states, so the same change happens twice. */
     void flapping() {
         int who = choices.peer();
-        int accused = draw.between(1, STATES - 1);
-        for (int step = 0; step < 3; step++) {
-            add(Kind.CLAIM, who, 0, step);
-            add(Kind.CLAIM, who, accused, step);
+        MemberState accused = choices.accusation();
+        for (Incarnation incarnation : List.of(SAME, ONE_HIGHER, TWO_HIGHER)) {
+            add(new Claim(who, ALIVE, incarnation), new Claim(who, accused, incarnation));
         }
         message();
     }
 
+    void update() {
+        Key key = draw.of(mostly(Key.values(), 2));
+        add(new Update(key, choices.amongFirst(Value.BULK.ordinal(), Value.values())));
+    }
+
     void oddity() {
         switch (draw.below(7)) {
-            case 0 -> add(Kind.DUPLICATE, 0, 0, 0);
-            case 1 -> add(Kind.STALL, 0, 0, draw.between(1, 6));
-            case 2, 3 -> add(Kind.STALE_TIMER, 0, draw.below(5), draw.of(0, 0, 0, 0, 1, 2, 3, 4, 5));
-            case 4 -> add(Kind.BOOTSTRAP, draw.between(1, 3), draw.below(2), draw.below(5));
-            case 5 -> add(Kind.QUERY, draw.of(Move.SELF, choices.anybody(), choices.anybody()), 0, 0);
-            default -> {
-                add(Kind.CLAIM, choices.anybody(), draw.below(STATES), 1);
-                add(Kind.NULL, 0, 0, draw.below(Queries.NULLS));
-            }
+            case 0 -> add(new Duplicate());
+            case 1 -> add(new Stall(draw.between(1, 6)));
+            case 2, 3 -> add(new StaleTimer(draw.below(5), draw.of(mostly(TimerName.values(), 3))));
+            case 4 -> add(new Bootstrap(draw.between(1, 3), !draw.oneIn(2), draw.below(5)));
+            case 5 -> add(new Query(draw.of(SELF, choices.anybody(), choices.anybody())));
+            default ->
+                add(
+                        new Claim(choices.anybody(), choices.state(), ONE_HIGHER),
+                        new PassNull(choices.any(NullCall.values())));
         }
     }
 
-    private void add(Kind kind, int who, int what, int number) {
-        history.accept(new Move(kind, who, what, number));
+    /** All of those, with so many more copies of the first. */
+    private static <T> List<T> mostly(T[] constants, int copies) {
+        List<T> all = new ArrayList<>(Collections.nCopies(copies, constants[0]));
+        all.addAll(List.of(constants));
+        return all;
+    }
+
+    private void add(Move... moves) {
+        List.of(moves).forEach(history);
     }
 }

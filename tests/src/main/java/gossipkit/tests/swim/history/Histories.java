@@ -31,7 +31,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
 
     @Override
     public Arbitrary<List<Move>> get() {
-        return Scripts.of("swim history", Histories::write, Move::simpler);
+        return Scripts.of("swim history", Histories::write);
     }
 
     /** The short ones come first, since their failures are easier to read. */

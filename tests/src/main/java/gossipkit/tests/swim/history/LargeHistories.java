@@ -1,23 +1,44 @@
 package gossipkit.tests.swim.history;
 
+import static gossipkit.swim.MemberState.ALIVE;
+import static gossipkit.swim.MemberState.DEAD;
+import static gossipkit.swim.MemberState.SUSPECT;
+import static gossipkit.tests.swim.history.Incarnation.ONE_HIGHER;
+import static gossipkit.tests.swim.history.Incarnation.SAME;
+import static gossipkit.tests.swim.history.Move.CROWD;
+import static gossipkit.tests.swim.history.Move.REQUESTER;
+import static gossipkit.tests.swim.history.Move.SELF;
+import static gossipkit.tests.swim.history.Sender.from;
+
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Awkward;
-import gossipkit.tests.swim.history.Move.Kind;
-import gossipkit.tests.swim.history.Setup.Setting;
+import gossipkit.tests.swim.history.Claiming.Claim;
+import gossipkit.tests.swim.history.Claiming.ClaimMany;
+import gossipkit.tests.swim.history.Delivery.AllAcks;
+import gossipkit.tests.swim.history.Delivery.Ping;
+import gossipkit.tests.swim.history.Delivery.PingReqs;
+import gossipkit.tests.swim.history.Delivery.SyncRequest;
+import gossipkit.tests.swim.history.HostCall.Bootstrap;
+import gossipkit.tests.swim.history.HostCall.Key;
+import gossipkit.tests.swim.history.HostCall.Leave;
+import gossipkit.tests.swim.history.HostCall.Query;
+import gossipkit.tests.swim.history.HostCall.Update;
+import gossipkit.tests.swim.history.HostCall.Updates;
+import gossipkit.tests.swim.history.HostCall.Value;
+import gossipkit.tests.swim.history.Setting.Name;
+import gossipkit.tests.swim.history.Timing.Drain;
+import gossipkit.tests.swim.history.Timing.Stall;
+import gossipkit.tests.swim.history.Timing.Ticks;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Histories in which one thing is large: the cluster, the news, the open requests, the metadata. */
 final class LargeHistories {
 
-    private static final int ALIVE = MemberState.ALIVE.ordinal();
-    private static final int SUSPECT = MemberState.SUSPECT.ordinal();
-    private static final int DEAD = MemberState.DEAD.ordinal();
-
-    private static final Move GOSSIP = new Move(Kind.GOSSIP, 2, 0, 0);
-    private static final Move QUERY = new Move(Kind.QUERY, Move.CROWD, 0, 0);
-    private static final Move SYNC_REQUEST = new Move(Kind.SYNC_REQUEST, 2, 0, 0);
-    private static final Move UPDATE = new Move(Kind.UPDATE, 0, 0, 0);
+    private static final Move GOSSIP = Delivery.gossip();
+    private static final Move QUERY = new Query(CROWD);
+    private static final Move SYNC_REQUEST = new SyncRequest(from(2));
+    private static final Move UPDATE = new Update(Key.ROLE, Value.A);
 
     /** All of them, the smaller ones first. */
     static final List<List<Move>> ALL = List.of(
@@ -40,82 +61,82 @@ final class LargeHistories {
 
     /** As seeds, and then as members. */
     private static List<Move> awkwardPeers() {
-        int peers = Move.REQUESTER - 2;
+        int peers = REQUESTER - 2;
         return List.of(
-                Setting.NAMES.is(0),
-                Setting.FANOUT.is(peers),
-                new Move(Kind.BOOTSTRAP, 2, 1, peers),
-                new Move(Kind.CLAIMS, 2, ALIVE, peers),
+                Name.NAMES.is(0),
+                Name.FANOUT.is(peers),
+                new Bootstrap(2, true, peers),
+                new ClaimMany(2, peers, ALIVE),
                 GOSSIP,
                 UPDATE,
-                ticks(peers),
+                Ticks.answered(peers),
                 QUERY);
     }
 
     /** First another member's, then its own. */
     private static List<Move> bulkyMetadata() {
         return List.of(
-                new Move(Kind.CLAIM, 2, ALIVE, Claims.BULKY),
-                new Move(Kind.CLAIM, 3, ALIVE, 0),
+                new Claim(2, ALIVE, Incarnation.BULKY),
+                new Claim(3, ALIVE, SAME),
                 GOSSIP,
-                ticks(5),
-                new Move(Kind.UPDATE, 0, 0, 4),
-                ticks(2),
+                Ticks.answered(5),
+                new Update(Key.ROLE, Value.BULK),
+                Ticks.answered(2),
                 SYNC_REQUEST);
     }
 
     /** Each Ack has room for the refutation only. The suspicion that it leaves out must not count as sent. */
     private static List<Move> manyRefutations(int times) {
         List<Move> moves = new ArrayList<>(List.of(
-                Setting.MAX_PIGGYBACK.is(1),
-                Setting.SUSPICION_MULTIPLIER.is(40),
-                new Move(Kind.CLAIMS, 3, ALIVE, 4),
-                new Move(Kind.CLAIM, 2, SUSPECT, 0)));
+                Name.MAX_PIGGYBACK.is(1),
+                Name.SUSPICION_MULTIPLIER.is(40),
+                new ClaimMany(3, 4, ALIVE),
+                new Claim(2, SUSPECT, SAME)));
         for (int time = 0; time < times; time++) {
-            moves.addAll(List.of(new Move(Kind.CLAIM, Move.SELF, SUSPECT, 0), new Move(Kind.PING, 2, 0, 0)));
+            moves.addAll(List.of(new Claim(SELF, SUSPECT, SAME), new Ping(from(2), Seq.USUAL)));
         }
-        moves.add(new Move(Kind.DRAIN, 0, 0, 30));
+        moves.add(new Drain(30));
         return moves;
     }
 
     /** Whoever looks for relays among a random sample of the members finds too few. */
     private static List<Move> fewAreAlive(int suspects) {
         return List.of(
-                Setting.SUSPICION_MULTIPLIER.is(40),
-                new Move(Kind.CLAIMS, 2, ALIVE, 4),
+                Name.SUSPICION_MULTIPLIER.is(40),
+                new ClaimMany(2, 4, ALIVE),
                 crowd(SUSPECT, suspects),
                 GOSSIP,
-                new Move(Kind.TICKS, 0, 0, 3));
+                Ticks.unanswered(3));
     }
 
     /** The timer of the first suspicion must survive those of all others. They are of one member, to keep views small. */
     private static List<Move> manySuspicions(int timers) {
-        List<Move> moves = new ArrayList<>(List.of(new Move(Kind.CLAIM, 2, SUSPECT, 0)));
+        List<Move> moves = new ArrayList<>(List.of(new Claim(2, SUSPECT, SAME)));
         for (int timer = 0; timer < timers; timer++) {
-            moves.addAll(List.of(new Move(Kind.CLAIM, 3, SUSPECT, 1), GOSSIP));
+            moves.addAll(List.of(new Claim(3, SUSPECT, ONE_HIGHER), GOSSIP));
         }
-        moves.add(new Move(Kind.STALL, 0, 0, 20));
+        moves.add(new Stall(20));
         return moves;
     }
 
     private static List<Move> allNewsIsSent(int peers) {
-        return List.of(crowd(ALIVE, peers), GOSSIP, UPDATE, ticks(2 * peers + 2), QUERY);
+        return List.of(crowd(ALIVE, peers), GOSSIP, UPDATE, Ticks.answered(2 * peers + 2), QUERY);
     }
 
     /** A few stay alive, to hear of it. Those that are never heard of alive are dead strangers. */
     private static List<Move> everybodyDies(int peers) {
         return List.of(
-                Setting.SUSPICION_MULTIPLIER.is(1),
-                Setting.RETENTION_TENTHS.is(40),
-                Setting.MAX_PIGGYBACK.is(peers),
-                new Move(Kind.CLAIMS, 2, ALIVE, 4),
+                Name.SUSPICION_MULTIPLIER.is(1),
+                Name.RETENTION_TENTHS.is(40),
+                Name.MAX_PIGGYBACK.is(peers),
+                new ClaimMany(2, 4, ALIVE),
                 crowd(SUSPECT, peers),
                 GOSSIP,
-                ticks(7),
+                Ticks.answered(7),
                 SYNC_REQUEST,
                 crowd(ALIVE, peers),
                 GOSSIP,
-                ticks(5),
+                Ticks.answered(5),
                 crowd(DEAD, peers),
                 GOSSIP,
                 SYNC_REQUEST,
@@ -126,62 +147,57 @@ final class LargeHistories {
 
     private static List<Move> manyKeys(int keys) {
         return List.of(
-                crowd(ALIVE, 2),
-                GOSSIP,
-                new Move(Kind.UPDATES, 0, 0, keys),
-                new Move(Kind.CLAIM, Move.SELF, SUSPECT, 0),
-                GOSSIP,
-                ticks(5));
+                crowd(ALIVE, 2), GOSSIP, new Updates(keys), new Claim(SELF, SUSPECT, SAME), GOSSIP, Ticks.answered(5));
     }
 
     private static List<Move> largeSettings(int size) {
         return List.of(
-                Setting.FANOUT.is(size),
-                Setting.INDIRECT_PROBES.is(size),
-                Setting.MAX_PIGGYBACK.is(2),
-                new Move(Kind.BOOTSTRAP, Move.CROWD, 0, size),
+                Name.FANOUT.is(size),
+                Name.INDIRECT_PROBES.is(size),
+                Name.MAX_PIGGYBACK.is(2),
+                new Bootstrap(CROWD, false, size),
                 crowd(ALIVE, size + 2),
                 GOSSIP,
-                new Move(Kind.TICKS, 0, 0, 2),
+                Ticks.unanswered(2),
                 UPDATE,
-                new Move(Kind.LEAVE, 0, 0, 0));
+                new Leave());
     }
 
     /** Large messages drain the queue soon: a simple class takes many steps for each update that waits. */
     private static List<Move> aWholePass(int peers) {
         return List.of(
-                Setting.MAX_PIGGYBACK.is(peers),
+                Name.MAX_PIGGYBACK.is(peers),
                 crowd(ALIVE, peers),
                 GOSSIP,
                 SYNC_REQUEST,
                 QUERY,
-                ticks(2 * peers + 2),
-                new Move(Kind.TICKS, 0, 0, 2));
+                Ticks.answered(2 * peers + 2),
+                Ticks.unanswered(2));
     }
 
     /** All are answered in time; then some more are answered too late. */
     private static List<Move> manyRequests(int requests) {
         return List.of(
-                new Move(Kind.CLAIMS, 2, ALIVE, 3),
+                new ClaimMany(2, 3, ALIVE),
                 GOSSIP,
-                new Move(Kind.TICKS, 0, 0, 1),
-                new Move(Kind.PING_REQS, 2, 3, requests),
-                new Move(Kind.ACKS, 0, 0, 0),
-                new Move(Kind.PING_REQS, 2, 3, Awkward.SIZES.get(1)),
-                ticks(3),
-                new Move(Kind.ACKS, 0, 0, 0));
+                Ticks.unanswered(1),
+                new PingReqs(2, 3, requests),
+                new AllAcks(),
+                new PingReqs(2, 3, Awkward.SIZES.get(1)),
+                Ticks.answered(3),
+                new AllAcks());
     }
 
     /** One message brings them all. */
     private static List<Move> manyTombstones(int peers) {
         return List.of(
-                Setting.RETENTION_TENTHS.is(15),
-                new Move(Kind.CLAIMS, 2, ALIVE, 3),
+                Name.RETENTION_TENTHS.is(15),
+                new ClaimMany(2, 3, ALIVE),
                 crowd(DEAD, peers),
                 GOSSIP,
-                ticks(2),
+                Ticks.answered(2),
                 SYNC_REQUEST,
-                ticks(1),
+                Ticks.answered(1),
                 QUERY);
     }
 
@@ -192,18 +208,14 @@ final class LargeHistories {
     private static List<Move> aHugeView(int peers) {
         List<Move> moves = new ArrayList<>();
         for (int first = 0; first < peers; first += Awkward.MANY) {
-            moves.add(new Move(Kind.CLAIMS, Move.CROWD + first, ALIVE, Math.min(Awkward.MANY, peers - first)));
+            moves.add(new ClaimMany(CROWD + first, Math.min(Awkward.MANY, peers - first), ALIVE));
             moves.add(GOSSIP);
         }
         moves.addAll(List.of(crowd(SUSPECT, 1), GOSSIP, QUERY, SYNC_REQUEST));
         return moves;
     }
 
-    private static Move crowd(int state, int peers) {
-        return new Move(Kind.CLAIMS, Move.CROWD, state, peers);
-    }
-
-    private static Move ticks(int periods) {
-        return new Move(Kind.TICKS, 0, 1, periods);
+    private static Move crowd(MemberState state, int peers) {
+        return new ClaimMany(CROWD, peers, state);
     }
 }

@@ -7,9 +7,9 @@ import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
-import gossipkit.tests.Awkward;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
+import gossipkit.tests.swim.history.Delivery.Flaw;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,19 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** Plays the others: turns moves into claims and messages, by what the run has been so far. */
 final class Peers {
-
-    /** They select those numbers as a seq. */
-    static final int SEQ_ZERO = 2;
-
-    static final int SEQ_TEN = 5;
-
-    private static final long USUAL_SEQ = 7;
-
-    /** Added to the seq of a Ping, they give an Ack that does not fit. */
-    private static final List<Long> SEQ_ERRORS = List.of(0L, 0L, 1L, -1L, 1L << 32);
 
     private final Setup setup;
     private final WatchedMember watched;
@@ -50,21 +41,22 @@ final class Peers {
         return held(peer).map(member -> new Peer(peer.id(), member.address())).orElse(peer);
     }
 
+    private Peer peer(Sender sender) {
+        return sender.elsewhere() ? peer(sender.peer()).moved() : peer(sender.peer());
+    }
+
     private Optional<Member> held(Peer peer) {
         return watched.model().held(peer.id());
     }
 
-    void claim(int who, MemberState state, int choice) {
-        claims.add(claimAbout(peer(who), state, choice));
+    /** The next message carries that claim. */
+    void claim(MemberUpdate claim) {
+        claims.add(claim);
     }
 
-    void claimEarlierLife(int difference, MemberState state, int choice) {
-        claims.add(Claims.ofEarlierLife(claimAbout(peer(Move.SELF), state, choice), difference));
-    }
-
-    private MemberUpdate claimAbout(Peer peer, MemberState state, int choice) {
-        long incarnation =
-                Claims.incarnation(choice, held(peer).map(Member::incarnation).orElse(0L));
+    MemberUpdate claimAbout(int who, MemberState state, Incarnation choice) {
+        Peer peer = peer(who);
+        long incarnation = choice.given(held(peer).map(Member::incarnation).orElse(0L));
         return peer.id().equals(watched.member().self().id())
                 ? Claims.aboutSelf(held(peer).orElseThrow(), state, incarnation)
                 : Claims.aboutOther(Peer.named(peer.id().value()).orElseThrow(), state, incarnation);
@@ -77,7 +69,13 @@ final class Peers {
         return taken;
     }
 
-    void send(Address from, GossipMessage message) {
+    /** @param message makes it of its sender and the claims that wait */
+    void send(Sender sender, BiFunction<Peer, MemberUpdate[], GossipMessage> message) {
+        Peer peer = peer(sender);
+        send(peer.address(), message.apply(peer, takeClaims()));
+    }
+
+    private void send(Address from, GossipMessage message) {
         lastMessage = () -> watched.receive(from, message);
         lastMessage.run();
     }
@@ -87,25 +85,18 @@ final class Peers {
     }
 
     /** No PingReq for another member comes from the member's own address: its answer would have no receiver. */
-    void request(Peer sender, Peer target, long seq) {
+    void request(Sender from, int about, Seq seq) {
+        Peer sender = peer(from);
+        Peer target = peer(about);
         Peer self = watched.member().self();
         Peer requester = sender.equals(self) && !target.equals(self) ? sender.moved() : sender;
         roles.put(Move.REQUESTER, requester);
         roles.put(Move.RELAYED, target);
-        send(requester.address(), requester.pingReq(seq, target, takeClaims()));
+        send(requester.address(), requester.pingReq(seq(seq), target, takeClaims()));
     }
 
-    /** A usual one, the seq of the member's own last Ping, or an awkward one. */
-    long seq(int choice) {
-        return switch (choice) {
-            case 0 -> USUAL_SEQ;
-            case 1 -> lastPing(0).map(Peers::seqOf).orElse(0L);
-            case SEQ_ZERO -> 0;
-            case 3 -> -1;
-            case 4 -> Long.MAX_VALUE;
-            case SEQ_TEN -> 10;
-            default -> Awkward.NUMBERS.get(choice % Awkward.NUMBERS.size());
-        };
+    long seq(Seq seq) {
+        return seq.own() ? lastPing(0).map(Peers::seqOf).orElse(0L) : seq.number();
     }
 
     /** A tick; with {@code answer}, its Ping gets an Ack at once. Returns what the tick has returned. */
@@ -129,15 +120,14 @@ final class Peers {
         }
     }
 
-    /** @param error 0 for the right Ack, 1 for one from another member, more for another seq */
-    void acknowledge(int back, int via, int error) {
+    void acknowledge(int back, int via, Flaw flaw) {
         lastPing(back).ifPresent(ping -> {
             Peer target = targetOf(ping);
             Peer impostor = setup.peer(target.id().equals(setup.peer(2).id()) ? 3 : 2);
             answered.add(seqOf(ping));
             send(
                     via == Move.TARGET ? ping.to() : peer(via).address(),
-                    (error == 1 ? impostor : target).ack(seqOf(ping) + SEQ_ERRORS.get(error), takeClaims()));
+                    (flaw == Flaw.OTHER_MEMBER ? impostor : target).ack(seqOf(ping) + flaw.addedToSeq, takeClaims()));
         });
     }
 

@@ -21,11 +21,22 @@ import java.util.function.Function;
 /** V1 and R1: calls that must change nothing. */
 final class Queries {
 
-    /** How many calls can get null. */
-    static final int NULLS = 9;
+    /** The calls that can get null. Tokens of earlier releases hold the ordinals. */
+    enum NullCall {
+        SENDER,
+        MESSAGE,
+        ONE_SEED,
+        IS_ALIVE,
+        METADATA,
+        TIMER,
+        KEY,
+        VALUE,
+        SEEDS
+    }
 
     /** Those of them whose methods belong to the first three tasks. */
-    static final List<Integer> EARLY_NULLS = List.of(8, 0, 1, 2, 3, 4);
+    static final List<NullCall> EARLY_NULLS = List.of(
+            NullCall.SEEDS, NullCall.SENDER, NullCall.MESSAGE, NullCall.ONE_SEED, NullCall.IS_ALIVE, NullCall.METADATA);
 
     private final WatchedMember watched;
     private final SoloMember member;
@@ -70,31 +81,32 @@ final class Queries {
     }
 
     /** @param message is sent from the address null, if that is the choice */
-    void passNull(int choice, GossipMessage message) {
+    void passNull(NullCall choice, GossipMessage message) {
         Address address = Peer.number(2).address();
         Clause later = Clause.R1_NULL_IS_REFUSED_LATER;
         switch (choice) {
-            case 0 ->
+            case SENDER ->
                 refuse(
                         "handleMessage(null, " + Wording.of(message) + ")",
                         Clause.R1_NULL_IS_REFUSED,
                         protocol -> protocol.handleMessage(null, message));
-            case 1 ->
+            case MESSAGE ->
                 refuse(
                         "handleMessage(node2, null)",
                         Clause.R1_NULL_IS_REFUSED,
                         protocol -> protocol.handleMessage(address, null));
-            case 2 ->
+            case ONE_SEED ->
                 refuse(
                         "bootstrap([node2, null])",
                         Clause.R1_NULL_IS_REFUSED,
                         protocol -> protocol.bootstrap(Arrays.asList(address, null)));
-            case 3 -> refuse("isAlive(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.isAlive(null));
-            case 4 -> refuse("metadata(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.metadata(null));
-            case 5 -> refuse("handleTimer(null)", later, protocol -> protocol.handleTimer(null));
-            case 6 -> refuse("updateMetadata(null, a)", later, protocol -> protocol.updateMetadata(null, "a"));
-            case 7 -> refuse("updateMetadata(role, null)", later, protocol -> protocol.updateMetadata("role", null));
-            default -> refuse("bootstrap(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.bootstrap(null));
+            case IS_ALIVE -> refuse("isAlive(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.isAlive(null));
+            case METADATA -> refuse("metadata(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.metadata(null));
+            case TIMER -> refuse("handleTimer(null)", later, protocol -> protocol.handleTimer(null));
+            case KEY -> refuse("updateMetadata(null, a)", later, protocol -> protocol.updateMetadata(null, "a"));
+            case VALUE ->
+                refuse("updateMetadata(role, null)", later, protocol -> protocol.updateMetadata("role", null));
+            case SEEDS -> refuse("bootstrap(null)", Clause.R1_NULL_IS_REFUSED, protocol -> protocol.bootstrap(null));
         }
     }
 

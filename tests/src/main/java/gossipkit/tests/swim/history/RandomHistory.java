@@ -1,12 +1,30 @@
 package gossipkit.tests.swim.history;
 
+import static gossipkit.swim.MemberState.ALIVE;
+import static gossipkit.tests.swim.history.Move.SELF;
+import static gossipkit.tests.swim.history.Sender.from;
+
 import gossipkit.tests.Draw;
-import gossipkit.tests.swim.history.Move.Kind;
-import gossipkit.tests.swim.history.Setup.Setting;
+import gossipkit.tests.swim.history.Claiming.Claim;
+import gossipkit.tests.swim.history.Delivery.Sync;
+import gossipkit.tests.swim.history.Delivery.SyncRequest;
+import gossipkit.tests.swim.history.HostCall.Bootstrap;
+import gossipkit.tests.swim.history.HostCall.Key;
+import gossipkit.tests.swim.history.HostCall.Leave;
+import gossipkit.tests.swim.history.HostCall.PassNull;
+import gossipkit.tests.swim.history.HostCall.Query;
+import gossipkit.tests.swim.history.HostCall.Update;
+import gossipkit.tests.swim.history.HostCall.Updates;
+import gossipkit.tests.swim.history.HostCall.Value;
+import gossipkit.tests.swim.history.Queries.NullCall;
+import gossipkit.tests.swim.history.Setting.Name;
+import gossipkit.tests.swim.history.Timing.Drain;
+import gossipkit.tests.swim.history.Timing.Ticks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Stream;
 
 /**
  * Writes a random history. Each one draws its own mix of {@link Episodes}, so that some histories repeat what is rare in
@@ -35,12 +53,12 @@ final class RandomHistory {
         moves.addAll(Setup.draw(draw));
         if (!draw.oneIn(8)) {
             for (int peer = 2; peer <= choices.lastPeer(); peer++) {
-                add(Kind.CLAIM, peer, 0, choices.firstIncarnation());
+                moves.add(new Claim(peer, ALIVE, choices.firstIncarnation()));
             }
-            add(Kind.SYNC, 2, 0, 0);
+            moves.add(new Sync(from(2)));
         }
-        add(Kind.UPDATES, 0, 0, draw.of(0, 0, 0, 1));
-        add(Kind.DRAIN, 0, 0, draw.oneIn(3) ? DRAIN_TICKS : 0);
+        moves.add(new Updates(draw.of(0, 0, 0, 1)));
+        moves.add(new Drain(draw.oneIn(3) ? DRAIN_TICKS : 0));
         mixEpisodes(true);
         happen(events, draw.oneIn(4) ? draw.below(events) : -1);
         return moves;
@@ -48,7 +66,7 @@ final class RandomHistory {
 
     /** A long life, with all events but leave. */
     List<Move> longLife(int events) {
-        moves.addAll(List.of(Setting.RETENTION_TENTHS.is(30), Setting.SUSPICION_MULTIPLIER.is(2)));
+        moves.addAll(List.of(Name.RETENTION_TENTHS.is(30), Name.SUSPICION_MULTIPLIER.is(2)));
         mixEpisodes(false);
         happen(events, -1);
         return moves;
@@ -58,7 +76,7 @@ final class RandomHistory {
         for (int event = 0; event < events; event++) {
             draw.of(mix).run();
             if (event == leaveAt || leaveAt >= 0 && event > leaveAt && draw.oneIn(12)) {
-                add(Kind.LEAVE, 0, 0, 0);
+                moves.add(new Leave());
                 draw.of(List.<Runnable>of(episodes::accusedMember, episodes::rumour))
                         .run();
             }
@@ -67,26 +85,24 @@ final class RandomHistory {
             everyOtherCall();
         }
         // A Sync may count as a send or not, so one before the queue is drained would hide a count that is off by one.
-        add(Kind.DRAIN, 0, 0, draw.oneIn(3) ? 1 : DRAIN_TICKS);
-        add(Kind.QUERY, choices.anybody(), 0, 0);
-        add(Kind.SYNC_REQUEST, choices.anybody(), choices.elsewhere(), 0);
-        add(Kind.TICKS, 0, 1, 1);
+        moves.add(new Drain(draw.oneIn(3) ? 1 : DRAIN_TICKS));
+        moves.add(new Query(choices.anybody()));
+        moves.add(new SyncRequest(choices.sender(choices.anybody())));
+        moves.add(Ticks.answered(1));
     }
 
     /** The calls that are rare in the mix, each once, in whatever state the history has reached. */
     private void everyOtherCall() {
-        for (int call = 0; call < Queries.NULLS; call++) {
-            add(Kind.NULL, 0, 0, call);
-        }
-        add(Kind.BOOTSTRAP, Move.SELF, 1, choices.lastPeer());
-        add(Kind.UPDATE, 0, 0, 0);
+        Stream.of(NullCall.values()).map(PassNull::new).forEach(moves::add);
+        moves.add(new Bootstrap(SELF, true, choices.lastPeer()));
+        moves.add(new Update(Key.ROLE, Value.A));
     }
 
     private void mixEpisodes(boolean uneven) {
         ObjIntConsumer<Runnable> weigh = (episode, weight) ->
                 mix.addAll(Collections.nCopies(uneven ? weight * draw.of(0, 1, 1, 3) : weight, episode));
         mix.addAll(Collections.nCopies(2, episodes::news));
-        mix.addAll(Collections.nCopies(2, () -> add(Kind.TICKS, 0, draw.below(2), 1)));
+        mix.addAll(Collections.nCopies(2, () -> moves.add(new Ticks(1, !draw.oneIn(2)))));
         weigh.accept(episodes::news, 5);
         weigh.accept(episodes::rumour, 2);
         weigh.accept(episodes::relay, 3);
@@ -98,15 +114,11 @@ final class RandomHistory {
         weigh.accept(episodes::twins, 1);
         weigh.accept(comebacks::lateCopy, 1);
         weigh.accept(episodes::flapping, 1);
-        weigh.accept(() -> add(Kind.TICKS, 0, 1, draw.of(1, 1, 2, 4)), 2);
-        weigh.accept(() -> add(Kind.WAIT, 0, 0, draw.below(5)), 2);
-        weigh.accept(() -> add(Kind.DRAIN, 0, 0, DRAIN_TICKS / 2), 2);
+        weigh.accept(() -> moves.add(Ticks.answered(draw.of(1, 1, 2, 4))), 2);
+        weigh.accept(() -> moves.add(choices.anyWait()), 2);
+        weigh.accept(() -> moves.add(new Drain(DRAIN_TICKS / 2)), 2);
         weigh.accept(episodes::ack, 2);
-        weigh.accept(() -> add(Kind.UPDATE, 0, draw.of(0, 0, 0, 1, 2, 3, 4), draw.below(4)), 2);
+        weigh.accept(episodes::update, 2);
         weigh.accept(episodes::oddity, 3);
-    }
-
-    private void add(Kind kind, int who, int what, int number) {
-        moves.add(new Move(kind, who, what, number));
     }
 }

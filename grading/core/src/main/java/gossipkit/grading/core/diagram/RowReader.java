@@ -187,7 +187,10 @@ final class RowReader {
     /** A trace of the simulator does not tell what a call returned. */
     private void settleLastInput() {
         int last = rows.size() - 1;
-        if (story.alone() && last >= 0 && rows.get(last).isInput() && rows.get(last).outcome().isEmpty()) {
+        if (story.alone()
+                && last >= 0
+                && rows.get(last).isInput()
+                && rows.get(last).outcome().isEmpty()) {
             addOutcome(NO_MESSAGE);
         }
     }

@@ -120,7 +120,12 @@ public record CheckReport(
     }
 
     private static boolean isAlone(Story story) {
-        return story.alone() || story.events().stream().flatMap(CheckReport::running).distinct().count() == 1;
+        return story.alone()
+                || story.events().stream()
+                                .flatMap(CheckReport::running)
+                                .distinct()
+                                .count()
+                        == 1;
     }
 
     private static Stream<String> running(Event event) {

@@ -69,7 +69,9 @@ class LoneDiagramTest {
         trace.called(NOW, "tick()");
         trace.arrives(NOW, OTHER.address(), OTHER.ping(8));
 
-        assertThat(diagram().rows()).extracting(DiagramRow::text).containsExactly("tick(); sends nothing", "sends nothing");
+        assertThat(diagram().rows())
+                .extracting(DiagramRow::text)
+                .containsExactly("tick(); sends nothing", "sends nothing");
     }
 
     @Test

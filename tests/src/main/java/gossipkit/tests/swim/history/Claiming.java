@@ -1,0 +1,105 @@
+package gossipkit.tests.swim.history;
+
+import static gossipkit.swim.MemberState.ALIVE;
+import static gossipkit.tests.swim.history.Incarnation.SAME;
+
+import gossipkit.swim.MemberState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** A move that adds claims to the next message. */
+sealed interface Claiming extends Move {
+
+    record Claim(int about, MemberState state, Incarnation incarnation) implements Claiming {
+
+        @Override
+        public void play(Player player) {
+            player.peers().claim(player.peers().claimAbout(about, state, incarnation));
+        }
+
+        @Override
+        public List<Move> simpler() {
+            List<Move> forms = new ArrayList<>(List.of(new Claim(about, ALIVE, incarnation)));
+            incarnation.simpler().forEach(other -> forms.add(new Claim(about, state, other)));
+            return forms;
+        }
+
+        /** Two claims may need to have the same incarnation. */
+        @Override
+        public List<UnaryOperator<Move>> tamings() {
+            UnaryOperator<Move> small = move -> move instanceof Claim claim && claim.incarnation.equals(incarnation)
+                    ? new Claim(claim.about, claim.state, incarnation.small())
+                    : move;
+            return awkward().isPresent() ? List.of(small) : List.of();
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return incarnation.awkward();
+        }
+    }
+
+    /** About so many peers from the first one on, each at the incarnation that is held. */
+    record ClaimMany(int first, int count, MemberState state) implements Claiming {
+
+        @Override
+        public void play(Player player) {
+            IntStream.range(0, count).forEach(index -> single(index).play(player));
+        }
+
+        private Move single(int index) {
+            return new Claim(first + index, state, SAME);
+        }
+
+        @Override
+        public List<Move> simpler() {
+            return Counts.fewer(count, fewer -> new ClaimMany(first, fewer, state));
+        }
+
+        @Override
+        public List<Move> parts() {
+            return Counts.parts(count, this::single);
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return Counts.many(count, "peers");
+        }
+    }
+
+    /** How an earlier life of the member differed from this one. */
+    enum Difference {
+        ONE_MORE_KEY,
+        NO_METADATA,
+        OTHER_VALUES,
+        OTHER_ADDRESS
+    }
+
+    /** About the member itself, as an earlier life of it would have made the claim. */
+    record EarlierLife(Difference difference, MemberState state, Incarnation incarnation) implements Claiming {
+
+        @Override
+        public void play(Player player) {
+            player.peers().claim(Claims.ofEarlierLife(player.peers().claimAbout(SELF, state, incarnation), difference));
+        }
+
+        @Override
+        public List<Move> simpler() {
+            List<Move> forms = new ArrayList<>(List.of(new Claim(SELF, state, incarnation)));
+            incarnation.simpler().forEach(other -> forms.add(new EarlierLife(difference, state, other)));
+            return forms;
+        }
+
+        /** A diagram does not show the address in a claim. */
+        @Override
+        public Optional<String> awkward() {
+            return incarnation
+                    .awkward()
+                    .or(() -> Optional.of("a claim about the member itself with another address")
+                            .filter(text -> difference == Difference.OTHER_ADDRESS));
+        }
+    }
+}

@@ -1,0 +1,210 @@
+package gossipkit.tests.swim.history;
+
+import gossipkit.tests.swim.harness.Peer;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A move in which messages arrive. The first one carries the claims that wait. */
+sealed interface Delivery extends Move {
+
+    /** It only brings the claims, and needs no answer: the simplest form of each message. */
+    static Move gossip() {
+        return new Gossip(Sender.from(2));
+    }
+
+    /** Who sends it; a usual peer, if the move does not say. */
+    default Sender sender() {
+        return Sender.from(2);
+    }
+
+    @Override
+    default Optional<String> awkward() {
+        return sender().awkward();
+    }
+
+    private static List<Move> gossipOr(List<Move> some, Stream<Move> more) {
+        return Stream.of(Stream.of(gossip()), some.stream(), more)
+                .flatMap(forms -> forms)
+                .toList();
+    }
+
+    record Gossip(Sender sender) implements Delivery {
+
+        @Override
+        public void play(Player player) {
+            player.peers().send(sender, (peer, claims) -> Peer.gossip(claims));
+        }
+
+        @Override
+        public List<Move> simpler() {
+            return gossipOr(sender.simpler(Gossip::new), Stream.of());
+        }
+    }
+
+    record Sync(Sender sender) implements Delivery {
+
+        @Override
+        public void play(Player player) {
+            player.peers().send(sender, (peer, claims) -> Peer.sync(claims));
+        }
+
+        @Override
+        public List<Move> simpler() {
+            return gossipOr(sender.simpler(Sync::new), Stream.of());
+        }
+    }
+
+    record SyncRequest(Sender sender) implements Delivery {
+
+        @Override
+        public void play(Player player) {
+            player.peers().send(sender, Peer::syncRequest);
+        }
+
+        @Override
+        public List<Move> simpler() {
+            return gossipOr(sender.simpler(SyncRequest::new), Stream.of());
+        }
+    }
+
+    record Ping(Sender sender, Seq seq) implements Delivery {
+
+        @Override
+        public void play(Player player) {
+            player.peers()
+                    .send(sender, (peer, claims) -> peer.ping(player.peers().seq(seq), claims));
+        }
+
+        @Override
+        public List<Move> simpler() {
+            return gossipOr(
+                    sender.simpler(other -> new Ping(other, seq)),
+                    seq.simpler().stream().map(other -> new Ping(sender, other)));
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return seq.awkward().or(sender::awkward);
+        }
+    }
+
+    record PingReq(Sender sender, int target, Seq seq) implements Delivery {
+
+        @Override
+        public void play(Player player) {
+            player.peers().request(sender, target, seq);
+        }
+
+        /** A peer that asks for a Ping to itself is hard to follow. */
+        @Override
+        public List<Move> simpler() {
+            Stream<Move> otherSender = Stream.of(Sender.from(target == 2 ? 3 : 2))
+                    .filter(other -> sender.peer() == target)
+                    .map(other -> new PingReq(other, target, seq));
+            return gossipOr(
+                    sender.simpler(other -> new PingReq(other, target, seq)),
+                    Stream.concat(
+                            otherSender, seq.simpler().stream().map(other -> new PingReq(sender, target, other))));
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return seq.awkward().or(sender::awkward);
+        }
+    }
+
+    /** So many PingReqs, each with another seq. */
+    record PingReqs(int requester, int target, int count) implements Delivery {
+
+        @Override
+        public void play(Player player) {
+            IntStream.range(0, count).forEach(index -> single(index).play(player));
+        }
+
+        private Move single(int index) {
+            return new PingReq(Sender.from(requester), target, Seq.exactly(index));
+        }
+
+        @Override
+        public List<Move> simpler() {
+            return Counts.fewer(count, fewer -> new PingReqs(requester, target, fewer));
+        }
+
+        @Override
+        public List<Move> parts() {
+            return Counts.parts(count, this::single);
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return Counts.many(count, "PingReqs");
+        }
+    }
+
+    /** Why an Ack does not fit its Ping. */
+    enum Flaw {
+        NONE(0),
+        OTHER_MEMBER(0),
+        SEQ_ONE_HIGHER(1),
+        SEQ_ONE_LOWER(-1),
+        SEQ_SAME_AS_INT(1L << 32);
+
+        final long addedToSeq;
+
+        Flaw(long addedToSeq) {
+            this.addedToSeq = addedToSeq;
+        }
+    }
+
+    /**
+     * An Ack for a Ping of the member.
+     *
+     * @param via the peer that brings it
+     * @param back 0 for the last Ping, 1 for the one before it
+     */
+    record Ack(int via, int back, Flaw flaw) implements Delivery {
+
+        @Override
+        public void play(Player player) {
+            player.peers().acknowledge(back, via, flaw);
+        }
+
+        @Override
+        public List<Move> simpler() {
+            Flaw tamer = flaw == Flaw.SEQ_SAME_AS_INT ? Flaw.SEQ_ONE_HIGHER : flaw;
+            return List.of(
+                    gossip(), new Ack(TARGET, back, flaw), new Ack(via, back, Flaw.NONE), new Ack(via, back, tamer));
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return Optional.of("an Ack whose seq is 2^32 above the seq of the Ping")
+                    .filter(text -> flaw == Flaw.SEQ_SAME_AS_INT);
+        }
+    }
+
+    /** Each Ping that has no Ack gets one, the oldest first. */
+    record AllAcks() implements Delivery {
+
+        @Override
+        public void play(Player player) {
+            player.peers().acknowledgeAll();
+        }
+
+        @Override
+        public List<Move> simpler() {
+            return List.of(new Ack(TARGET, 0, Flaw.NONE), new Ack(TARGET, Integer.MAX_VALUE, Flaw.NONE));
+        }
+    }
+
+    /** The last message comes again. */
+    record Duplicate() implements Delivery {
+
+        @Override
+        public void play(Player player) {
+            player.peers().sendAgain();
+        }
+    }
+}

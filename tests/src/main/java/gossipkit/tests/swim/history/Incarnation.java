@@ -1,0 +1,58 @@
+package gossipkit.tests.swim.history;
+
+import gossipkit.tests.Awkward;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The incarnation of a claim.
+ *
+ * @param relative whether the number is added to the incarnation that the member holds
+ */
+record Incarnation(boolean relative, long number) {
+
+    static final Incarnation SAME = new Incarnation(true, 0);
+    static final Incarnation ONE_HIGHER = new Incarnation(true, 1);
+    static final Incarnation TWO_HIGHER = new Incarnation(true, 2);
+    static final Incarnation ONE_LOWER = new Incarnation(true, -1);
+
+    /** No random history draws it. The metadata at this incarnation fit into no datagram. */
+    static final Incarnation BULKY = exactly(7_777_777);
+
+    static final List<Incarnation> NEAR = List.of(SAME, ONE_HIGHER, TWO_HIGHER, ONE_LOWER);
+
+    /** Two beyond the limit of M5, and the highest that a check may use below it. */
+    static final List<Long> HUGE = List.of(Long.MAX_VALUE / 2 + 1, Long.MAX_VALUE, Long.MAX_VALUE / 2 - (1L << 33));
+
+    /** All that are drawn: first the near ones, last the huge ones. */
+    static final List<Incarnation> ALL = Stream.concat(
+                    NEAR.stream(),
+                    Stream.of(List.of(0L, 10L), Awkward.NUMBERS, HUGE)
+                            .flatMap(List::stream)
+                            .map(Incarnation::exactly))
+            .toList();
+
+    static Incarnation exactly(long number) {
+        return new Incarnation(false, number);
+    }
+
+    long given(long held) {
+        return relative ? Math.max(0, held + number) : number;
+    }
+
+    /** The last one is small, and has the same address and metadata. */
+    List<Incarnation> simpler() {
+        Stream<Incarnation> all = relative ? NEAR.stream() : Stream.concat(NEAR.stream(), Stream.of(small()));
+        return all.takeWhile(other -> !equals(other)).toList();
+    }
+
+    Incarnation small() {
+        return exactly(number % Claims.CYCLE);
+    }
+
+    Optional<String> awkward() {
+        return Optional.of(equals(BULKY) ? Claims.BULK_IN_WORDS : "the incarnation " + number)
+                .filter(text -> number >= Claims.CYCLE);
+    }
+}

@@ -1,0 +1,33 @@
+package gossipkit.tests.swim.history;
+
+import static gossipkit.tests.swim.history.Move.SELF;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Who sends a message.
+ *
+ * @param elsewhere whether it comes from the peer's other address, and not from the one that the member has for it
+ */
+record Sender(int peer, boolean elsewhere) {
+
+    static Sender from(int peer) {
+        return new Sender(peer, false);
+    }
+
+    /** That message from tamer senders. */
+    List<Move> simpler(Function<Sender, Move> message) {
+        Stream<Sender> others = peer == SELF ? Stream.of(from(2), from(3)) : Stream.of(from(peer));
+        return others.map(message).toList();
+    }
+
+    Optional<String> awkward() {
+        if (elsewhere) {
+            return Optional.of("a message from a new address of its sender");
+        }
+        return Optional.of("a message from the member itself").filter(text -> peer == SELF);
+    }
+}

@@ -1,0 +1,64 @@
+package gossipkit.tests.swim.history;
+
+import java.util.List;
+import java.util.Optional;
+
+/** A move that holds from the birth of the member on, wherever it stands. Without it, the default holds. */
+record Setting(Name name, int value) implements Move {
+
+    /** A value above this is far from every default. */
+    private static final int USUAL_MAX = 50;
+
+    /** What can be set. Tokens of earlier releases hold the ordinals. */
+    enum Name {
+        INTERVAL_MILLIS(""),
+        TIMEOUT_PERCENT(""),
+        INDIRECT_PROBES("indirectProbes"),
+        SUSPICION_MULTIPLIER("suspicionMultiplier"),
+        FANOUT("fanout"),
+        MAX_PIGGYBACK("maxPiggyback"),
+        /** In tenths of a period; 0 is one millisecond, and below that it is endless. */
+        RETENTION_TENTHS(""),
+        /** Which of the awkward names the first peer has. */
+        NAMES(""),
+        /** A tick comes before the timers of its instant. */
+        TICK_FIRST(""),
+        RANDOM_STREAM("");
+
+        /** Its name in {@code GossipConfig}, if it counts something. */
+        private final String count;
+
+        Name(String count) {
+            this.count = count;
+        }
+
+        Move is(int value) {
+            return new Setting(this, value);
+        }
+    }
+
+    @Override
+    public void play(Player player) {
+        // The member was made with it.
+    }
+
+    @Override
+    public List<Move> simpler() {
+        return isLarge() ? Counts.fewer(value, name::is) : List.of();
+    }
+
+    /** The header of a diagram has the other settings. They often stay only because they make the run shorter. */
+    @Override
+    public Optional<String> awkward() {
+        return switch (name) {
+            case NAMES -> Optional.of("the unusual names or addresses of the peers");
+            case TICK_FIRST -> Optional.of("a tick that comes before the timers of the same instant");
+            case RETENTION_TENTHS -> Optional.of("an endless deadRetention").filter(text -> value < 0);
+            default -> Optional.of(name.count + " " + value).filter(text -> isLarge());
+        };
+    }
+
+    private boolean isLarge() {
+        return !name.count.isEmpty() && value > USUAL_MAX;
+    }
+}
