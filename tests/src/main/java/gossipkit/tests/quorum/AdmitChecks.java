@@ -1,15 +1,16 @@
 package gossipkit.tests.quorum;
 
-import static gossipkit.tests.quorum.history.Move.echo;
-import static gossipkit.tests.quorum.history.Move.propose;
-import static gossipkit.tests.quorum.history.Move.ready;
+import static gossipkit.tests.quorum.history.Message.echo;
+import static gossipkit.tests.quorum.history.Message.propose;
+import static gossipkit.tests.quorum.history.Message.ready;
 
+import gossipkit.quorum.Kind;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.quorum.history.Credential;
 import gossipkit.tests.quorum.history.Histories;
+import gossipkit.tests.quorum.history.Message;
 import gossipkit.tests.quorum.history.Move;
-import gossipkit.tests.quorum.history.Move.Type;
 import gossipkit.tests.quorum.history.Scene;
 import gossipkit.tests.quorum.model.Mismatch.Aspect;
 import gossipkit.tests.quorum.model.Task;
@@ -25,24 +26,26 @@ public class AdmitChecks {
     @Example
     @Check(rules = "A2")
     void aForgedCertificateIsIgnoredAndAGoodOneIsNot() {
-        Scene.of(propose(2).showing(Credential.FORGED), propose(3)).demandAll(Aspect.ECHO, "A2");
+        Scene.of(propose(2).showing(Credential.FORGED), propose(3)).demandAll(Aspect.ECHO);
     }
 
     @Example
     @Check(rules = {"A2", "A4"})
     void aForgedCertificateCastsNoVote() {
-        Symptoms.demandVoteIsIgnored("A2", vote -> vote.showing(Credential.FORGED), "its certificate is forged");
-        Scene.of(echo(2), echo(3), echo(4).showing(Credential.FORGED)).demandLastMove(Aspect.READY, "A2", "A4");
-        Scene.of(ready(2), ready(4).showing(Credential.FORGED)).demandLastMove(Aspect.READY, "A2", "A4");
-        Scene.of(propose(4).showing(Credential.FORGED)).demandLastMove(Aspect.ECHO, "A2", "A4");
+        Symptoms.demandVoteIsIgnored(
+                "A2.signature", vote -> vote.showing(Credential.FORGED), "its certificate is forged");
+        Scene.of(echo(2), echo(3), echo(4).showing(Credential.FORGED)).demandLastMove(Aspect.READY);
+        Scene.of(ready(2), ready(4).showing(Credential.FORGED)).demandLastMove(Aspect.READY);
+        Scene.of(propose(4).showing(Credential.FORGED)).demandLastMove(Aspect.ECHO);
     }
 
     @Example
     @Check(rules = {"A1", "A4"})
     void aStrangerCastsNoVote() {
-        Symptoms.demandVoteIsIgnored("A1", vote -> vote.from(Move.MALLORY), "its sender is no member");
-        Scene.of(echo(2), echo(3), echo(Move.MALLORY)).demandLastMove(Aspect.READY, "A1", "A4");
-        Scene.of(ready(2), ready(Move.MALLORY)).demandLastMove(Aspect.READY, "A1", "A4");
+        Symptoms.demandVoteIsIgnored(
+                "A1.sender-is-a-member", vote -> vote.from(Move.MALLORY), "its sender is no member");
+        Scene.of(echo(2), echo(3), echo(Move.MALLORY)).demandLastMove(Aspect.READY);
+        Scene.of(ready(2), ready(Move.MALLORY)).demandLastMove(Aspect.READY);
     }
 
     @Example
@@ -61,14 +64,14 @@ public class AdmitChecks {
     @Example
     @Check(rules = "A4")
     void aRefusedMessageIsNobodysFirst() {
-        Move forged = propose(2).showing(Credential.FORGED);
-        Scene.of(forged, propose(2), forged.as(Type.ECHO), echo(2), echo(3), echo(4))
+        Message forged = propose(2).showing(Credential.FORGED);
+        Scene.of(forged, propose(2), forged.as(Kind.ECHO), echo(2), echo(3), echo(4))
                 .demand(Task.ADMIT, "A4");
     }
 
     @Property(tries = Histories.COUNT)
     @Check(rules = {"A1", "A2", "A4"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand(Task.ADMIT, "A1", history);
+        Histories.demand(Task.ADMIT, history);
     }
 }

@@ -1,18 +1,16 @@
 package gossipkit.tests.quorum;
 
-import static gossipkit.tests.quorum.history.Move.echo;
-import static gossipkit.tests.quorum.history.Move.group;
-import static gossipkit.tests.quorum.history.Move.propose;
-import static gossipkit.tests.quorum.history.Move.ready;
-import static gossipkit.tests.quorum.history.Move.setting;
+import static gossipkit.tests.quorum.history.Message.echo;
+import static gossipkit.tests.quorum.history.Message.propose;
+import static gossipkit.tests.quorum.history.Message.ready;
 
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.quorum.history.Histories;
 import gossipkit.tests.quorum.history.Move;
-import gossipkit.tests.quorum.history.Move.Type;
-import gossipkit.tests.quorum.history.Payloads;
+import gossipkit.tests.quorum.history.Payload;
 import gossipkit.tests.quorum.history.Scene;
+import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.Mismatch.Aspect;
 import gossipkit.tests.quorum.model.Task;
 import java.util.List;
@@ -29,27 +27,27 @@ public class DeliverChecks {
     @Example
     @Check(rules = {"D1", "V2"})
     void threeReadiesForOnePayloadDeliverIt() {
-        Scene.of(ready(4), ready(3), ready(1)).demandAll(Aspect.DELIVER, "D1", "V2");
+        Scene.of(ready(4), ready(3), ready(1)).demandAll(Aspect.DELIVER);
     }
 
     @Example
     @Check(rules = {"Q2", "V2"})
     void twoReadiesOfFourAreJoined() {
         Symptoms.demandReadiesAreJoined();
-        Scene.of(propose(2), ready(2), ready(3)).demandLastMove(Aspect.READY, "Q2", "V2");
+        Scene.of(propose(2), ready(2), ready(3)).demandLastMove(Aspect.READY);
     }
 
     @Example
     @Check(rules = "Q2")
     void oneLiarCannotBringAReady() {
-        Scene.of(ready(4).saying(Payloads.Y), ready(2), ready(3)).demand(Task.DELIVER, "Q2");
+        Scene.of(ready(4).saying(Payload.Y), ready(2), ready(3)).demand(Task.DELIVER, "Q2");
     }
 
     @Example
     @Check(rules = {"V1", "V2"})
     void twoReadiesOfOneMemberAreOneVote() {
         Symptoms.demandCopiesDoNotCount(ready(4));
-        Scene.of(ready(4), ready(4)).demandLastMove(Aspect.READY, "V1", "V2");
+        Scene.of(ready(4), ready(4)).demandLastMove(Aspect.READY);
     }
 
     @Example
@@ -64,8 +62,7 @@ public class DeliverChecks {
     void theThresholdDependsOnFaultsOnly() {
         for (int members = 1; members <= MEMBERS_MAX; members++) {
             for (int faults = 0; 3 * faults < members; faults++) {
-                Scene.of(group(members, faults), setting(Type.EACH_SENDER, members), ready(2))
-                        .demand(Task.DELIVER, "D1");
+                Scene.of(new Size(members, faults), ready(2).fromEach(members)).demand(Task.DELIVER, "D1");
             }
         }
     }
@@ -73,28 +70,26 @@ public class DeliverChecks {
     @Example
     @Check(rules = "D2")
     void aSlotIsDeliveredOnce() {
-        Scene.of(setting(Type.EACH_SENDER, 4), ready(2), setting(Type.EACH_SENDER, 4), ready(2))
-                .demand(Task.DELIVER, "D2");
+        Scene.of(ready(2).fromEach(4), ready(2).fromEach(4)).demand(Task.DELIVER, "D2");
     }
 
     @Example
     @Check(rules = "D2")
     void slotsDoNotWaitForEachOther() {
-        Scene.of(ready(2), setting(Type.EACH_SENDER, 3), ready(2).numbered(1), ready(3), ready(4))
-                .demand(Task.DELIVER, "D2");
+        Scene.of(ready(2), ready(2).numbered(1).fromEach(3), ready(3), ready(4)).demand(Task.DELIVER, "D2");
     }
 
     @Example
     @Check(rules = "Q3")
     void bothWaysLeadToOneReady() {
-        Move eachOfThree = setting(Type.EACH_SENDER, 3);
-        Scene.of(eachOfThree, echo(2), eachOfThree, ready(2).saying(Payloads.Y)).demand(Task.DELIVER, "Q3");
-        Scene.of(ready(2), ready(3), eachOfThree, echo(2)).demand(Task.DELIVER, "Q3");
+
+        Scene.of(echo(2).fromEach(3), ready(2).saying(Payload.Y).fromEach(3)).demand(Task.DELIVER, "Q3");
+        Scene.of(ready(2), ready(3), echo(2).fromEach(3)).demand(Task.DELIVER, "Q3");
     }
 
     @Property(tries = Histories.COUNT)
     @Check(rules = {"Q2", "Q3", "D1", "D2", "V1", "V2"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand(Task.DELIVER, "Q2", history);
+        Histories.demand(Task.DELIVER, history);
     }
 }

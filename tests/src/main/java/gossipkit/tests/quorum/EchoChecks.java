@@ -1,8 +1,7 @@
 package gossipkit.tests.quorum;
 
+import static gossipkit.tests.quorum.history.Message.propose;
 import static gossipkit.tests.quorum.history.Move.broadcast;
-import static gossipkit.tests.quorum.history.Move.group;
-import static gossipkit.tests.quorum.history.Move.propose;
 
 import gossipkit.quorum.Quorum;
 import gossipkit.tests.Check;
@@ -12,8 +11,9 @@ import gossipkit.tests.Trial;
 import gossipkit.tests.protocol.LoneMember;
 import gossipkit.tests.quorum.history.Histories;
 import gossipkit.tests.quorum.history.Move;
-import gossipkit.tests.quorum.history.Payloads;
+import gossipkit.tests.quorum.history.Payload;
 import gossipkit.tests.quorum.history.Scene;
+import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.Mismatch.Aspect;
 import gossipkit.tests.quorum.model.Player;
 import gossipkit.tests.quorum.model.Task;
@@ -31,19 +31,19 @@ public class EchoChecks {
     @Example
     @Check(rules = {"E1", "E2"})
     void theFirstStoryIsEchoedAndTheSecondIsNot() {
-        Scene.of(propose(2), propose(2).saying(Payloads.Y)).demandAll(Aspect.ECHO, "E1", "E2");
+        Scene.of(propose(2), propose(2).saying(Payload.Y)).demandAll(Aspect.ECHO);
     }
 
     @Example
     @Check(rules = "E2")
     void nobodyProposesInAnothersName() {
-        Scene.of(propose(2).from(3).saying(Payloads.Y), propose(2)).demand(Task.ECHO, "E2");
+        Scene.of(propose(2).from(3).saying(Payload.Y), propose(2)).demand(Task.ECHO, "E2");
     }
 
     @Example
     @Check(rules = "E1")
     void eachSlotHasItsOwnEcho() {
-        Scene.of(propose(2).numbered(1), propose(2), propose(3), broadcast(Payloads.X), propose(1))
+        Scene.of(propose(2).numbered(1), propose(2), propose(3), broadcast(Payload.X), propose(1))
                 .demand(Task.ECHO, "E1");
     }
 
@@ -51,9 +51,9 @@ public class EchoChecks {
     @Example
     @Check(rules = "R2")
     void membersMadeAlikeActAlike() {
-        Scene scene = Scene.of(group(7, 2), broadcast(Payloads.X), propose(2), propose(3), broadcast(Payloads.Y));
-        Demands.demandEqual("R2", "the actions of a second member with the same calls:", run(scene), run(scene));
-        Scene.demandBasics("R2");
+        Scene scene = Scene.of(new Size(7, 2), broadcast(Payload.X), propose(2), propose(3), broadcast(Payload.Y));
+        Demands.demandEqual("R2", "the actions of a second member with the same calls", run(scene), run(scene));
+        Scene.demandBasics();
     }
 
     private static List<List<?>> run(Scene scene) {
@@ -66,7 +66,7 @@ public class EchoChecks {
     @Property(tries = Trial.CARELESS_TRIES)
     @Check(rules = {"R1", "R2"})
     void anyCarelessCaller(@ForAll("careless") List<Move> history) {
-        Histories.trial("R1", history).demandRobustness();
+        Histories.trial(history).demandRobustness();
     }
 
     @Provide
@@ -77,12 +77,12 @@ public class EchoChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = "R1")
     void noHistoryBreaksAMember(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand(Task.ROBUST, "R1", history);
+        Histories.demand(Task.ROBUST, history);
     }
 
     @Property(tries = Histories.COUNT)
     @Check(rules = {"E1", "E2"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand(Task.ECHO, "E1", history);
+        Histories.demand(Task.ECHO, history);
     }
 }

@@ -1,19 +1,20 @@
 package gossipkit.tests.quorum;
 
-import static gossipkit.tests.quorum.history.Move.propose;
-import static gossipkit.tests.quorum.history.Move.ready;
-import static gossipkit.tests.quorum.history.Move.setting;
+import static gossipkit.tests.quorum.history.Message.propose;
+import static gossipkit.tests.quorum.history.Message.ready;
 
+import gossipkit.quorum.Kind;
 import gossipkit.quorum.Quorum;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.HeldObjects;
 import gossipkit.tests.protocol.LoneMember;
 import gossipkit.tests.quorum.history.Histories;
+import gossipkit.tests.quorum.history.Message;
 import gossipkit.tests.quorum.history.Move;
-import gossipkit.tests.quorum.history.Move.Type;
-import gossipkit.tests.quorum.history.Payloads;
+import gossipkit.tests.quorum.history.Payload;
 import gossipkit.tests.quorum.history.Scene;
+import gossipkit.tests.quorum.history.Setting.MaxBroadcasts;
 import gossipkit.tests.quorum.model.History;
 import gossipkit.tests.quorum.model.Mismatch.Aspect;
 import gossipkit.tests.quorum.model.Player;
@@ -35,27 +36,27 @@ public class FloodChecks {
     @Check(rules = "L1")
     void theLastNumberIsEchoedAndTheNextIsNot() {
         Scene.of(
-                        setting(Type.MAX_BROADCASTS, 2),
+                        new MaxBroadcasts(2),
                         propose(2),
                         propose(2).numbered(1),
                         propose(2).numbered(2))
-                .demandAll(Aspect.ECHO, "L1");
+                .demandAll(Aspect.ECHO);
     }
 
     @Example
-    @Check(rules = "L1")
+    @Check(rules = {"L1", "L2"})
     void votesHaveTheSameLimits() {
-        for (Move vote :
-                List.of(ready(2).saying(Payloads.TOO_LARGE), ready(2).numbered(-1), ready(2).of(Move.MALLORY))) {
-            Scene.of(vote, vote.from(3), ready(2).saying(Payloads.FULL), ready(3).saying(Payloads.FULL))
-                    .demand(Task.FLOOD, "L1");
+        for (Message vote :
+                List.of(ready(2).saying(Payload.TOO_LARGE), ready(2).numbered(-1), ready(2).of(Move.MALLORY))) {
+            Scene.of(vote, vote.from(3), ready(2).saying(Payload.FULL), ready(3).saying(Payload.FULL))
+                    .demand(Task.FLOOD, "L1", "L2");
         }
     }
 
     @Example
     @Check(rules = "L2")
     void aSlowMemberGetsWhatIsFarAhead() {
-        Move ahead = ready(2).numbered(LAST - 1);
+        Message ahead = ready(2).numbered(LAST - 1);
         Scene.of(ahead, ahead.from(3), ahead.from(4), ready(2), ready(3), ready(4))
                 .demand(Task.FLOOD, "L2");
     }
@@ -66,14 +67,18 @@ public class FloodChecks {
         LoneMember<Quorum> member = Scene.of().start();
         OptionalLong before = flood(member, LAST + 1, JUNK);
         OptionalLong after = flood(member, LAST + 1 + JUNK, 10 * JUNK);
-        HeldObjects.demandBounded("L1", "node1", before, after, 10 * JUNK, "a flood in slots beyond maxBroadcasts");
-        Scene.demandBasics("L1");
+        HeldObjects.demandBounded(
+                "L1.nothing-is-stored", "node1", before, after, 10 * JUNK, "a flood in slots beyond maxBroadcasts");
+        Scene.demandBasics();
     }
 
     private static OptionalLong flood(LoneMember<Quorum> member, int firstNumber, int slots) {
-        Move each = setting(Type.EACH_NUMBER, slots);
-        Move first = propose(2).numbered(firstNumber);
-        Scene.of(each, first, each, first.as(Type.ECHO), each, first.as(Type.READY))
+
+        Message first = propose(2).numbered(firstNumber);
+        Scene.of(
+                        first.inEach(slots),
+                        first.as(Kind.ECHO).inEach(slots),
+                        first.as(Kind.READY).inEach(slots))
                 .history()
                 .calls()
                 .forEach(call -> Player.call(member, call));
@@ -83,6 +88,6 @@ public class FloodChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"L1", "L2"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand(Task.FLOOD, "L1", history);
+        Histories.demand(Task.FLOOD, history);
     }
 }

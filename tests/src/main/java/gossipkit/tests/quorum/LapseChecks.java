@@ -1,10 +1,9 @@
 package gossipkit.tests.quorum;
 
+import static gossipkit.tests.quorum.history.Message.echo;
+import static gossipkit.tests.quorum.history.Message.propose;
+import static gossipkit.tests.quorum.history.Message.ready;
 import static gossipkit.tests.quorum.history.Move.broadcast;
-import static gossipkit.tests.quorum.history.Move.echo;
-import static gossipkit.tests.quorum.history.Move.group;
-import static gossipkit.tests.quorum.history.Move.propose;
-import static gossipkit.tests.quorum.history.Move.ready;
 import static gossipkit.tests.quorum.history.Move.revoke;
 import static gossipkit.tests.quorum.history.Move.waitUntil;
 
@@ -12,10 +11,12 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.quorum.history.Credential;
 import gossipkit.tests.quorum.history.Histories;
+import gossipkit.tests.quorum.history.Message;
 import gossipkit.tests.quorum.history.Moment;
 import gossipkit.tests.quorum.history.Move;
-import gossipkit.tests.quorum.history.Payloads;
+import gossipkit.tests.quorum.history.Payload;
 import gossipkit.tests.quorum.history.Scene;
+import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.Mismatch.Aspect;
 import gossipkit.tests.quorum.model.Task;
 import java.util.List;
@@ -31,13 +32,13 @@ public class LapseChecks {
     @Check(rules = "A3")
     void expiredAndRevokedCertificatesAreIgnored() {
         Scene.of(propose(2).showing(Credential.EXPIRED), revoke(3), propose(3), propose(4))
-                .demandAll(Aspect.ECHO, "A3");
+                .demandAll(Aspect.ECHO);
     }
 
     @Example
     @Check(rules = "A3")
     void aCertificateThatWasGoodMayLapse() {
-        Move expiring = propose(2).showing(Credential.SHORT);
+        Message expiring = propose(2).showing(Credential.SHORT);
         Scene.of(
                         expiring,
                         propose(3),
@@ -64,7 +65,7 @@ public class LapseChecks {
     @Example
     @Check(rules = "A5")
     void theGroupKeepsItsSize() {
-        Scene.of(group(5, 1), propose(5), revoke(5), propose(2), echo(2), echo(3), echo(4), echo(1))
+        Scene.of(new Size(5, 1), propose(5), revoke(5), propose(2), echo(2), echo(3), echo(4), echo(1))
                 .demand(Task.LAPSE, "A5");
     }
 
@@ -77,13 +78,13 @@ public class LapseChecks {
     @Example
     @Check(rules = "A5")
     void aLapsedMemberGoesOn() {
-        Scene.of(revoke(1), broadcast(Payloads.X), propose(2), ready(2), ready(3), ready(4))
+        Scene.of(revoke(1), broadcast(Payload.X), propose(2), ready(2), ready(3), ready(4))
                 .demand(Task.LAPSE, "A5");
     }
 
     @Property(tries = Histories.COUNT)
     @Check(rules = {"A3", "A4", "A5"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand(Task.LAPSE, "A3", history);
+        Histories.demand(Task.LAPSE, history);
     }
 }

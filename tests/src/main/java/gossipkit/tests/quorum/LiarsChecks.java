@@ -1,14 +1,16 @@
 package gossipkit.tests.quorum;
 
+import static gossipkit.tests.quorum.history.Message.propose;
+import static gossipkit.tests.quorum.history.Message.ready;
 import static gossipkit.tests.quorum.history.Move.broadcast;
-import static gossipkit.tests.quorum.history.Move.propose;
-import static gossipkit.tests.quorum.history.Move.ready;
 
+import gossipkit.quorum.Kind;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.quorum.history.Message;
 import gossipkit.tests.quorum.history.Move;
-import gossipkit.tests.quorum.history.Move.Type;
-import gossipkit.tests.quorum.history.Payloads;
+import gossipkit.tests.quorum.history.Move.Broadcasting;
+import gossipkit.tests.quorum.history.Payload;
 import gossipkit.tests.quorum.history.Storm;
 import gossipkit.tests.quorum.history.Storms;
 import java.util.ArrayList;
@@ -24,7 +26,7 @@ public class LiarsChecks {
     @Example
     @Check(rules = "G3")
     void oneOfFourIsSilent() {
-        Storm.demand(List.of(broadcast(Payloads.X)), "G3");
+        Storm.demand(List.of(broadcast(Payload.X)), "G3");
     }
 
     @Example
@@ -32,10 +34,10 @@ public class LiarsChecks {
     void aLiarCannotSpeakForAnother() {
         List<Move> moves = new ArrayList<>();
         for (int to = 1; to <= 3; to++) {
-            Move vote = ready(4).saying(Payloads.Y).at(to);
-            moves.addAll(List.of(vote.as(Type.PROPOSE), vote.as(Type.ECHO), vote, vote, vote.from(Move.MALLORY)));
+            Message vote = ready(4).saying(Payload.Y).at(to);
+            moves.addAll(List.of(vote.as(Kind.PROPOSE), vote.as(Kind.ECHO), vote, vote, vote.from(Move.MALLORY)));
         }
-        moves.add(broadcast(Payloads.X).at(2));
+        moves.add(new Broadcasting(2, Payload.X));
         Storm.demand(moves, "G1");
     }
 
@@ -52,10 +54,10 @@ public class LiarsChecks {
     @Example
     @Check(rules = "G4")
     void whatOneDeliversAllDeliver() {
-        Move proposal = propose(4);
-        Move vote = proposal.as(Type.ECHO);
-        Storm.demand(List.of(proposal, proposal.at(2), vote, proposal.as(Type.READY)), "G4");
-        Storm.demand(List.of(proposal, proposal.at(2), vote, vote.at(2), proposal.as(Type.READY)), "G4");
+        Message proposal = propose(4);
+        Message vote = proposal.as(Kind.ECHO);
+        Storm.demand(List.of(proposal, proposal.at(2), vote, proposal.as(Kind.READY)), "G4");
+        Storm.demand(List.of(proposal, proposal.at(2), vote, vote.at(2), proposal.as(Kind.READY)), "G4");
     }
 
     @Property(tries = Storms.COUNT)

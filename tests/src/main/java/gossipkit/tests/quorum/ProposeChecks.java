@@ -1,7 +1,6 @@
 package gossipkit.tests.quorum;
 
 import static gossipkit.tests.quorum.history.Move.broadcast;
-import static gossipkit.tests.quorum.history.Move.setting;
 
 import gossipkit.quorum.Quorum;
 import gossipkit.tests.Check;
@@ -11,9 +10,9 @@ import gossipkit.tests.protocol.Actions;
 import gossipkit.tests.protocol.LoneMember;
 import gossipkit.tests.quorum.history.Histories;
 import gossipkit.tests.quorum.history.Move;
-import gossipkit.tests.quorum.history.Move.Type;
-import gossipkit.tests.quorum.history.Payloads;
+import gossipkit.tests.quorum.history.Payload;
 import gossipkit.tests.quorum.history.Scene;
+import gossipkit.tests.quorum.history.Setting.MaxBroadcasts;
 import gossipkit.tests.quorum.model.Call;
 import gossipkit.tests.quorum.model.Mismatch.Aspect;
 import gossipkit.tests.quorum.model.Player;
@@ -30,19 +29,19 @@ public class ProposeChecks {
     @Example
     @Check(rules = "B1")
     void theFirstBroadcastIsAProposeWithNumberZero() {
-        Scene.of(broadcast(Payloads.X)).demandAll(Aspect.PROPOSE, "B1");
+        Scene.of(broadcast(Payload.X)).demandAll(Aspect.PROPOSE);
     }
 
     @Example
     @Check(rules = "S1")
     void allMembersGetIt() {
-        Scene.of(broadcast(Payloads.X)).demand(Task.PROPOSE, "S1");
+        Scene.of(broadcast(Payload.X)).demand(Task.PROPOSE, "S1");
     }
 
     @Example
     @Check(rules = "B1")
     void eachBroadcastHasTheNextNumber() {
-        Scene.of(broadcast(Payloads.X), broadcast(Payloads.Y), broadcast(Payloads.Y), broadcast(Payloads.Z))
+        Scene.of(broadcast(Payload.X), broadcast(Payload.Y), broadcast(Payload.Y), broadcast(Payload.Z))
                 .demand(Task.PROPOSE, "B1");
     }
 
@@ -50,25 +49,28 @@ public class ProposeChecks {
     @Check(rules = "B2")
     void whatIsBeyondTheLimitsIsRefused() {
         Scene.of(
-                        setting(Type.MAX_BROADCASTS, 2),
-                        broadcast(Payloads.TOO_LARGE),
-                        broadcast(Payloads.FULL),
-                        broadcast(Payloads.EMPTY),
-                        broadcast(Payloads.X))
+                        new MaxBroadcasts(2),
+                        broadcast(Payload.TOO_LARGE),
+                        broadcast(Payload.FULL),
+                        broadcast(Payload.EMPTY),
+                        broadcast(Payload.X))
                 .demand(Task.PROPOSE, "B2");
     }
 
     @Example
     @Check(rules = "R1")
     void nullIsRefusedAndUsesNoNumber() {
-        Scene scene = Scene.of(setting(Type.MAX_BROADCASTS, 2), broadcast(Payloads.X));
+        Scene scene = Scene.of(new MaxBroadcasts(2), broadcast(Payload.X));
         Call call = scene.history().calls().get(0);
         Actions usual = Player.call(scene.start(), call);
         LoneMember<Quorum> member = scene.start();
         member.demandRefused("broadcast(null)", called -> called.broadcast(null));
         Actions first = Player.call(member, call);
         Demands.demand(
-                "R1", first.isSameAs(usual), member.text(usual) + ", as without broadcast(null)", member.text(first));
+                "R1",
+                first.isSameAs(usual),
+                Player.text(member, usual) + ", as without broadcast(null)",
+                Player.text(member, first));
         Player.call(member, call);
         member.demandRefused("broadcast(null), when no number is left,", called -> called.broadcast(null));
     }
@@ -76,6 +78,6 @@ public class ProposeChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"B1", "B2", "S1", "R1"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand(Task.PROPOSE, "B1", history);
+        Histories.demand(Task.PROPOSE, history);
     }
 }

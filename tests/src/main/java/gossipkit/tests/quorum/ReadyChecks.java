@@ -1,17 +1,15 @@
 package gossipkit.tests.quorum;
 
-import static gossipkit.tests.quorum.history.Move.echo;
-import static gossipkit.tests.quorum.history.Move.group;
-import static gossipkit.tests.quorum.history.Move.propose;
-import static gossipkit.tests.quorum.history.Move.setting;
+import static gossipkit.tests.quorum.history.Message.echo;
+import static gossipkit.tests.quorum.history.Message.propose;
 
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.quorum.history.Histories;
 import gossipkit.tests.quorum.history.Move;
-import gossipkit.tests.quorum.history.Move.Type;
-import gossipkit.tests.quorum.history.Payloads;
+import gossipkit.tests.quorum.history.Payload;
 import gossipkit.tests.quorum.history.Scene;
+import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.Mismatch.Aspect;
 import gossipkit.tests.quorum.model.Task;
 import java.util.List;
@@ -28,7 +26,7 @@ public class ReadyChecks {
     @Example
     @Check(rules = {"Q1", "V2"})
     void threeOfFourEchoesBringAReady() {
-        Scene.of(propose(2), echo(1), echo(2), echo(3)).demandAll(Aspect.READY, "Q1", "V2");
+        Scene.of(propose(2), echo(1), echo(2), echo(3)).demandAll(Aspect.READY);
     }
 
     /** Here 2f + 1 is 5, and Q1 needs 8. */
@@ -36,7 +34,7 @@ public class ReadyChecks {
     @Check(rules = {"Q1", "V2"})
     void fiveOfThirteenEchoesAreTooFew() {
         Symptoms.demandThresholdDependsOnSize();
-        Scene.of(group(13, 2), setting(Type.EACH_SENDER, 5), echo(2)).demandLastMove(Aspect.READY, "Q1", "V2");
+        Scene.of(new Size(13, 2), echo(2).fromEach(5)).demandLastMove(Aspect.READY);
     }
 
     @Example
@@ -44,8 +42,7 @@ public class ReadyChecks {
     void theThresholdDependsOnMembersAndFaults() {
         for (int members = 1; members <= MEMBERS_MAX; members++) {
             for (int faults = 0; 3 * faults < members; faults++) {
-                Scene.of(group(members, faults), setting(Type.EACH_SENDER, members), echo(2))
-                        .demand(Task.READY, "Q1");
+                Scene.of(new Size(members, faults), echo(2).fromEach(members)).demand(Task.READY, "Q1");
             }
         }
     }
@@ -54,13 +51,13 @@ public class ReadyChecks {
     @Check(rules = {"V1", "V2"})
     void threeEchoesOfOneMemberAreOneVote() {
         Symptoms.demandCopiesDoNotCount(echo(4));
-        Scene.of(echo(4), echo(4), echo(4)).demandLastMove(Aspect.READY, "V1", "V2");
+        Scene.of(echo(4), echo(4), echo(4)).demandLastMove(Aspect.READY);
     }
 
     @Example
     @Check(rules = "V1")
     void aMemberCannotChangeItsEcho() {
-        Scene.of(echo(4).saying(Payloads.Y), echo(4), echo(2), echo(2).saying(Payloads.Y), echo(3), echo(1))
+        Scene.of(echo(4).saying(Payload.Y), echo(4), echo(2), echo(2).saying(Payload.Y), echo(3), echo(1))
                 .demand(Task.READY, "V1");
     }
 
@@ -68,7 +65,7 @@ public class ReadyChecks {
     @Check(rules = "V2")
     void whatWasProposedDoesNotMatter() {
         Scene.of(echo(2), echo(3), echo(4)).demand(Task.READY, "V2");
-        Scene.of(propose(2).saying(Payloads.Y), echo(2), echo(3), echo(4)).demand(Task.READY, "V2");
+        Scene.of(propose(2).saying(Payload.Y), echo(2), echo(3), echo(4)).demand(Task.READY, "V2");
     }
 
     @Example
@@ -92,6 +89,6 @@ public class ReadyChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"Q1", "Q3", "V1", "V2", "E1", "S1"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand(Task.READY, "Q1", history);
+        Histories.demand(Task.READY, history);
     }
 }

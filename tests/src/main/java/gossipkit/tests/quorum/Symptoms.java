@@ -1,11 +1,9 @@
 package gossipkit.tests.quorum;
 
 import static gossipkit.tests.Demands.demandNoSymptom;
-import static gossipkit.tests.quorum.history.Move.echo;
-import static gossipkit.tests.quorum.history.Move.group;
-import static gossipkit.tests.quorum.history.Move.propose;
-import static gossipkit.tests.quorum.history.Move.ready;
-import static gossipkit.tests.quorum.history.Move.setting;
+import static gossipkit.tests.quorum.history.Message.echo;
+import static gossipkit.tests.quorum.history.Message.propose;
+import static gossipkit.tests.quorum.history.Message.ready;
 
 import gossipkit.quorum.Kind;
 import gossipkit.quorum.Quorum;
@@ -13,9 +11,10 @@ import gossipkit.quorum.QuorumAction.Deliver;
 import gossipkit.quorum.QuorumMessage;
 import gossipkit.tests.protocol.Actions;
 import gossipkit.tests.protocol.LoneMember;
+import gossipkit.tests.quorum.history.Message;
 import gossipkit.tests.quorum.history.Move;
-import gossipkit.tests.quorum.history.Move.Type;
 import gossipkit.tests.quorum.history.Scene;
+import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.Player;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +57,7 @@ final class Symptoms {
         }
 
         String lastText() {
-            return member.text(last());
+            return Player.text(member, last());
         }
     }
 
@@ -66,11 +65,11 @@ final class Symptoms {
 
     /** Mistake A. One group is not enough to tell: among 13 members with f = 2, a third of n gives 5 too. */
     static void demandThresholdDependsOnSize() {
-        for (List<Move> start : List.of(List.of(propose(2)), List.<Move>of())) {
+        for (List<Move> start : List.<List<Move>>of(List.of(propose(2)), List.of())) {
             if (echoes(start, 10, 1).advancesAtLast()) {
                 Answers answers = echoes(start, 13, 2);
                 demandNoSymptom(
-                        "Q1",
+                        "Q1.not-before",
                         answers.advancesAtLast(),
                         "no Ready (x has 5 of the 8 Echoes that it needs)",
                         answers.lastText());
@@ -79,8 +78,7 @@ final class Symptoms {
     }
 
     private static Answers echoes(List<Move> start, int members, int faults) {
-        return Answers.to(
-                followedBy(start, group(members, faults), setting(Type.EACH_SENDER, 2L * faults + 1), echo(2)));
+        return Answers.to(followedBy(start, new Size(members, faults), echo(2).fromEach(2 * faults + 1)));
     }
 
     /** Mistake B: the first vote of a member is not enough, but its copies are. */
@@ -90,7 +88,7 @@ final class Symptoms {
             moves = followedBy(moves, vote);
             Answers answers = Answers.to(moves);
             demandNoSymptom(
-                    "V1",
+                    "V1.a-copy-is-no-vote",
                     answers.advancesAtLast(),
                     "nothing (the last message is ignored: its sender has voted already)",
                     answers.lastText());
@@ -103,9 +101,9 @@ final class Symptoms {
                 .advances();
         Answers answers = Answers.to(List.of(propose(2), ready(2), ready(3)));
         demandNoSymptom(
-                "Q2",
+                "Q2.enough-readies",
                 countsVotes && !answers.getsReady(),
-                "Ready x in node2#0 to all (x has 2 of the 2 Readies that it needs)",
+                "Ready x in node2#0 to all after the Ready from node3 (x has 2 of the 2 Readies that it needs)",
                 answers.lastText());
     }
 
@@ -116,15 +114,15 @@ final class Symptoms {
      * @param spoil makes the vote one that must be ignored
      * @param flaw why it must
      */
-    static void demandVoteIsIgnored(String rule, UnaryOperator<Move> spoil, String flaw) {
-        for (Move vote : List.of(ready(MEMBERS), echo(MEMBERS))) {
+    static void demandVoteIsIgnored(String clause, UnaryOperator<Message> spoil, String flaw) {
+        for (Message vote : List.of(ready(MEMBERS), echo(MEMBERS))) {
             for (int good = 0; good < MEMBERS; good++) {
                 List<Move> before = followedBy(
                         List.of(propose(2)),
                         IntStream.rangeClosed(1, good).mapToObj(vote::from).toArray(Move[]::new));
                 Answers answers = Answers.to(followedBy(before, spoil.apply(vote)));
                 demandNoSymptom(
-                        rule,
+                        clause,
                         isProgress(answers.last()),
                         "nothing (the last message is ignored: " + flaw + ")",
                         answers.lastText());

@@ -12,7 +12,8 @@ simulation: gossipkit.tests.quorum.simulation.QuorumSimulation
 # In percent of the points. Nobody passes with one of the classic mistakes.
 passMark: 70
 
-# 100 points. Each check has three hints, from a question to nearly the answer.
+# 100 points. Each clause has three hints, from a question to nearly the answer. Those of an essential check say how
+# to begin its task.
 exercise:
   class: QuorumMember
   implements: gossipkit.quorum.Quorum
@@ -34,7 +35,7 @@ exercise:
     E2: a later Propose, or one that is not from the slot's origin, is ignored
     V1: of each member, only the first Echo and the first Ready in a slot are votes
     V2: votes are counted separately for each slot, kind and payload, whatever was proposed
-    Q1: with more than (n + f) / 2 Echoes for a payload, a member sends a Ready for it to all
+    Q1: with more than (n + f) / 2 Echoes for a payload (a quorum), a member sends a Ready for it to all
     Q2: with f + 1 Readies for a payload, a member sends a Ready for it to all, whatever it has echoed
     Q3: a member sends its Ready only once in a slot, for the first payload that Q1 or Q2 gives
     D1: with 2f + 1 Readies for a payload, a member delivers it
@@ -50,10 +51,427 @@ exercise:
     L2: "there is no other limit: no open slot loses a vote, and no delivered slot begins anew"
     R1: no call throws for well-formed arguments; null throws NullPointerException and changes nothing
     R2: what a call returns does not change later; members made alike and called alike act alike, on any JVM
-    G1: no sound member delivers twice in a slot, or delivers for a sound origin what that did not broadcast
-    G2: no two sound members deliver different payloads in a slot
-    G3: what a sound member proposes, all sound members deliver
-    G4: what one sound member delivers, all sound members deliver
+    G1: no sound member delivers twice in a slot, or delivers for a sound origin what that did not broadcast (integrity)
+    G2: no two sound members deliver different payloads in a slot (consistency)
+    G3: what a sound member proposes, all sound members deliver (validity)
+    G4: what one sound member delivers, all sound members deliver (totality)
+  clauses:
+    S1.one-send-to-each:
+      says: a message to all is exactly one Send to each member, this member included
+      hints:
+        - Look at the loop that sends to all. Does it make one Send for each address in group.members(), also for your
+          own?
+        - S1 counts n Sends. Compare the receivers under "found" with the members of the group.
+        - Return one Send for each address in group.members(). Leave nobody out, and add nobody.
+    S1.own-certificate:
+      says: each message that a member sends has that member's own certificate
+      hints:
+        - Look at where you build the message that you send. Which certificate do you put into it?
+        - By S1, a message shows the certificate of its sender. The certificate of an arriving message is not yours.
+        - Build each message as new QuorumMessage(kind, slot, payload, own).
+    S1.own-vote-on-arrival:
+      says: a member's own Echo counts only when it arrives, and a Propose is no vote
+      hints:
+        - Without the Propose, your class is right. Do you add a vote to the Echoes when you handle a Propose?
+        - By S1, your own Echo travels like any other message. Count it only when it arrives.
+        - When a Propose arrives, only send the Echo. Count nothing there.
+    B1.a-propose:
+      says: broadcast returns a Propose for all members
+      hints:
+        - Look at what broadcast returns for this payload. Why is there no message of the kind PROPOSE?
+        - By B1, each payload within the limits is sent, also an empty one, and one that was sent before.
+        - Send new QuorumMessage(Kind.PROPOSE, new Slot(own.holder(), number), payload, own) to each member.
+    B1.next-slot:
+      says: the Propose has the payload, this member's address and the next number, beginning with 0
+      hints:
+        - Compare the slot and the payload under "expected" and "found". Where does your number start, and when does it
+          change?
+        - By B1, the first broadcast has the number 0, and each broadcast that is sent adds one. Nothing else changes
+          the number.
+        - Keep the next number in a field that starts at 0. Use new Slot(own.holder(), number), and then add one.
+    B1.only-broadcast-proposes:
+      says: only broadcast returns a Propose or a Refuse
+      hints:
+        - Look at what handleMessage returns. Which kind does the message have, or why is there a Refuse?
+        - B1 and B2 are about broadcast only. E1, Q1 and Q2 say what handleMessage sends.
+        - Answer a Propose with Kind.ECHO. For a message that you ignore, return an empty list.
+    B2.too-large:
+      says: broadcast returns one Refuse, and nothing else, if the payload has more than maxPayload bytes
+      hints:
+        - Look at how broadcast measures the payload. Do you compare its bytes with group.maxPayload()?
+        - B2 refuses each payload with more than maxPayload bytes. A character may take several bytes.
+        - If payload.size() > group.maxPayload(), return List.of(new Refuse()).
+    B2.no-number-left:
+      says: broadcast returns one Refuse, and nothing else, when maxBroadcasts numbers are used
+      hints:
+        - Look at how broadcast compares the next number with group.maxBroadcasts(). Which is the last number that it
+          may use?
+        - By B2, the numbers go from 0 to maxBroadcasts - 1.
+        - If the next number is group.maxBroadcasts() or more, return List.of(new Refuse()).
+    B2.no-other-refusal:
+      says: broadcast sends each payload of at most maxPayload bytes, until maxBroadcasts numbers are used
+      hints:
+        - Your broadcast refuses too much. Look at the conditions before your Refuse. Which of them is true in the last
+          call?
+        - B2 allows an empty payload, one of exactly maxPayload bytes, and the number maxBroadcasts - 1.
+        - Refuse only if payload.size() > maxPayload, or if the next number equals maxBroadcasts.
+    B2.a-refusal-uses-no-number:
+      says: a broadcast that is refused uses no number
+      hints:
+        - Without the payload that is too large, your class is right. Does broadcast change the number before it checks
+          the size?
+        - By B2, the broadcast after a Refuse gets the number that the refused one would have had.
+        - Check both limits first. Add one to the number only when you send.
+    E1.first-propose-is-echoed:
+      says: the first Propose in a slot from its origin is answered by an Echo
+      hints:
+        - Your member sends no Echo for a good Propose. Which condition in handleMessage stops it?
+        - E1 holds for each origin, also for your own address, and for each payload. A1 to A3 and L1 let this message
+          pass.
+        - If from.equals(slot.origin()) and you have not echoed in this slot, send an Echo to all.
+    E1.same-payload-to-all:
+      says: the Echo has the slot and the payload of the Propose, and goes to all members
+      hints:
+        - Compare the Echo under "found" with "expected". Who gets it, and which slot and payload does it have?
+        - By E1, each member needs your Echo, and not only the origin.
+        - Send new QuorumMessage(Kind.ECHO, message.slot(), message.payload(), own) to each address in group.members().
+    E1.each-slot:
+      says: each slot gets an Echo of its own
+      hints:
+        - Without the messages in other slots, your class is right. What is the key under which you remember an Echo?
+        - E1 holds for each slot, in any order. Two slots are the same only if both origin and number are equal.
+        - Use the whole Slot as the key of your map, and not its origin, its number, a text or a hash code.
+    E1.whatever-votes-came:
+      says: the first Propose is echoed whatever votes came before, also after this member's Ready
+      hints:
+        - Without the earlier votes, your class is right. Does your Echo depend on a flag or an entry that a vote sets?
+        - By E1, Echo and Ready are independent steps. Other members may still need your Echo.
+        - Use one flag for the Echo and another for the Ready. Set the flag of the Echo only when you echo.
+    E1.only-a-propose-is-echoed:
+      says: a member sends an Echo only in answer to a Propose
+      hints:
+        - The last call is no Propose. Why does your member send a message of the kind ECHO?
+        - Only E1 sends an Echo. Q1 and Q2 send a Ready.
+        - Look at message.kind() first. After enough votes, send Kind.READY.
+    E2.one-echo-in-a-slot:
+      says: a member echoes only once in a slot, and ignores each later Propose there
+      hints:
+        - Your member echoes twice in one slot. Where do you remember that you have echoed, and do you look there first?
+        - E2 ignores a later Propose, whatever its payload. Else an origin that equivocates gets your Echo for both
+          payloads.
+        - Keep one flag for each Slot, not for each payload. Set it when you echo, and never clear it.
+    E2.only-the-origin-proposes:
+      says: a Propose is ignored if its sender is not the origin of its slot
+      hints:
+        - Look at how you handle a Propose. Do you compare from with the origin of the slot?
+        - By E2, no member can propose in the name of another. An address is a host and a port.
+        - Ignore a Propose unless from.equals(message.slot().origin()).
+    E2.ignored-is-not-first:
+      says: a Propose from another member does not use up the Echo of the slot
+      hints:
+        - Without the Propose from the wrong sender, your class is right. Do you mark the slot before you check the
+          sender?
+        - By E2, that Propose changes nothing. The next one from the origin is the first.
+        - Compare from with slot.origin() first. Mark the slot as echoed only after that.
+    V1.a-copy-is-no-vote:
+      says: a vote that arrives again is not counted again
+      hints:
+        - One member sends the same vote more than once, and that changes your result. Do you count messages, or
+          different senders?
+        - V1 counts each member once for each slot and kind. A liar can repeat itself, and so can the network.
+        - Keep a set of voters for each slot and kind. Count a vote only if its sender is new in that set.
+    V1.the-first-vote-stays:
+      says: a member's later vote for another payload is ignored, and changes nothing
+      hints:
+        - One member votes for two payloads in one slot. What does your class do with the second vote, and with the
+          first?
+        - By V1, the first vote stays and the second is ignored. The sender keeps its voice in all other votes.
+        - Keep one set of voters for all payloads of a slot and kind. If the sender is in it, return without any change.
+    V2.slots-apart:
+      says: each slot has its own votes
+      hints:
+        - Without the messages in other slots, your class is right. Which of your counts, sets or flags do two slots
+          share?
+        - V2 counts in each slot separately. Two slots are the same only if both origin and number are equal.
+        - Keep all state of a slot in one object, in a map whose key is the whole Slot.
+    V2.kinds-apart:
+      says: Echoes and Readies are counted separately
+      hints:
+        - Without the votes of the other kind, your class is right. Do Echoes and Readies share a count, a set or a
+          condition?
+        - By V2, a member has one Echo and one Ready in a slot. Q1 looks only at Echoes. Q2 and D1 look only at Readies.
+        - Give each slot two sets of voters and two tables of counts, one for each kind.
+    V2.payloads-apart:
+      says: each payload has its own count, and payloads are the same only if their bytes are
+      hints:
+        - Without the votes for other payloads, your class is right. How do you keep the votes of different payloads
+          apart?
+        - V2 counts each payload separately, however many there are. Different bytes can have the same text or hash
+          code.
+        - Count in a Map with the Bytes as the key. Use the count and the payload of the vote that has just arrived.
+    V2.whatever-was-proposed:
+      says: votes count whether or not a Propose has arrived, and whatever it said
+      hints:
+        - Your result depends on the Propose of this slot. Where does your counting use the Propose, or wait for it?
+        - By V2, a Propose is no vote, and does not decide which votes count. It may come late, or never.
+        - Create the state of a slot for any kind of message. Use the payload of the vote that has just arrived.
+    Q1.enough-echoes:
+      says: as soon as a payload has more than (n + f) / 2 Echoes, a member sends a Ready for it
+      hints:
+        - The Echo quorum is complete, and the expected Ready is missing. Work out your threshold for this n and f.
+          Which Echoes do you count?
+        - Q1 needs the smallest whole number above (n + f) / 2. Your own Echo counts when it arrives.
+        - Count the new Echo first. If count > (n + f) / 2, send Kind.READY with this slot and payload to all.
+    Q1.not-before:
+      says: Echoes bring a Ready only when a payload has more than (n + f) / 2 of them
+      hints:
+        - Your member sends its Ready too early. Work out your threshold for Echoes with this n and f. Is it lower than
+          in "expected"?
+        - The quorum of Q1 depends on n and on f. It is 2f + 1 only if n is 3f + 1. Exactly (n + f) / 2 is too few.
+        - Send the Ready only if count > (n + f) / 2, with n = group.members().size() and f = group.faults().
+    Q2.enough-readies:
+      says: as soon as a payload has f + 1 Readies, a member sends its own Ready for it
+      hints:
+        - Look at how you handle a Ready. Do you send your own Ready at f + 1 of them, also without any Echo?
+        - Q2 is a second way to your Ready. One of these f + 1 members is honest. If f is 0, Q2 and D1 apply in the same
+          call.
+        - If the count of Readies is above group.faults(), send your Ready for this payload, unless you have sent one in
+          this slot.
+    Q2.not-before:
+      says: Readies bring a member's own Ready only when a payload has f + 1 of them
+      hints:
+        - Your member joins too early. With which number do you compare the count of Readies before you send your own?
+        - Q2 needs f + 1 Readies, because f of them may all be lies.
+        - Join only if the count of Readies for this payload is greater than group.faults().
+    Q3.one-ready:
+      says: a member sends only one Ready in a slot
+      hints:
+        - Your member sends a second Ready. Where do you remember the first, and does each place that sends a Ready
+          check and set that flag?
+        - Q3 allows one Ready in a slot, however many votes follow, and for whichever payload.
+        - Keep one flag in each slot. Send each Ready through one method that checks it and sets it.
+    Q3.one-ready-for-both-rules:
+      says: a member that has joined f + 1 Readies sends no second Ready for Echoes
+      hints:
+        - Readies made your member ready first, and Echoes did so again. Do both ways check and set the same flag?
+        - Q3 covers Q1 and Q2 together. It allows one Ready in a slot.
+        - Let both rules call one method, which checks and sets one flag of the slot.
+    D1.enough-readies:
+      says: as soon as a payload has 2f + 1 Readies, a member delivers it
+      hints:
+        - The Ready quorum is complete, and the expected Deliver is missing. Work out your threshold for this f. Can an
+          earlier branch skip it?
+        - D1 does not depend on n. If f is 0, one Ready fulfils Q2 and D1 in the same call.
+        - Test f + 1 and 2f + 1 with two ifs, not with else if. At 2f + 1, add new Deliver(slot, payload) to your list.
+    D1.not-before:
+      says: a member delivers a payload only when it has 2f + 1 Readies
+      hints:
+        - Your member delivers too early. With which number do you compare the count of Readies, and which Readies are
+          in that count?
+        - D1 needs 2f + 1 Readies that have arrived. Your own Ready counts only when it arrives.
+        - Deliver only if the count of Readies for this payload is greater than 2 * group.faults().
+    D1.only-readies-deliver:
+      says: only Readies lead to a delivery
+      hints:
+        - The last call is no Ready. Why does your member deliver there?
+        - By D1, Echoes deliver nothing. You cannot know that any other member has seen them.
+        - After enough Echoes, only send your Ready. Deliver when 2f + 1 Readies have arrived.
+    D2.one-delivery:
+      says: a member delivers only once in a slot
+      hints:
+        - Your member delivers twice. Where do you remember the first delivery, and can that be lost?
+        - D2 allows one delivery in a slot, even if more votes come, or all of them come again.
+        - Keep a flag in each slot that says that it is delivered. Check it, set it, and never remove it.
+    D2.slots-do-not-wait:
+      says: a slot is delivered without waiting for lower numbers
+      hints:
+        - With the number 0, your class delivers. Does a delivery wait for an earlier slot?
+        - By D2, no rule puts the slots in order. An earlier slot may never be complete.
+        - Deliver a slot as soon as it has 2f + 1 Readies, whatever its number is.
+    A1.sender-is-a-member:
+      says: a message is ignored if its sender is not a member of the group
+      hints:
+        - A message from a stranger has an effect. Do you look for from in group.members(), for each kind of message?
+        - By A1, a good certificate is not enough. An address is a host and a port.
+        - At the top of handleMessage, return an empty list unless group.members().contains(from).
+    A1.one-voice:
+      says: a member has one voice, with whichever of its good certificates
+      hints:
+        - One member shows two good certificates. Do you remember voters by their address, or by their certificate?
+        - By A1, a voice belongs to an address. A member may show any good certificate, but votes only once.
+        - Remember voters by from, and not by certificates or serials. Do not bind an address to one certificate.
+    A2.signature:
+      says: a message is ignored if the authority has not signed its certificate
+      hints:
+        - A forged certificate has an effect. Do you call authority.verify for this message, or skip it in some case?
+        - A2 holds for each message of each kind. A forged certificate can have the holder and the serial of a genuine
+          one.
+        - Ignore a message unless authority.verify(message.certificate()) is true. If you cache that, use the whole
+          Certificate as the key.
+    A2.group:
+      says: a message is ignored if its certificate is for another group
+      hints:
+        - A genuine certificate for another group has an effect. Do you compare the group in it with the name of yours,
+          exactly?
+        - A2 has three conditions, and authority.verify checks only the signature.
+        - Ignore a message unless certificate.group().equals(group.name()).
+    A2.holder:
+      says: a message is ignored if its sender is not the holder of its certificate
+      hints:
+        - A sender shows a genuine certificate of another address. Do you compare its holder with from?
+        - A2 has three conditions, and authority.verify checks only the signature. Anybody can copy a certificate.
+        - Ignore a message unless certificate.holder().equals(from).
+    A3.expiry:
+      says: a message is ignored from the instant at which its certificate expires
+      hints:
+        - An expired certificate has an effect. Do you compare the clock with expires for each message, and what if they
+          are equal?
+        - By A3, the clock must be before expires when the message arrives, also if the certificate was good earlier.
+        - Ignore a message unless clock.instant().isBefore(certificate.expires()). Do not round, and do not cache this.
+    A3.revocation:
+      says: a message is ignored if the serial of its certificate was revoked
+      hints:
+        - A revoked certificate has an effect. Does revoke keep each serial for ever, and do you look there for each
+          message?
+        - By A3, a revocation holds for any long, also for a certificate that you have accepted before, or have never
+          seen.
+        - Add each serial to a Set of Long, and never remove one. Ignore a message whose serial is in the set.
+    A3.good-certificate-passes:
+      says: a certificate passes if it has not expired and its own serial was not revoked
+      hints:
+        - Your class ignores a certificate that is still good. Do you block its holder, or shorten its time or its
+          serial?
+        - By A3, another certificate of the same holder may still be good. A certificate is good until just before
+          expires.
+        - Remember revoked serials as longs, and not their holders. Compare instants with isBefore, without rounding.
+    A4.refused-is-not-first:
+      says: a message that does not pass changes nothing, so a later good one counts
+      hints:
+        - Without the message that must be ignored, your class is right. What does your class store of that message or
+          its sender?
+        - By A4, the next good message of that sender is its first. A bad message does not ban its sender.
+        - Check the sender and the certificate first. Change your fields only if all checks pass.
+    A4.counted-stays-counted:
+      says: a vote stays counted when its certificate expires or is revoked later
+      hints:
+        - An earlier vote is missing from your count after its certificate lapsed. Do you remove old votes, or check
+          them again?
+        - A4 never takes a vote back. Another member may have acted on it.
+        - Let revoke only add the serial to a set. Check a certificate only when its message arrives.
+    A5.the-group-stays:
+      says: after an expiry or a revocation, n and f stay, and all members are still sent to
+      hints:
+        - Without the expiry or the revocation, your class is right. Does it change your list of members, or a
+          threshold?
+        - By A5, the group never shrinks. Other members learn of a revocation at another time.
+        - Always use group.members() as it is, for the thresholds and for sending.
+    A5.the-member-goes-on:
+      says: a member goes on when its own certificate, the origin's or any other has lapsed
+      hints:
+        - Without the expiry or the revocation, your class is right. Do you stop because of your own certificate, or the
+          origin's?
+        - A3 looks only at the certificate in the message. By A5, nothing else changes.
+        - Let revoke only add the serial to a set. Do not look up your own certificate or the origin of a slot in it.
+    L1.origin:
+      says: a message is ignored if the origin of its slot is not a member
+      hints:
+        - A message in the slot of a stranger has an effect. Do you check slot.origin() for each kind of message?
+        - L1 has three conditions. The origin of a vote need not be its sender.
+        - At the top of handleMessage, return an empty list unless group.members().contains(slot.origin()).
+    L1.number:
+      says: a message is ignored unless its number is from 0 to maxBroadcasts - 1
+      hints:
+        - A message with a number outside the range has an effect. Which bounds do you check for slot.number(), and as
+          which type?
+        - L1 has a lower and an upper bound, for each kind of message. The number is a long.
+        - Ignore a message unless 0 <= slot.number() and slot.number() < group.maxBroadcasts(). Do not cast the number
+          to int.
+    L1.payload:
+      says: a message is ignored if its payload has more than maxPayload bytes
+      hints:
+        - A payload that is too large has an effect. Does handleMessage check the size, for each kind of message?
+        - L1 holds for arriving messages too. A liar does not use your broadcast.
+        - Ignore a message if message.payload().size() > group.maxPayload().
+    L1.ignored-is-not-first:
+      says: a message beyond the limits changes nothing, so a later good one counts
+      hints:
+        - Without the message beyond the limits, your class is right. Do you check its origin, number and size before
+          you store anything?
+        - By L1 and A4, such a message is no vote, and does not ban its sender.
+        - Check the three limits at the top of handleMessage, with the number as a long. Change your fields only after
+          that.
+    L1.nothing-is-stored:
+      says: a member stores nothing for a slot beyond the limits
+      hints:
+        - Your member grows with each slot beyond the limits. Do you create the entry of a slot before you check them?
+        - L1 is there to bound your memory. A liar can invent any number of slots.
+        - Check the limits before you call computeIfAbsent or put.
+    L2.no-other-limit:
+      says: each message within the limits of L1 counts, also at a limit or far ahead
+      hints:
+        - With low numbers, small payloads and usual limits, your class is right. Where do you compare or compute with a
+          number, a size or a limit?
+        - L1 allows the number maxBroadcasts - 1, and exactly maxPayload bytes. L2 allows no window of numbers. A limit
+          may be Integer.MAX_VALUE.
+        - Accept each number below maxBroadcasts, and each size up to maxPayload. Use the Slot itself as a key.
+    L2.nothing-is-forgotten:
+      says: a member keeps each slot, however many slots follow, and however much time passes
+      hints:
+        - Your class loses or mixes up what it knew of a slot. Where do you remove slots, limit their number, or let two
+          share a key?
+        - By L2, an open slot keeps its votes, and a delivered slot never begins anew.
+        - Keep each slot in a map with the whole Slot as the key. Never remove one without remembering its name.
+    R1:
+      says: a call with null throws NullPointerException, and changes nothing
+      hints:
+        - Look at the call with null. Does the method return, or change a field, before it uses that argument?
+        - R1 holds for each argument, also when the call would be ignored or refused for another reason.
+        - Begin broadcast and handleMessage with Objects.requireNonNull for each argument.
+    R2:
+      hints:
+        - Look at the lists that you return. Do you keep and reuse one, or does its order come from a hash set or a
+          static field?
+        - By R2, the caller owns the list that it gets. Set.copyOf and identity hash codes give another order on another
+          JVM.
+        - Return a new list from each call, in the order of group.members(). Keep all state in the fields of the object.
+    G1.no-duplication:
+      says: no sound member delivers twice in a slot (integrity)
+      hints:
+        - One member delivers twice. Where do you remember the first delivery, and can that be lost?
+        - G1 rests on D2. Votes still arrive after a delivery, and some arrive twice.
+        - Keep a flag in each slot that says that it is delivered. Check it, set it, and never remove it.
+    G1.integrity:
+      says: no sound member delivers for a sound origin what that did not broadcast (integrity)
+      hints:
+        - Find the first Echo or Ready of a sound member for the false payload. Which messages made your class send it?
+        - G1 rests on E2, V1, A1 and Q2. Only the origin proposes, each member has one vote, and f Readies may all be
+          lies.
+        - Ignore a Propose from anybody but the origin, repeated votes, and strangers. Join at f + 1 Readies, and
+          deliver at 2f + 1.
+    G2:
+      hints:
+        - Two payloads are delivered. How many different members had echoed each of them when your class sent its Ready?
+        - G2 rests on Q1, E2 and V2. Two Echo quorums must share an honest member, which echoes only once.
+        - Get ready only when count > (n + f) / 2 for one payload. Join at f + 1 Readies, and deliver at 2f + 1.
+    G3.validity:
+      says: what a sound member proposes, all sound members deliver (validity)
+      hints:
+        - Follow the broadcast through Propose, Echo and Ready. At which step does a sound member stop, and which vote
+          does it lack?
+        - G3 follows from the other rules. The faulty members need not help, so each sound vote counts, your own too
+          (S1).
+        - Fix the failures of the earlier tasks first. Their runs are shorter, and name the cause.
+    G3.comes-to-rest:
+      says: a group sends only a bounded number of messages in a slot
+      hints:
+        - Your members answer each other without end. Which message do you send more than once in a slot?
+        - E2 allows one Echo in a slot, and Q3 one Ready.
+        - Keep a flag for the Echo and one for the Ready in each slot. Check and set it before you send.
+    G4:
+      hints:
+        - One member has delivered. How many Readies did it have, and why did the others not send theirs?
+        - G4 rests on Q2 and D1. Of 2f + 1 Readies, f + 1 reach everybody.
+        - Send your own Ready after f + 1 Readies, even without any Propose or Echo. Deliver only after 2f + 1.
   items:
 
     propose:
@@ -65,27 +483,6 @@ exercise:
           - What are the kind, the slot and the payload of the message that you send?
           - B1 says which slot the first broadcast has. Compare its origin and its number with yours.
           - Send a QuorumMessage with Kind.PROPOSE, new Slot(own.holder(), 0), the payload and your own certificate.
-        all-members-get-it:
-          - Who gets your Propose? Is your own address among them?
-          - "Read S1 again: it counts n Sends, and names the certificate that goes with each."
-          - Return one Send for each address in group.members(). Do not leave out your own.
-        each-broadcast-has-the-next-number:
-          - Which number does your second broadcast get? And one with the same payload as before?
-          - B1 gives each call of broadcast a slot of its own, whatever became of the earlier ones.
-          - Keep the next number in a field that starts at 0. Use it, and then add one.
-        what-is-beyond-the-limits-is-refused:
-          - Is a payload of exactly maxPayload bytes too large? And which number comes after a Refuse?
-          - B2 has two limits, and says that a refused call uses no number.
-          - Refuse if payload.size() > maxPayload, or if the next number equals maxBroadcasts. Count only after that.
-        null-is-refused-and-uses-no-number:
-          - What does broadcast(null) do, and what has it changed by then?
-          - R1 wants a NullPointerException, and everything as it was before.
-          - Begin broadcast with Objects.requireNonNull, before you look at the limits or take a number.
-        any-history:
-          - Look at the last broadcast of the run. What is unusual about its payload, or about the group?
-          - B1 and B2 hold for any payload and any limits. Only broadcast may change the next number.
-          - "Measure a payload with size(), and allow an empty one. Allocate nothing by a limit: it may be
-            Integer.MAX_VALUE."
 
     echo:
       category: Core
@@ -96,34 +493,7 @@ exercise:
           - The origin tells you x, and then y. How many of its stories may you confirm, and to whom?
           - E1 answers the first Propose in a slot with an Echo to all. E2 says what becomes of the next one.
           - Remember for each slot whether you have echoed. If not, send an Echo with the same slot and payload to all.
-        nobody-proposes-in-anothers-name:
-          - Who has sent the first Propose of this run, and whose slot is it in?
-          - E2 ignores a Propose from anybody but the origin. It does not count as the first one either.
-          - Compare from with slot.origin() by equals, before you mark the slot as echoed.
-        each-slot-has-its-own-echo:
-          - What tells two broadcasts apart? Do you echo your own Propose when it arrives?
-          - E1 holds for each slot, in any order, and also for the slots of your own member.
-          - "Use the whole Slot as the key of your map: it is a record, so equal slots find the same entry."
-        members-made-alike-act-alike:
-          - What could differ between two members that get the same calls?
-          - R2 allows no order that the JVM chooses, such as that of Set.copyOf, and no identity hash codes.
-          - Send in the order of group.members(), and keep all state in the fields of the object.
-        any-careless-caller:
-          - Your class passes this run with a careful caller. This one passes null, and keeps or empties your lists.
-            What changes?
-          - For R1, look at what handleMessage does before it has checked both arguments. For R2, look at the lists that
-            you return.
-          - Begin with Objects.requireNonNull for each argument, and return a new list from each call.
-        no-history-breaks-a-member:
-          - Look at the last call of the run. What is unusual about its certificate, its slot, or the limits of the
-            group?
-          - R1 wants an answer for any well-formed call. If the report names a line, start there.
-          - Compare instants with isBefore, because Instant.MAX has no milliseconds. Keep slots in a map, not in an
-            array of maxBroadcasts.
-        any-history:
-          - Look at the last Propose of the run. Is it the first one from the origin in exactly this slot?
-          - E1 and E2 hold for any address and any payload, also for an empty one.
-          - Compare whole addresses with equals. Keep a flag for each Slot, and set it only when you echo.
+        members-made-alike-act-alike: This check gives the same calls to two members, and compares what they return.
 
     ready:
       category: Core
@@ -135,42 +505,6 @@ exercise:
           - Q1 gives the number, and V2 says which Echoes are counted together.
           - Count the Echoes of a slot for each payload. If a count is above (n + f) / 2, send a Ready for that payload
             to all.
-        five-of-thirteen-echoes-are-too-few:
-          - Could five other members have echoed y in the same slot? What would happen then?
-          - The threshold of Q1 depends on n too. It is 2f + 1 only if n is 3f + 1.
-          - Get ready when count > (n + f) / 2, where n is group.members().size().
-        the-threshold-depends-on-members-and-faults:
-          - Work out (n + f) / 2 for this group. What is the smallest whole number above it?
-          - Q1 says more than. Look at the case in which n + f is even.
-          - Use count > (n + f) / 2 with ints, and take f from group.faults().
-        three-echoes-of-one-member-are-one-vote:
-          - How many different members have sent an Echo in this run?
-          - V1 counts members, not messages. A liar can repeat itself, and so can the network.
-          - Keep the set of addresses that have echoed in each slot. Count an Echo only if its sender is new.
-        a-member-cannot-change-its-echo:
-          - A member echoes y, and then x. For which payload has it voted?
-          - V1 takes the first Echo of each member, and ignores later ones whatever their payload.
-          - Keep one set of voters for all payloads of a slot. Look at it before you count.
-        what-was-proposed-does-not-matter:
-          - Three members say that they were told x. Does it matter what the origin has told you, if anything?
-          - By V2, a Propose is no vote, and does not decide which votes count.
-          - Send the Ready for the payload of the Echo that has just arrived, whatever you have echoed yourself.
-        a-fourth-echo-brings-no-second-ready:
-          - The count is still above the threshold. Why should you stay silent now?
-          - Q3 allows one Ready in a slot, however many votes follow.
-          - Keep a flag in each slot that says that you have sent your Ready, and look at it first.
-        a-late-propose-is-still-echoed:
-          - You are ready already. Could another member still need your Echo?
-          - Read the end of E1 again. Echo and Ready are independent steps.
-          - Use one flag for the Echo and another for the Ready, and not one phase that only moves forward.
-        its-own-echo-travels-like-any-other:
-          - Who gets your Echo and your Ready, and with whose certificate? When does your own vote count?
-          - S1 sends to all, yourself included. Your vote counts when it arrives, and not before.
-          - Build each message with your own certificate, and count nothing while you send.
-        any-history:
-          - Count the Echoes for the last payload in the last slot. Who has sent them, and which of them are first ones?
-          - V1 and V2 hold for any address and any bytes, and Q1 for any size of the group.
-          - Use Slot, Address and Bytes themselves as keys, and not their texts or hash codes. Keep the voters in a Set.
 
     deliver:
       category: Core
@@ -181,42 +515,6 @@ exercise:
           - How many members are ready for x, and how many are needed if f is 1?
           - D1 gives the number, and V2 says which Readies are counted together.
           - Count Readies as you count Echoes, but separately. At 2f + 1 for one payload, return a Deliver.
-        two-readies-of-four-are-joined:
-          - Two members are ready, and at most one lies. What do you know, although you have seen no Echo?
-          - Q2 is a second way to your own Ready. Without it, a liar can leave you behind.
-          - With f + 1 Readies for a payload, send your Ready for it, unless you have sent one in this slot.
-        one-liar-cannot-bring-a-ready:
-          - How many Readies can the liars send without any honest member?
-          - Q2 needs one more than that, for the same payload, and needs no Propose.
-          - Join when the count of Readies for this payload is greater than group.faults().
-        two-readies-of-one-member-are-one-vote:
-          - How many different members have sent a Ready in this run?
-          - V1 holds for Readies as it does for Echoes.
-          - Keep a second set of voters in each slot, for Readies. Count a Ready only if its sender is new there.
-        echoes-alone-deliver-nothing:
-          - You have seen enough Echoes. Do you know that any other member has?
-          - D1 counts only Readies that have arrived. That includes your own.
-          - After Echoes, only send your Ready. Deliver when 2f + 1 Readies for the payload have arrived.
-        the-threshold-depends-on-faults-only:
-          - How many Readies does this group need? If f is 0, what does the first Ready bring about?
-          - D1 does not depend on n. One Ready can fulfil Q2 and D1 at once.
-          - Test f + 1 and 2f + 1 with two ifs, not with else if, and collect the actions of both in one list.
-        a-slot-is-delivered-once:
-          - What do further Readies do in a slot that you have delivered?
-          - D2 allows one delivery in a slot, even if all votes come again.
-          - Keep a flag in each slot that says that it is delivered, and never remove it.
-        slots-do-not-wait-for-each-other:
-          - Slot 1 has its Readies, and slot 0 has not. What if the liars never complete slot 0?
-          - Read the second sentence of D2. No rule puts the slots in order.
-          - Deliver a slot as soon as it has 2f + 1 Readies, whatever its number is.
-        both-ways-lead-to-one-ready:
-          - You have sent a Ready in this slot. Does it matter which rule made you send it, or for which payload?
-          - "Q3 covers Q1 and Q2 together: one Ready in a slot."
-          - Let both rules call one method, which looks at one flag of the slot.
-        any-history:
-          - Count the Readies for the last payload in the last slot. Who has voted there before, and what have you done?
-          - V2 keeps Echoes, Readies and payloads apart. Q2 and D1 look at the Readies and at nothing else.
-          - Give each slot two independent counts and three flags. Use the payload of the Ready that has just arrived.
 
     admit:
       category: Safety
@@ -227,32 +525,6 @@ exercise:
           - Anybody can write a certificate. Who can tell you whether this one is genuine?
           - A2 wants the signature of the authority on the certificate in the message.
           - Return an empty list unless authority.verify(message.certificate()) is true.
-        a-forged-certificate-casts-no-vote:
-          - For which kinds of messages do you ask the authority?
-          - "A2 holds for each message: Proposes, Echoes and Readies."
-          - Call authority.verify at the top of handleMessage, before you look at the kind.
-        a-stranger-casts-no-vote:
-          - Mallory has a genuine certificate. Is she one of the n members that the thresholds are made for?
-          - A1 asks for more than A2 does. Look at group.members().
-          - Ignore each message whose from is not in group.members(), whatever its kind.
-        a-second-certificate-is-no-second-voice:
-          - One member shows two good certificates. How many votes has it cast?
-          - By A1, a voice belongs to an address.
-          - Remember voters by from, and not by their certificates or serials.
-        a-genuine-certificate-may-belong-elsewhere:
-          - The signature is right. Whose certificate is it, and for which group?
-          - A2 has three conditions, and authority.verify checks only one of them.
-          - Also compare certificate.holder() with from, and certificate.group() with group.name().
-        a-refused-message-is-nobodys-first:
-          - What has your member kept of the message that it refused?
-          - By A4, the next good message of that sender is its first.
-          - Check sender and certificate first, and change your fields only after that.
-        any-history:
-          - Find the message with an unusual sender or certificate. What would your member do without it?
-          - A1 and A2 hold for each message, also for one from your own address, and after a good one of the same
-            sender.
-          - Compare whole addresses and names with equals. If you cache what verify says, use the whole Certificate as
-            the key.
 
     lapse:
       category: Safety
@@ -264,35 +536,6 @@ exercise:
           - "A3 has two conditions: one for the clock, and one for the serial."
           - Keep the revoked serials in a set. Pass a message only if clock.instant().isBefore(expires), and its serial
             is not in the set.
-        a-certificate-that-was-good-may-lapse:
-          - You have accepted this certificate before. What has happened since?
-          - A3 is about the moment at which a message arrives. At exactly expires, it is too late.
-          - Look at the clock and at the revoked serials for each message. Only the signature may be cached.
-        another-certificate-of-the-holder-is-still-good:
-          - "What was revoked: the member, or one of its certificates?"
-          - Read the last sentence of A3 again.
-          - Remember revoked serials, and not the addresses of their holders.
-        a-counted-vote-stays-counted:
-          - This vote was good when it arrived. Could another member have acted on it already?
-          - A4 never takes a vote back, whatever becomes of its certificate.
-          - Let revoke only add the serial to a set. Do not check old votes again when you count.
-        the-group-keeps-its-size:
-          - Other members learn of the revocation later. What if they count with another n than you do?
-          - By A5, n and f stay, and all members are still sent to.
-          - Always use group.members() as it is, for the thresholds and for sending.
-        votes-for-a-lapsed-origin-count:
-          - Another member may have delivered this slot before the revocation. What must you do then?
-          - A3 looks at the certificate of the sender. A5 says what that means for the origin.
-          - Do not remember whose certificate was revoked. Check only the certificate in the message.
-        a-lapsed-member-goes-on:
-          - Your own certificate is revoked. Do the others know that yet, and do their messages still pass?
-          - By A5, a member whose own certificate has lapsed acts as before.
-          - Do not look at the expiry or the serial of own. Check only the certificates that arrive.
-        any-history:
-          - When does each certificate of the run expire, and which serials are revoked? Compare that with the last
-            message.
-          - A3 holds to the nanosecond, and for any long as a serial. By A4 and A5, nothing else changes.
-          - Compare instants with isBefore, without rounding. Keep all revoked serials in a Set of Long, for ever.
 
     flood:
       category: Edge
@@ -303,25 +546,6 @@ exercise:
           - If each member may make two broadcasts, which numbers do they have?
           - L1 allows the numbers from 0 to maxBroadcasts - 1.
           - Ignore a message unless 0 <= slot.number() and slot.number() < group.maxBroadcasts().
-        votes-have-the-same-limits:
-          - Can a liar fill your memory with votes alone? What can it write into them?
-          - L1 has three conditions, and holds for each kind of message.
-          - At the top of handleMessage, check that the origin is a member, the number is in range, and payload.size()
-            <= maxPayload.
-        a-slow-member-gets-what-is-far-ahead:
-          - Nobody sends these votes again. What happens if you drop them?
-          - L2 allows no limit besides those of L1, and so no window of numbers.
-          - Accept each number below maxBroadcasts, however far it is from those that you have seen.
-        what-is-beyond-the-limits-takes-no-memory:
-          - Your member answers none of these messages. What does it store of them?
-          - L1 is there to bound your memory. Look at where you create the entry for a slot.
-          - Check the limits before you call computeIfAbsent or put.
-        any-history:
-          - Look at the slots and payloads of the run. Is the last message within the limits, and what came before it?
-          - L1 is exact for any long and any payload. By L2, nothing is forgotten, however many slots there are, or how
-            old.
-          - Do not cast a number to int before you check it. Use the Slot itself as a key, and never remove a slot from
-            your map.
 
     liars:
       category: Expert
@@ -332,28 +556,11 @@ exercise:
           - Three members are left, and each threshold needs all three. Whose vote is missing?
           - G3 follows from the other rules. Look at S1 first, and then at the thresholds of Q1 and D1.
           - Send each message to yourself too, and count it when it arrives. Fix the earlier tasks first.
-        a-liar-cannot-speak-for-another:
-          - The origin has broadcast x. Which messages made a member believe y?
-          - "G1 rests on E2, V1 and A1: only the origin proposes, and each member has one vote."
-          - Ignore a Propose from anybody but the origin, repeated votes, and strangers. Deliver once, after 2f + 1
-            Readies.
-        two-stories-do-not-split-the-group:
-          - Each half has heard its own members and the liars. How many Echoes is that, and how many are needed?
-          - "G2 rests on Q1: two sets of Echoes must share an honest member."
-          - Get ready only when count > (n + f) / 2 for one payload, and echo only once in a slot.
-        what-one-delivers-all-deliver:
-          - One member has delivered. Which Readies have reached the others, and why did they not follow?
-          - G4 rests on Q2 and D1. Of 2f + 1 Readies, f + 1 reach everybody.
-          - Send your own Ready after f + 1 Readies, even without any Propose or Echo. Deliver only after 2f + 1.
-        any-storm:
-          - Find the first member that gets ready or delivers when it should not, or fails to. Which votes did it have?
-          - G1 to G4 need no code of their own. They follow if each member keeps the other rules.
-          - Fix the failures of the earlier tasks first. Their runs are shorter, and name the rule.
 
 # Whole runs judge them. Nobody passes who breaks one.
 guarantees:
   honest-broadcasts-are-delivered:
-    says: what an honest member broadcasts, all honest members deliver
+    says: what an honest member broadcasts, all honest members deliver (validity)
     hints:
       - Follow the broadcast in the replay. At which step do the honest members stop, and which vote is missing there?
       - The faulty members need not help, so each honest vote counts. Look at S1, E1 and V2, and at the thresholds of
@@ -361,14 +568,14 @@ guarantees:
       - Send to all, yourself included. Echo only the origin, also after your Ready. Count the votes of each Slot, with
         or without a Propose. Among four, three votes are enough.
   honest-members-agree:
-    says: honest members never deliver different payloads in a slot
+    says: honest members never deliver different payloads in a slot (consistency)
     hints:
       - Two payloads were delivered. How many different members had echoed each of them?
       - Q1 lets only one payload win, if each honest member echoes once (E2), and each member has one vote (V1, V2).
       - Get ready only when count > (n + f) / 2 for one payload, and not with >=. Join at f + 1 Readies, and deliver
         at 2f + 1.
   all-deliver-or-none:
-    says: if one honest member delivers, all honest members do
+    says: if one honest member delivers, all honest members do (totality)
     hints:
       - One member has delivered. Which Readies did it have, and which of them have reached the others?
       - Of the 2f + 1 Readies of D1, only f + 1 are sure to reach everybody. Q2 does the rest, if Q1 has let only one
@@ -376,7 +583,7 @@ guarantees:
       - Deliver at 2f + 1 Readies for one payload, and no sooner. Send your own Ready to all at f + 1 Readies, or when
         the Echoes are more than (n + f) / 2.
   nothing-is-invented-or-repeated:
-    says: nothing is delivered twice, or in the name of an honest member that did not broadcast it
+    says: nothing is delivered twice, or in the name of an honest member that did not broadcast it (integrity)
     hints:
       - Find the delivery that is too many. Which messages led to it, and who sent them?
       - Only the origin proposes (E2). Only members vote (A1), once each (V1). f Readies may all be lies (Q2). A slot is

@@ -8,6 +8,7 @@ import gossipkit.tests.quorum.model.Certificates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The certificates that a sender can show. Replay tokens hold their names. */
@@ -69,9 +70,31 @@ public enum Credential {
         return Stream.of(values()).filter(one -> one.compareTo(FORGED) >= 0).toList();
     }
 
-    /** The certificate that the sender of that move shows. */
-    Certificate of(Setup setup, Move move) {
-        int who = setup.node(move.who());
+    /** The usual one, and the plainest ones that have a flaw. */
+    List<Credential> tamer() {
+        return Stream.of(USUAL, SECOND, EXPIRED, FORGED, OTHER_GROUP, OTHER_HOLDER)
+                .filter(tame -> tame.compareTo(this) < 0)
+                .toList();
+    }
+
+    Optional<String> awkward() {
+        return Optional.ofNullable(
+                switch (this) {
+                    case SAME_LOW_BITS -> "a serial that does not fit into an int";
+                    case ENDLESS -> "a certificate that expires at Instant.MAX, with a serial near Long.MAX_VALUE";
+                    case DISTANT -> "a certificate that expires in the year 3000, with a serial below 1";
+                    case ANCIENT -> "a certificate that expired at Instant.MIN";
+                    case UNSIGNED -> "an empty signature";
+                    case EXTENDED, BACKDATED, RENUMBERED, RENAMED, REGROUPED ->
+                        "a genuine certificate in which one field was changed";
+                    case OTHER_PORT -> "a holder on the same host as the sender";
+                    default -> null;
+                });
+    }
+
+    /** The certificate that a member or a stranger shows in a slot of that origin. */
+    Certificate of(Setup setup, int sender, int origin) {
+        int who = setup.node(sender);
         Address holder = setup.address(who);
         String name = setup.group().name();
         Certificate usual = setup.usualCertificate(who);
@@ -93,7 +116,7 @@ public enum Credential {
             case BACKDATED -> new Certificate(name, holder, serial, Instant.EPOCH.minusSeconds(1), usual.signature());
             case RENUMBERED -> new Certificate(name, holder, 5_000 + serial, expires, usual.signature());
             case RENAMED -> {
-                Certificate stolen = OTHER_HOLDER.of(setup, move);
+                Certificate stolen = OTHER_HOLDER.of(setup, sender, origin);
                 yield new Certificate(name, holder, stolen.serial(), expires, stolen.signature());
             }
             case REGROUPED ->
@@ -102,14 +125,14 @@ public enum Credential {
                         holder,
                         serial,
                         expires,
-                        OTHER_GROUP.of(setup, move).signature());
+                        OTHER_GROUP.of(setup, sender, origin).signature());
             case OTHER_GROUP -> Certificates.issue(withSameHashCode(name), holder, serial, expires);
             case UPPER_CASE_GROUP -> Certificates.issue(name.toUpperCase(Locale.ROOT), holder, serial, expires);
             case LONGER_GROUP -> Certificates.issue(name + " ", holder, serial, expires);
             case SHORTER_GROUP -> Certificates.issue(name.substring(0, name.length() - 1), holder, serial, expires);
             case OTHER_HOLDER -> setup.usualCertificate(Math.abs(who) + 1);
             case RECEIVERS -> setup.own();
-            case ORIGINS -> setup.usualCertificate(move.origin());
+            case ORIGINS -> setup.usualCertificate(origin);
             case OTHER_PORT -> Certificates.issue(name, new Address(holder.host(), holder.port() + 1), serial, expires);
         };
     }

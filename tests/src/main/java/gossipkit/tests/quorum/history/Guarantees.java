@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -28,40 +27,42 @@ record Guarantees(Map<String, List<Deliver>> deliveries, Map<Slot, Bytes> propos
         deliveries.values().forEach(all -> all.forEach(deliver -> slots.add(deliver.slot())));
         for (String rule : rules) {
             for (Slot slot : slots) {
-                violation(rule, slot).ifPresent(expected -> {
-                    throw new RuleBroken(rule, expected + " in " + QuorumWords.text(slot), text(slot));
-                });
+                demand(rule, slot);
             }
         }
     }
 
-    /** What that rule demands, if it is broken in that slot. */
-    private Optional<String> violation(String rule, Slot slot) {
+    private void demand(String rule, Slot slot) {
         List<List<Bytes>> each = deliveries.keySet().stream()
                 .map(member -> delivered(member, slot))
                 .toList();
         List<Bytes> payloads = each.stream().flatMap(List::stream).distinct().toList();
-        Optional<Bytes> truth = Optional.ofNullable(proposed.get(slot));
+        Bytes truth = proposed.get(slot);
         boolean soundOrigin = deliveries.containsKey(QuorumWords.name(slot.origin()));
         boolean some = each.stream().anyMatch(List::isEmpty);
-        return switch (rule) {
+        switch (rule) {
             case "G1" -> {
-                if (each.stream().anyMatch(all -> all.size() > 1)) {
-                    yield Optional.of("at most one delivery for each member");
-                }
-                yield expect(
+                forbid(
+                        "G1.no-duplication",
+                        each.stream().anyMatch(all -> all.size() > 1),
+                        "at most one delivery at each member",
+                        slot);
+                forbid(
+                        "G1.integrity",
+                        soundOrigin && payloads.stream().anyMatch(one -> !one.equals(truth)),
                         "no delivery of what the origin did not broadcast",
-                        soundOrigin && !truth.stream().toList().containsAll(payloads));
+                        slot);
             }
-            case "G2" -> expect("the same payload at all sound members", payloads.size() > 1);
-            case "G3" ->
-                truth.flatMap(payload -> expect("all sound members to deliver " + QuorumWords.text(payload), some));
-            default -> expect("all sound members to deliver, or none,", some && !payloads.isEmpty());
-        };
+            case "G2" -> forbid("G2", payloads.size() > 1, "the same payload at all sound members", slot);
+            case "G3" -> forbid("G3.validity", truth != null && some, "a delivery at all sound members", slot);
+            default -> forbid("G4", some && !payloads.isEmpty(), "a delivery at all sound members or at none", slot);
+        }
     }
 
-    private static Optional<String> expect(String expected, boolean broken) {
-        return broken ? Optional.of(expected) : Optional.empty();
+    private void forbid(String clause, boolean broken, String expected, Slot slot) {
+        if (broken) {
+            throw new RuleBroken(clause, expected + " in " + QuorumWords.text(slot), text(slot));
+        }
     }
 
     private List<Bytes> delivered(String member, Slot slot) {

@@ -1,19 +1,20 @@
 package gossipkit.tests.quorum.history;
 
-import static gossipkit.tests.quorum.history.Move.ready;
+import static gossipkit.tests.quorum.history.Message.ready;
 
+import gossipkit.quorum.Kind;
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.SharedRuns;
 import gossipkit.tests.Trial;
-import gossipkit.tests.quorum.history.Move.Type;
-import gossipkit.tests.quorum.model.Finding;
+import gossipkit.tests.quorum.model.Diagnosis;
 import gossipkit.tests.quorum.model.Player;
 import gossipkit.tests.quorum.model.Task;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ArbitrarySupplier;
 
@@ -51,31 +52,28 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     @Override
     public Arbitrary<List<Move>> get() {
         return Scripts.of(
-                "quorum history", draw -> PLANS.get(draw.number() % COUNT).apply(draw), Move::simpler);
+                "quorum history", draw -> PLANS.get(draw.number() % COUNT).apply(draw));
     }
 
     /** Histories for {@link Trial#demandRobustness}. They have no revocation, because a long cannot be null. */
     public static Arbitrary<List<Move>> forCarelessCaller() {
-        return Scripts.of(
-                "quorum careless",
-                draw -> switch (draw.number() % 3) {
-                    case 0 -> RandomHistory.upTo(Task.ECHO, draw);
-                    case 1 -> RandomHistory.upTo(Task.DELIVER, draw);
-                    default -> ignoredMessages(draw);
-                },
-                Move::simpler);
+        return Scripts.of("quorum careless", draw -> switch (draw.number() % 3) {
+            case 0 -> RandomHistory.upTo(Task.ECHO, draw);
+            case 1 -> RandomHistory.upTo(Task.DELIVER, draw);
+            default -> ignoredMessages(draw);
+        });
     }
 
     /** A class may return early for each of these, before it has looked at both arguments. */
     private static List<Move> ignoredMessages(Draw draw) {
-        Move plain = ready(2).as(draw.of(List.of(Type.PROPOSE, Type.ECHO, Type.READY)));
+        Message plain = ready(2).as(draw.of(List.of(Kind.PROPOSE, Kind.ECHO, Kind.READY)));
         return List.of(
                 plain.from(Move.MALLORY),
                 plain.showing(Credential.FORGED),
                 plain.showing(Credential.OTHER_GROUP),
                 plain.showing(Credential.EXPIRED),
                 plain.numbered(-1),
-                plain.saying(Payloads.TOO_LARGE),
+                plain.saying(Payload.TOO_LARGE),
                 plain,
                 plain);
     }
@@ -83,29 +81,26 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /**
      * Fails if the history shows a mistake of that task. Under a mutation tester, which cannot share runs, one check
      * fails for all.
-     *
-     * @param rule is blamed if the class does nothing at all
      */
-    public static void demand(int task, String rule, List<Move> moves) {
+    public static void demand(int task, List<Move> moves) {
         if (!Boolean.getBoolean(SharedRuns.MUTATING)) {
-            trial(rule, moves).demandTask(task);
+            trial(moves).demandTask(task);
         } else if (task == Task.ROBUST) {
-            Player.play(new Setup(moves).history())
-                    .values()
-                    .forEach(mismatch -> new Finding(task, rule, mismatch).fail());
+            diagnoses(moves).forEach(Diagnosis::fail);
         }
     }
 
-    /**
-     * A history, to be judged by all rules. It counts as large, so that it is played once: there is no view to look at.
-     *
-     * @param rule is blamed if the class does nothing at all
-     */
-    public static Trial trial(String rule, List<Move> moves) {
+    /** A history, to be judged by all rules. It counts as large, so that it is played once: there is no view to look at. */
+    public static Trial trial(List<Move> moves) {
         return new Trial(
                 moves,
                 Trial.LARGE + 1,
-                referee -> Finding.allIn(new Setup(moves).history()).forEach(finding -> finding.reportTo(referee)),
-                () -> Scene.demandBasics(rule));
+                referee -> diagnoses(moves).forEach(one -> one.reportTo(referee)),
+                Scene::demandBasics);
+    }
+
+    /** A crash comes last. */
+    private static Stream<Diagnosis> diagnoses(List<Move> moves) {
+        return Player.play(new Setup(moves).history()).values().stream().map(Diagnosis::new);
     }
 }

@@ -1,15 +1,19 @@
 package gossipkit.tests.quorum.history;
 
+import static gossipkit.tests.quorum.history.Message.echo;
+import static gossipkit.tests.quorum.history.Message.propose;
+import static gossipkit.tests.quorum.history.Message.ready;
 import static gossipkit.tests.quorum.history.Move.broadcast;
-import static gossipkit.tests.quorum.history.Move.echo;
-import static gossipkit.tests.quorum.history.Move.group;
-import static gossipkit.tests.quorum.history.Move.propose;
-import static gossipkit.tests.quorum.history.Move.ready;
 import static gossipkit.tests.quorum.history.Move.revoke;
-import static gossipkit.tests.quorum.history.Move.setting;
 
+import gossipkit.quorum.Kind;
 import gossipkit.tests.Awkward;
-import gossipkit.tests.quorum.history.Move.Type;
+import gossipkit.tests.quorum.history.Move.Revocation;
+import gossipkit.tests.quorum.history.Series.Each;
+import gossipkit.tests.quorum.history.Setting.AwkwardAddresses;
+import gossipkit.tests.quorum.history.Setting.MaxBroadcasts;
+import gossipkit.tests.quorum.history.Setting.MaxPayload;
+import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.History;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +24,7 @@ import java.util.stream.IntStream;
 final class LargeHistories {
 
     private static final int THOUSAND = Collections.max(Awkward.SIZES);
-    private static final Move ROOM = setting(Type.MAX_BROADCASTS, 2 * THOUSAND);
+    private static final Move ROOM = new MaxBroadcasts(2 * THOUSAND);
 
     static final List<List<Move>> ALL = List.of(
             similarPayloads(),
@@ -38,22 +42,14 @@ final class LargeHistories {
 
     private LargeHistories() {}
 
-    private static Move eachNumber(int times) {
-        return setting(Type.EACH_NUMBER, times);
-    }
-
-    private static Move eachSender(int times) {
-        return setting(Type.EACH_SENDER, times);
-    }
-
     /** In a slot for each pair of twins, one vote is for the twin. */
     private static List<Move> similarPayloads() {
         List<Move> moves = new ArrayList<>();
-        for (int pair = 0; pair < Payloads.SMALL.size() / 2; pair++) {
-            Move first = propose(1 + pair % 3).numbered(pair / 3).saying(2 * pair);
-            Move vote = first.as(Type.ECHO);
-            Move last = first.as(Type.READY);
-            int twin = Payloads.twin(first.payload());
+        for (int pair = 0; pair < Payload.SMALL.size() / 2; pair++) {
+            Message first = propose(1 + pair % 3).numbered(pair / 3).saying(Payload.SMALL.get(2 * pair));
+            Message vote = first.as(Kind.ECHO);
+            Message last = first.as(Kind.READY);
+            Payload twin = first.payload().twin();
             moves.addAll(List.of(first, vote.from(1).saying(twin), vote.from(2), vote.from(3)));
             moves.addAll(List.of(last.from(1).saying(twin), last.from(2), last.from(3), last.from(4)));
         }
@@ -63,58 +59,48 @@ final class LargeHistories {
     /** Each address votes beside its neighbour, proposes in its neighbour's name, and shows its certificate. */
     private static List<Move> similarAddresses() {
         int members = Setup.AWKWARD_ADDRESSES.size();
-        List<Move> moves = new ArrayList<>(List.of(group(members, 3), setting(Type.ADDRESSES, 0)));
+        List<Move> moves = new ArrayList<>(List.of(new Size(members, 3), new AwkwardAddresses(0)));
         for (int origin = 1; origin <= members; origin++) {
-            Move lie = propose(origin).saying(Payloads.Y);
+            Message lie = propose(origin).saying(Payload.Y);
             moves.addAll(List.of(lie.from(origin + 1), lie.showing(Credential.OTHER_HOLDER), propose(origin)));
         }
         for (int first : List.of(1, 4)) {
             moves.addAll(List.of(
-                    eachSender(7),
-                    echo(first).of(first),
-                    eachSender(7),
-                    ready(first).of(first + 1)));
+                    echo(first).of(first).fromEach(7),
+                    ready(first).of(first + 1).fromEach(7)));
         }
         return moves;
     }
 
     private static List<Move> manyBroadcasts() {
         return List.of(
-                group(1, 0),
-                setting(Type.MAX_BROADCASTS, Awkward.MANY),
-                eachNumber(Awkward.MANY + 2),
-                broadcast(Payloads.X));
+                new Size(1, 0),
+                new MaxBroadcasts(Awkward.MANY),
+                new Series(broadcast(Payload.X), Each.NUMBER, Awkward.MANY + 2));
     }
 
     /** Q1 needs 260 Echoes, Q2 130 Readies and D1 259. First, 66 members tell 66 stories. */
     private static List<Move> manyMembers() {
         return List.of(
-                group(390, 129),
-                eachSender(66),
-                echo(1).saying(Payloads.OWN_STORY),
-                eachSender(261),
-                echo(67),
-                eachSender(260),
-                ready(100).numbered(1));
+                new Size(390, 129),
+                echo(1).saying(Payload.OWN_STORY).fromEach(66),
+                echo(67).fromEach(261),
+                ready(100).numbered(1).fromEach(260));
     }
 
     /** A sender of junk keeps its voice. */
     private static List<Move> muchJunk() {
         return List.of(
-                eachNumber(130),
-                echo(2).showing(Credential.FORGED),
-                eachNumber(130),
-                echo(2).numbered(History.USUAL_MAX_BROADCASTS),
+                echo(2).showing(Credential.FORGED).inEach(130),
+                echo(2).numbered(History.USUAL_MAX_BROADCASTS).inEach(130),
                 propose(2),
-                eachSender(3),
-                echo(2));
+                echo(2).fromEach(3));
     }
 
     private static List<Move> manyRevocations() {
         return List.of(
                 revoke(2),
-                eachNumber(THOUSAND),
-                revoke(2).numbered(10_000),
+                new Series(new Revocation(1, 2, Credential.USUAL, 10_000), Each.NUMBER, THOUSAND),
                 revoke(3),
                 propose(2),
                 propose(3),
@@ -123,48 +109,48 @@ final class LargeHistories {
 
     private static List<Move> largePayloads() {
         return List.of(
-                group(3, 0),
-                setting(Type.MAX_PAYLOAD, Payloads.LARGEST_BYTES),
-                broadcast(Payloads.TOO_LARGE),
-                propose(2).saying(Payloads.TOO_LARGE),
-                echo(1).saying(Payloads.FULL),
-                echo(2).saying(Payloads.twin(Payloads.FULL)),
-                echo(3).saying(Payloads.FULL));
+                new Size(3, 0),
+                new MaxPayload(Awkward.HUGE),
+                broadcast(Payload.TOO_LARGE),
+                propose(2).saying(Payload.TOO_LARGE),
+                echo(1).saying(Payload.FULL),
+                echo(2).saying(Payload.FULL_TWIN),
+                echo(3).saying(Payload.FULL));
     }
 
     /** The highest limit, and numbers around those of boxes, of short and of int. */
     private static List<Move> highNumbers() {
-        List<Move> moves = new ArrayList<>(List.of(setting(Type.MAX_BROADCASTS, Integer.MAX_VALUE)));
+        List<Move> moves = new ArrayList<>(List.of(new MaxBroadcasts(Integer.MAX_VALUE)));
         for (long number : List.of(0L, 128L, 1L << 16, 1L << 30, Integer.MAX_VALUE - 1L, (long) Integer.MAX_VALUE)) {
-            Move first = propose(2).numbered(number);
-            moves.addAll(List.of(first, first, first.from(4).of(4), eachSender(3), ready(2).numbered(number)));
+            Message first = propose(2).numbered(number);
+            moves.addAll(List.of(
+                    first, first, first.from(4).of(4), ready(2).numbered(number).fromEach(3)));
         }
         return moves;
     }
 
     /** Keys that are made of origin and number, as a text or as a sum, are equal for some of these slots. */
     private static List<Move> similarSlots() {
-        List<Move> moves = new ArrayList<>(List.of(group(4, 0), setting(Type.ADDRESSES, 0)));
+        List<Move> moves = new ArrayList<>(List.of(new Size(4, 0), new AwkwardAddresses(0)));
         for (int origin = 1; origin <= 4; origin++) {
-            moves.addAll(List.of(eachNumber(34), propose(origin), eachNumber(12), ready(1).of(origin)));
+            moves.addAll(List.of(propose(origin).inEach(34), ready(1).of(origin).inEach(12)));
         }
         return moves;
     }
 
     /** With the highest limits, an int that is computed from one overflows. As a key, it is equal for some slots. */
     private static List<Move> highestLimits() {
-        List<Move> moves = new ArrayList<>(List.of(
-                group(4, 0),
-                setting(Type.MAX_BROADCASTS, Integer.MAX_VALUE),
-                setting(Type.MAX_PAYLOAD, Integer.MAX_VALUE)));
-        IntStream.rangeClosed(1, 4).forEach(origin -> moves.addAll(List.of(eachNumber(4), ready(1).of(origin))));
+        List<Move> moves = new ArrayList<>(
+                List.of(new Size(4, 0), new MaxBroadcasts(Integer.MAX_VALUE), new MaxPayload(Integer.MAX_VALUE)));
+        IntStream.rangeClosed(1, 4)
+                .forEach(origin -> moves.addAll(List.of(ready(1).of(origin).inEach(4))));
         return moves;
     }
 
     /** node2 votes in many slots. The slots from before, and those of the flood, must keep their votes. */
     private static List<Move> manyOpenSlots() {
         List<Move> moves = new ArrayList<>(List.of(ROOM, propose(2), echo(3), echo(4), ready(3).numbered(1)));
-        moves.addAll(List.of(eachNumber(THOUSAND), ready(2).numbered(2)));
+        moves.addAll(List.of(ready(2).numbered(2).inEach(THOUSAND)));
         moves.addAll(
                 List.of(propose(2), echo(2), ready(4).numbered(1), propose(2).numbered(THOUSAND + 2)));
         IntStream.of(2, 3, 100, THOUSAND / 2, THOUSAND + 1).forEach(number -> moves.add(ready(3).numbered(number)));
@@ -173,10 +159,9 @@ final class LargeHistories {
 
     /** Old slots must stay delivered, and slot 1, which the others have overtaken, must stay open. */
     private static List<Move> manyDeliveredSlots() {
-        List<Move> moves = new ArrayList<>(List.of(ROOM, group(1, 0), propose(1), ready(1)));
+        List<Move> moves = new ArrayList<>(List.of(ROOM, new Size(1, 0), propose(1), ready(1)));
         moves.addAll(List.of(
-                eachNumber(THOUSAND),
-                ready(1).numbered(2),
+                ready(1).numbered(2).inEach(THOUSAND),
                 propose(1),
                 echo(1),
                 propose(1).numbered(1)));

@@ -4,7 +4,7 @@ import gossipkit.tests.quorum.model.Certificates;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The instants to which a clock goes, in their order. Replay tokens hold their numbers. */
+/** The instants to which a clock goes, in their order. Replay tokens hold their names or their places. */
 public enum Moment {
     /** The last nanosecond of a {@link Credential#SHORT} certificate. */
     BEFORE_SHORT_EXPIRY(Instant.EPOCH.plusNanos(10_500_500_499L)),
@@ -22,6 +22,11 @@ public enum Moment {
 
     Moment(Instant instant) {
         this.instant = instant;
+    }
+
+    /** A moment that is not exact to the nanosecond is tamer than one that is, and else the earlier one is. */
+    boolean isTamerThan(Moment other) {
+        return other.compareTo(ONE_MINUTE) < 0 || compareTo(other) < 0;
     }
 
     Instant instant() {

@@ -1,14 +1,18 @@
 package gossipkit.tests.quorum.history;
 
+import static gossipkit.tests.quorum.history.Message.echo;
+import static gossipkit.tests.quorum.history.Message.propose;
+import static gossipkit.tests.quorum.history.Message.ready;
 import static gossipkit.tests.quorum.history.Move.broadcast;
-import static gossipkit.tests.quorum.history.Move.echo;
-import static gossipkit.tests.quorum.history.Move.group;
-import static gossipkit.tests.quorum.history.Move.propose;
-import static gossipkit.tests.quorum.history.Move.ready;
-import static gossipkit.tests.quorum.history.Move.setting;
 
+import gossipkit.quorum.Kind;
 import gossipkit.tests.Draw;
-import gossipkit.tests.quorum.history.Move.Type;
+import gossipkit.tests.quorum.history.Setting.AwkwardAddresses;
+import gossipkit.tests.quorum.history.Setting.MaxBroadcasts;
+import gossipkit.tests.quorum.history.Setting.MaxPayload;
+import gossipkit.tests.quorum.history.Setting.OwnCertificate;
+import gossipkit.tests.quorum.history.Setting.Rotation;
+import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.Task;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,33 +22,29 @@ import java.util.stream.IntStream;
 /** Whole broadcasts in a few slots at once, in any order, with two stories and with {@link Twist}s at random places. */
 final class RandomHistory {
 
-    private static final List<Move> GROUPS = List.of(
-            group(4, 1),
-            group(1, 0),
-            group(5, 1),
-            group(7, 2),
-            group(2, 0),
-            group(4, 1),
-            group(3, 0),
-            group(6, 1),
-            group(4, 0),
-            group(8, 2),
-            group(7, 1));
+    private static final List<Size> GROUPS = List.of(
+            new Size(4, 1),
+            new Size(1, 0),
+            new Size(5, 1),
+            new Size(7, 2),
+            new Size(2, 0),
+            new Size(4, 1),
+            new Size(3, 0),
+            new Size(6, 1),
+            new Size(4, 0),
+            new Size(8, 2),
+            new Size(7, 1));
 
-    private static final List<Integer> PROPOSED = List.of(
-            Payloads.FULL,
-            Payloads.TOO_LARGE,
-            Payloads.twin(Payloads.TOO_LARGE),
-            Payloads.FAR_TOO_LARGE,
-            Payloads.EMPTY);
+    private static final List<Payload> PROPOSED =
+            List.of(Payload.FULL, Payload.TOO_LARGE, Payload.TOO_LARGE_IN_BYTES, Payload.FAR_TOO_LARGE, Payload.EMPTY);
 
     private RandomHistory() {}
 
     /** Settings that make no difference to the rules: awkward addresses, and the order of the members. */
     static List<Move> appearance(Draw draw) {
-        List<Move> moves = new ArrayList<>(List.of(setting(Type.ROTATION, draw.below(4))));
+        List<Move> moves = new ArrayList<>(List.of(new Rotation(draw.below(4))));
         if (draw.oneIn(2)) {
-            moves.add(setting(Type.ADDRESSES, draw.below(Setup.AWKWARD_ADDRESSES.size())));
+            moves.add(new AwkwardAddresses(draw.below(Setup.AWKWARD_ADDRESSES.size())));
         }
         return moves;
     }
@@ -58,13 +58,11 @@ final class RandomHistory {
     /** Only calls of {@code broadcast}, with limits that are soon reached, or never. */
     static List<Move> ofBroadcasts(Draw draw) {
         List<Move> moves = settings(draw);
-        moves.add(
-                setting(Type.MAX_BROADCASTS, List.of(3, 1, Integer.MAX_VALUE, 5).get(draw.number() % 4)));
-        moves.add(setting(
-                Type.MAX_PAYLOAD, List.of(8, 1, 130, Integer.MAX_VALUE, 2).get(draw.number() % 5)));
+        moves.add(new MaxBroadcasts(List.of(3, 1, Integer.MAX_VALUE, 5).get(draw.number() % 4)));
+        moves.add(new MaxPayload(List.of(8, 1, 130, Integer.MAX_VALUE, 2).get(draw.number() % 5)));
         draw.shuffled(PROPOSED.size()).forEach(index -> moves.add(broadcast(PROPOSED.get(index))));
         for (int twice = 0; twice < 3; twice++) {
-            moves.addAll(Collections.nCopies(2, broadcast(draw.below(Payloads.SMALL.size()))));
+            moves.addAll(Collections.nCopies(2, broadcast(Payload.SMALL.get(draw.below(Payload.SMALL.size())))));
         }
         return moves;
     }
@@ -72,42 +70,47 @@ final class RandomHistory {
     /** More liars than the group allows: in each slot, whole quorums vote for different payloads. */
     static List<Move> ofRivalStories(Draw draw) {
         int members = draw.number() % 2 == 0 ? 7 : 10;
-        List<Move> moves = new ArrayList<>(List.of(group(members, 1)));
+        List<Move> moves = new ArrayList<>(List.of(new Size(members, 1)));
         moves.addAll(appearance(draw));
-        Move all = setting(Type.EACH_SENDER, members);
-        Move two = setting(Type.EACH_SENDER, 2);
-        Move three = setting(Type.EACH_SENDER, 3);
         List<List<Move>> slots = List.of(
-                List.of(all, echo(1), propose(2).saying(Payloads.Z), three, ready(2).saying(Payloads.Y)),
-                List.of(two, ready(2).saying(Payloads.Y), propose(2), all, echo(1), three, ready(4)),
-                List.of(three, ready(1), three, ready(4).saying(Payloads.Y), all, echo(1).saying(Payloads.Z)),
-                List.of(setting(Type.EACH_SENDER, 4), ready(1).saying(Payloads.OWN_STORY), three, ready(5)),
-                List.of(two, echo(1).saying(Payloads.OWN_STORY), setting(Type.EACH_SENDER, members - 2), echo(3)));
-        for (int number = 0; number < slots.size(); number++) {
-            for (Move move : slots.get(number)) {
-                moves.add(move.isMessage() ? move.numbered(number) : move);
-            }
-        }
+                List.of(
+                        echo(1).fromEach(members),
+                        propose(2).saying(Payload.Z),
+                        ready(2).saying(Payload.Y).fromEach(3)),
+                List.of(
+                        ready(2).saying(Payload.Y).fromEach(2),
+                        propose(2),
+                        echo(1).fromEach(members),
+                        ready(4).fromEach(3)),
+                List.of(
+                        ready(1).fromEach(3),
+                        ready(4).saying(Payload.Y).fromEach(3),
+                        echo(1).saying(Payload.Z).fromEach(members)),
+                List.of(ready(1).saying(Payload.OWN_STORY).fromEach(4), ready(5).fromEach(3)),
+                List.of(echo(1).saying(Payload.OWN_STORY).fromEach(2), echo(3).fromEach(members - 2)));
+        IntStream.range(0, slots.size())
+                .forEach(number ->
+                        slots.get(number).forEach(move -> moves.add(move.changing(one -> one.numbered(number)))));
         return moves;
     }
 
     /** It has nothing that only a later task is about. */
     static List<Move> upTo(int task, Draw draw) {
         List<Move> moves = settings(draw);
-        int members = moves.get(0).who();
+        int members = GROUPS.get(draw.number() % GROUPS.size()).members();
         if (draw.oneIn(3)) {
             List<Credential> own = List.of(Credential.ENDLESS, Credential.SHORT, Credential.EXPIRED);
-            moves.add(setting(Type.OWN_CERTIFICATE, 0).showing(task >= Task.LAPSE ? draw.of(own) : own.get(0)));
+            moves.add(new OwnCertificate(task >= Task.LAPSE ? draw.of(own) : own.get(0)));
         }
         if (task == Task.FLOOD) {
-            moves.add(setting(Type.MAX_BROADCASTS, draw.of(1, 2, 3)));
-            moves.add(setting(Type.MAX_PAYLOAD, draw.of(1, 2, 6)));
+            moves.add(new MaxBroadcasts(draw.of(1, 2, 3)));
+            moves.add(new MaxPayload(draw.of(1, 2, 6)));
         }
         List<Twist> twists =
                 Twist.ALL.stream().filter(twist -> twist.task() <= task).toList();
         List<Twist> own = twists.stream().filter(twist -> twist.task() == task).toList();
-        List<Move> messages = messages(task, draw, members);
-        for (Move plain : messages) {
+        List<Message> messages = messages(task, draw, members);
+        for (Message plain : messages) {
             moves.addAll(
                     draw.oneIn(4)
                             ? draw.of(draw.oneIn(2) ? own : twists).moves().apply(plain)
@@ -118,26 +121,27 @@ final class RandomHistory {
         }
         // Afterwards, old messages come again: no slot may begin anew.
         moves.addAll(messages.subList(0, Math.min(messages.size(), 2 * members)));
-        moves.add(broadcast(Payloads.X));
+        moves.add(broadcast(Payload.X));
         return moves;
     }
 
-    private static List<Move> messages(int task, Draw draw, int members) {
-        List<Move> all = new ArrayList<>();
-        int story = draw.below(Payloads.SMALL.size());
+    private static List<Message> messages(int task, Draw draw, int members) {
+        List<Message> all = new ArrayList<>();
+        Payload story = Payload.SMALL.get(draw.below(Payload.SMALL.size()));
         int origin = draw.between(1, members) + members;
         int slots = task == Task.ECHO ? 4 : members > 5 ? 1 : 2;
         for (int slot = 0; slot < slots; slot++) {
-            Move first = propose(origin + draw.below(2)).numbered(draw.below(3)).saying(story);
-            all.add(draw.oneIn(3) ? first.saying(Payloads.twin(story)) : first);
-            for (Type type : List.of(Type.ECHO, Type.READY).subList(0, Math.min(2, task - Task.ECHO))) {
+            Message first =
+                    propose(origin + draw.below(2)).numbered(draw.below(3)).saying(story);
+            all.add(draw.oneIn(3) ? first.saying(story.twin()) : first);
+            for (Kind kind : List.of(Kind.ECHO, Kind.READY).subList(0, Math.min(2, task - Task.ECHO))) {
                 // In some rounds all say the other story, and in some the members are divided.
-                int usual = draw.oneIn(4) ? Payloads.twin(story) : story;
+                Payload usual = draw.oneIn(4) ? story.twin() : story;
                 int oddOneIn = draw.of(2, 5, 1_000);
                 for (int voter : draw.shuffled(members)) {
-                    all.add(first.as(type)
+                    all.add(first.as(kind)
                             .from(members + 1 + voter)
-                            .saying(draw.oneIn(oddOneIn) ? Payloads.twin(usual) : usual));
+                            .saying(draw.oneIn(oddOneIn) ? usual.twin() : usual));
                 }
             }
         }

@@ -4,15 +4,17 @@ import static gossipkit.tests.quorum.history.Move.broadcast;
 
 import gossipkit.quorum.Quorum;
 import gossipkit.tests.Demands;
+import gossipkit.tests.Referee;
 import gossipkit.tests.protocol.Actions;
 import gossipkit.tests.protocol.LoneMember;
-import gossipkit.tests.quorum.model.Finding;
+import gossipkit.tests.quorum.model.Diagnosis;
 import gossipkit.tests.quorum.model.History;
 import gossipkit.tests.quorum.model.Mismatch;
 import gossipkit.tests.quorum.model.Mismatch.Aspect;
 import gossipkit.tests.quorum.model.Player;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A few moves at node1. A scene says only what happens, and the model says what must come of it. */
 public final class Scene {
@@ -29,48 +31,33 @@ public final class Scene {
     }
 
     /** Without this, a class that does nothing would pass the checks that other tasks are blamed in. */
-    public static void demandBasics(String rule) {
-        Scene first = of(broadcast(Payloads.X));
+    public static void demandBasics() {
+        Scene first = of(broadcast(Payload.X));
         Actions actions = Player.call(first.start(), first.history.calls().get(0));
-        Demands.demand(rule, !actions.all().isEmpty(), "a Propose from broadcast(x), to begin with", "nothing");
+        Demands.demand("B1.a-propose", !actions.all().isEmpty(), "a Propose from broadcast(x)", "nothing");
     }
 
-    /** Fails if that task breaks that rule. Other mistakes are left to their own checks. */
-    public void demand(int task, String rule) {
-        List<Finding> findings = findings();
-        findings.stream()
-                .filter(finding -> finding.task() == task && finding.rule().equals(rule))
-                .findFirst()
-                .ifPresent(Finding::fail);
-        if (!findings.isEmpty()) {
-            demandBasics(rule);
+    /** Fails if that task breaks one of those rules. Other mistakes are left to their own checks. */
+    public void demand(int task, String... rules) {
+        List<Diagnosis> found = play().values().stream().map(Diagnosis::new).toList();
+        found.stream().filter(one -> one.task() == task).forEach(one -> one.reportTo(Referee.ofRules(rules)));
+        if (!found.isEmpty()) {
+            demandBasics();
         }
     }
 
-    /**
-     * For an essential check: fails for any mistake in that aspect, whatever its task is.
-     *
-     * @param rules the one that causes the mistake is blamed, and else the first
-     */
-    public void demandAll(Aspect aspect, String... rules) {
-        Mismatch mismatch = play().get(aspect);
-        if (mismatch != null) {
-            Finding found = Finding.of(mismatch);
-            new Finding(found.task(), List.of(rules).contains(found.rule()) ? found.rule() : rules[0], mismatch).fail();
-        }
+    /** For an essential check: fails for any mistake in that aspect, whatever its task is. */
+    public void demandAll(Aspect aspect) {
+        Optional.ofNullable(play().get(aspect)).map(Diagnosis::new).ifPresent(Diagnosis::fail);
     }
 
-    /**
-     * Fails only if the last move is the first that goes wrong in that aspect.
-     *
-     * @param otherRule is blamed instead if the class does nothing at all
-     */
-    public void demandLastMove(Aspect aspect, String rule, String otherRule) {
-        demandBasics(otherRule);
-        Mismatch mismatch = play().get(aspect);
-        if (mismatch != null && mismatch.history().equals(history)) {
-            throw mismatch.as(rule);
-        }
+    /** Fails only if the last move is the first that goes wrong in that aspect. */
+    public void demandLastMove(Aspect aspect) {
+        demandBasics();
+        Optional.ofNullable(play().get(aspect))
+                .filter(mismatch -> mismatch.history().equals(history))
+                .map(Diagnosis::new)
+                .ifPresent(Diagnosis::fail);
     }
 
     /** The member, before the first move. */
@@ -81,10 +68,6 @@ public final class Scene {
     /** The group and the calls that the moves stand for. */
     public History history() {
         return history;
-    }
-
-    private List<Finding> findings() {
-        return play().values().stream().map(Finding::of).toList();
     }
 
     /** Scenes are plain, so each crash in them counts. */

@@ -4,11 +4,18 @@ import gossipkit.net.Address;
 import gossipkit.net.Bytes;
 import gossipkit.quorum.Certificate;
 import gossipkit.quorum.Group;
-import gossipkit.quorum.Kind;
 import gossipkit.quorum.QuorumMessage;
 import gossipkit.quorum.Slot;
 import gossipkit.tests.protocol.Nodes;
-import gossipkit.tests.quorum.history.Move.Type;
+import gossipkit.tests.quorum.history.Move.Broadcasting;
+import gossipkit.tests.quorum.history.Move.Revocation;
+import gossipkit.tests.quorum.history.Move.Waiting;
+import gossipkit.tests.quorum.history.Setting.AwkwardAddresses;
+import gossipkit.tests.quorum.history.Setting.MaxBroadcasts;
+import gossipkit.tests.quorum.history.Setting.MaxPayload;
+import gossipkit.tests.quorum.history.Setting.OwnCertificate;
+import gossipkit.tests.quorum.history.Setting.Rotation;
+import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.Call;
 import gossipkit.tests.quorum.model.Call.Arrival;
 import gossipkit.tests.quorum.model.Call.Broadcast;
@@ -32,7 +39,6 @@ final class Setup {
             .map(Address::parse)
             .toList();
 
-    private static final int USUAL_SIZE = 4;
     private static final int HASH_FACTOR = 31;
     private static final int STRANGER_SERIALS = 500;
 
@@ -43,30 +49,30 @@ final class Setup {
 
     Setup(List<Move> moves) {
         this.moves = moves;
-        Optional<Move> size = first(Type.GROUP);
-        Optional<Integer> awkward = value(Type.ADDRESSES);
-        byNumber = IntStream.rangeClosed(1, size.map(Move::who).orElse(USUAL_SIZE))
+        Size size = setting(Size.class).orElse(Size.USUAL);
+        Optional<Integer> awkward = setting(AwkwardAddresses.class).map(AwkwardAddresses::first);
+        byNumber = IntStream.rangeClosed(1, size.members())
                 .mapToObj(node -> awkward.isPresent() && node <= AWKWARD_ADDRESSES.size()
                         ? AWKWARD_ADDRESSES.get((awkward.get() + node - 1) % AWKWARD_ADDRESSES.size())
                         : Nodes.address(node))
                 .toList();
         List<Address> members = new ArrayList<>(byNumber);
-        Collections.rotate(members, value(Type.ROTATION).orElse(0));
+        Collections.rotate(
+                members, setting(Rotation.class).map(Rotation::places).orElse(0));
         group = new Group(
                 awkward.isPresent() ? "bänk: a/b " : "bank",
                 members,
-                value(Type.GROUP).orElse(1),
-                value(Type.MAX_BROADCASTS).orElse(History.USUAL_MAX_BROADCASTS),
-                value(Type.MAX_PAYLOAD).orElse(History.USUAL_MAX_PAYLOAD));
-        own = first(Type.OWN_CERTIFICATE).map(this::certificate).orElseGet(() -> usualCertificate(1));
+                size.faults(),
+                setting(MaxBroadcasts.class).map(MaxBroadcasts::limit).orElse(History.USUAL_MAX_BROADCASTS),
+                setting(MaxPayload.class).map(MaxPayload::bytes).orElse(History.USUAL_MAX_PAYLOAD));
+        own = setting(OwnCertificate.class)
+                .map(OwnCertificate::credential)
+                .orElse(Credential.USUAL)
+                .of(this, 1, 1);
     }
 
-    private Optional<Move> first(Type type) {
-        return moves.stream().filter(move -> move.type() == type).findFirst();
-    }
-
-    Optional<Integer> value(Type setting) {
-        return first(setting).map(move -> (int) move.number());
+    <S extends Setting> Optional<S> setting(Class<S> type) {
+        return moves.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     Group group() {
@@ -101,45 +107,31 @@ final class Setup {
         return Certificates.issue(group.name(), address(who), serial, Certificates.USUAL_EXPIRY);
     }
 
-    Certificate certificate(Move move) {
-        return move.credential().of(this, move);
-    }
-
-    Bytes payload(Move move) {
-        return Payloads.of(move.payload(), group.maxPayload(), node(move.who()));
-    }
-
-    QuorumMessage message(Move move) {
-        Slot slot = new Slot(address(move.origin()), move.number());
-        return new QuorumMessage(Kind.valueOf(move.type().name()), slot, payload(move), certificate(move));
-    }
-
     /** What the moves do to node1. */
     History history() {
         List<Call> calls = new ArrayList<>();
-        for (int index = 0; index < moves.size(); index++) {
-            Move move = moves.get(index);
-            Move before = moves.get(Math.max(0, index - 1));
-            int numberStep = before.type() == Type.EACH_NUMBER ? 1 : 0;
-            int senderStep = before.type() == Type.EACH_SENDER && move.who() > 0 ? 1 : 0;
-            long times = numberStep + senderStep == 0 ? 1 : before.number();
-            for (int done = 0; done < times; done++) {
-                boolean counts = move.type() != Type.WAIT;
-                call(move.numbered(move.number() + (counts ? done * numberStep : 0))
-                                .from(move.who() + done * senderStep))
-                        .ifPresent(calls::add);
-            }
+        Move before = null;
+        for (Move move : moves) {
+            Move whole = before instanceof Row.Repeat repeat ? new Series(move, repeat.each(), repeat.times()) : move;
+            (whole instanceof Series ? whole.parts() : List.of(whole))
+                    .forEach(part -> call(part).ifPresent(calls::add));
+            before = move;
         }
         return new History(group, own, calls);
     }
 
     Optional<Call> call(Move move) {
-        return switch (move.type()) {
-            case BROADCAST -> Optional.of(new Broadcast(payload(move)));
-            case PROPOSE, ECHO, READY -> Optional.of(new Arrival(address(move.who()), message(move)));
-            case REVOKE -> Optional.of(new Revoke(certificate(move).serial() + move.number()));
-            case WAIT -> Optional.of(new Wait(Moment.values()[(int) move.number()].instant()));
-            default -> Optional.empty();
-        };
+        if (move instanceof Broadcasting one) {
+            return Optional.of(new Broadcast(one.payload().bytes(group.maxPayload(), 1)));
+        } else if (move instanceof Message one) {
+            Slot slot = new Slot(address(one.origin()), one.number());
+            Bytes payload = one.payload().bytes(group.maxPayload(), node(one.sender()));
+            Certificate shown = one.credential().of(this, one.sender(), one.origin());
+            return Optional.of(new Arrival(address(one.sender()), new QuorumMessage(one.kind(), slot, payload, shown)));
+        } else if (move instanceof Revocation one) {
+            return Optional.of(
+                    new Revoke(one.credential().of(this, one.holder(), 1).serial() + one.offset()));
+        }
+        return move instanceof Waiting one ? Optional.of(new Wait(one.until().instant())) : Optional.empty();
     }
 }

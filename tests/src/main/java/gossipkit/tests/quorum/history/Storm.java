@@ -1,7 +1,5 @@
 package gossipkit.tests.quorum.history;
 
-import static gossipkit.tests.quorum.history.Move.revoke;
-
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
 import gossipkit.quorum.Certificate;
@@ -15,7 +13,11 @@ import gossipkit.tests.protocol.ManualGroup;
 import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.protocol.Protocol;
 import gossipkit.tests.protocol.Roles;
-import gossipkit.tests.quorum.history.Move.Type;
+import gossipkit.tests.quorum.history.Move.Arriving;
+import gossipkit.tests.quorum.history.Move.Broadcasting;
+import gossipkit.tests.quorum.history.Move.Revocation;
+import gossipkit.tests.quorum.history.Move.Waiting;
+import gossipkit.tests.quorum.history.Setting.Lapsing;
 import gossipkit.tests.quorum.model.Call;
 import gossipkit.tests.quorum.model.Call.Arrival;
 import gossipkit.tests.quorum.model.Call.Broadcast;
@@ -52,8 +54,11 @@ public final class Storm {
         setup = new Setup(moves);
         size = setup.group().members().size();
         sound = size - setup.group().faults();
-        running = Math.min(size, sound + setup.value(Type.LAPSING).orElse(0));
-        int all = moves.stream().anyMatch(move -> move.who() == Move.MALLORY) ? size + 1 : size;
+        running = Math.min(
+                size, sound + setup.setting(Lapsing.class).map(Lapsing::members).orElse(0));
+        int all = moves.stream().anyMatch(move -> move instanceof Message lie && lie.sender() == Move.MALLORY)
+                ? size + 1
+                : size;
         Protocol<Quorum> protocol = QuorumProtocol.of(setup.group(), this::certificateOf, Subject::make);
         members = new ManualGroup<>(
                 protocol.withSettings(protocol.settings() + roles(all)),
@@ -68,15 +73,15 @@ public final class Storm {
      */
     public static void demand(List<Move> moves, String... rules) {
         Storm storm = new Storm(moves);
-        moves.forEach(move -> storm.play(move, rules[0]));
-        storm.members.deliverAll(rules[0], MESSAGES_MAX);
+        moves.forEach(storm::play);
+        storm.members.deliverAll("G3.comes-to-rest", MESSAGES_MAX);
         Map<String, List<Deliver>> deliveries = new LinkedHashMap<>();
         for (int node = 1; node <= storm.sound; node++) {
             deliveries.put(Nodes.name(node), storm.members.told(node).ofType(Deliver.class));
         }
         new Guarantees(deliveries, storm.proposed).demand(rules);
         if (storm.proposed.isEmpty()) {
-            Scene.demandBasics(rules[0]);
+            Scene.demandBasics();
         }
     }
 
@@ -95,24 +100,34 @@ public final class Storm {
 
     private Certificate certificateOf(Address member) {
         int node = setup.group().members().indexOf(member) + 1;
-        return setup.certificate(revoke(node).showing(node > sound ? Credential.SHORT : Credential.USUAL));
+        return (node > sound ? Credential.SHORT : Credential.USUAL).of(setup, node, node);
     }
 
-    private void play(Move move, String rule) {
-        int at = setup.node(move.to());
+    private void play(Move move) {
         List<ManualGroup.Envelope> waiting = members.waiting();
-        if (move.type() == Type.DELIVER && !waiting.isEmpty()) {
-            members.deliver(waiting.get((int) move.number() % waiting.size()));
-        } else if (move.type() == Type.DUPLICATE && !waiting.isEmpty()) {
-            members.deliverCopy(waiting.get((int) move.number() % waiting.size()));
-        } else if (at <= running) {
-            setup.call(move).ifPresent(call -> call(at, call, setup.node(move.who()), rule));
+        if (move instanceof Arriving one && !waiting.isEmpty() && one.copy()) {
+            members.deliverCopy(waiting.get(one.place() % waiting.size()));
+        } else if (move instanceof Arriving one && !waiting.isEmpty()) {
+            members.deliver(waiting.get(one.place() % waiting.size()));
+        } else if (move instanceof Message one) {
+            call(move, setup.node(one.to()), setup.node(one.sender()));
+        } else if (move instanceof Revocation one) {
+            call(move, setup.node(one.at()), setup.node(one.holder()));
+        } else if (move instanceof Broadcasting one) {
+            call(move, setup.node(one.at()), 0);
+        } else if (move instanceof Waiting one) {
+            call(move, setup.node(one.at()), 0);
         }
     }
 
-    private void call(int at, Call call, int who, String rule) {
+    /** @param who the sender of a message, or the holder of a revoked certificate */
+    private void call(Move move, int at, int who) {
+        if (at > running) {
+            return;
+        }
+        Call call = setup.call(move).orElseThrow();
         if (call instanceof Broadcast broadcast) {
-            propose(at, broadcast, rule);
+            propose(at, broadcast);
         } else if (call instanceof Arrival lie && who == Move.MALLORY) {
             members.tell(size + 1, at, fromStranger(lie.message()));
         } else if (call instanceof Arrival lie && who > running) {
@@ -125,10 +140,10 @@ public final class Storm {
         }
     }
 
-    private void propose(int at, Broadcast call, String rule) {
+    private void propose(int at, Broadcast call) {
         List<QuorumMessage> sent = members.call(at, QuorumWords.text(call), member -> member.broadcast(call.payload()))
                 .messages(QuorumMessage.class);
-        Demands.demand(rule, !sent.isEmpty(), "a Propose from " + QuorumWords.text(call), "no message");
+        Demands.demand("B1.a-propose", !sent.isEmpty(), "a Propose from " + QuorumWords.text(call), "no message");
         if (at <= sound) {
             proposed.putIfAbsent(sent.get(0).slot(), call.payload());
         }

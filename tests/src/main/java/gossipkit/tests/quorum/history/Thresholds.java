@@ -1,11 +1,11 @@
 package gossipkit.tests.quorum.history;
 
+import static gossipkit.tests.quorum.history.Message.propose;
 import static gossipkit.tests.quorum.history.Move.broadcast;
-import static gossipkit.tests.quorum.history.Move.group;
-import static gossipkit.tests.quorum.history.Move.propose;
 
+import gossipkit.quorum.Kind;
 import gossipkit.tests.Draw;
-import gossipkit.tests.quorum.history.Move.Type;
+import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.History;
 import gossipkit.tests.quorum.model.Task;
 import java.util.ArrayList;
@@ -22,12 +22,12 @@ import java.util.function.UnaryOperator;
 final class Thresholds {
 
     /** Changes of all messages, for the task "flood". The first ones are within the limits. */
-    static final List<UnaryOperator<Move>> EXTREMES = List.of(
-            move -> move.saying(Payloads.FULL),
+    static final List<UnaryOperator<Message>> EXTREMES = List.of(
+            move -> move.saying(Payload.FULL),
             move -> move.numbered(History.USUAL_MAX_BROADCASTS - 1 - move.number()),
-            move -> move.saying(Payloads.TOO_LARGE),
-            move -> move.saying(Payloads.twin(Payloads.TOO_LARGE)),
-            move -> move.saying(Payloads.FAR_TOO_LARGE),
+            move -> move.saying(Payload.TOO_LARGE),
+            move -> move.saying(Payload.TOO_LARGE_IN_BYTES),
+            move -> move.saying(Payload.FAR_TOO_LARGE),
             move -> move.numbered(History.USUAL_MAX_BROADCASTS),
             move -> move.numbered(-1),
             move -> move.numbered(move.number() + (1L << Integer.SIZE)),
@@ -43,36 +43,36 @@ final class Thresholds {
      * @param decisive the message that brings about the step
      * @param needed how many such messages do
      */
-    private record Goal(Move decisive, int needed) {}
+    private record Goal(Message decisive, int needed) {}
 
     private final List<Move> moves = new ArrayList<>();
     private final List<Goal> goals = new ArrayList<>();
 
-    private Thresholds(Draw draw, int task, Move group) {
-        int members = group.who();
-        int faults = (int) group.number();
+    private Thresholds(Draw draw, int task, Size group) {
+        int members = group.members();
+        int faults = group.faults();
         moves.add(group);
         moves.addAll(RandomHistory.appearance(draw));
         // Numbers wrap around, so those of the earlier voters stay positive.
         int self = 1 + 2 * members;
         int other = self + draw.between(1, members - 1);
-        int payload = draw.below(Payloads.SMALL.size());
-        List<Type> types = List.of(Type.PROPOSE, Type.ECHO, Type.READY, Type.READY);
+        Payload payload = Payload.SMALL.get(draw.below(Payload.SMALL.size()));
+        List<Kind> kinds = List.of(Kind.PROPOSE, Kind.ECHO, Kind.READY, Kind.READY);
         List<Integer> needed = List.of(1, (members + faults) / 2 + 1, faults + 1, 2 * faults + 1);
-        int count = task < Task.DELIVER ? task - 1 : types.size();
-        int decidedBySelf = draw.below(types.size());
+        int count = task < Task.DELIVER ? task - 1 : kinds.size();
+        int decidedBySelf = draw.below(kinds.size());
         for (int goal = 0; goal < count; goal++) {
             int who = goal == decidedBySelf ? self : other;
             int origin = goal == 0 || draw.oneIn(4) ? who : who + 1;
-            Move decisive =
-                    propose(origin).as(types.get(goal)).from(who).numbered(goal).saying(payload);
+            Message decisive =
+                    propose(origin).as(kinds.get(goal)).from(who).numbered(goal).saying(payload);
             goals.add(new Goal(decisive, needed.get(goal)));
         }
     }
 
     /** The twist comes when one vote is missing, from a sender that the member has heard before. */
     static List<Move> twistedLate(Draw draw, int task, Twist twist) {
-        Thresholds history = new Thresholds(draw, task, group(draw.between(4, 6), 1));
+        Thresholds history = new Thresholds(draw, task, new Size(draw.between(4, 6), 1));
         if (task >= Task.ADMIT) {
             history.goals.forEach(goal -> history.moves.add(Twist.elsewhere(goal.decisive())));
         }
@@ -84,7 +84,9 @@ final class Thresholds {
     /** All but the last move of the twist come before anything else. */
     static List<Move> twistedEarly(Draw draw, int task, Twist twist) {
         Thresholds history = new Thresholds(
-                draw, task, draw.of(List.of(group(3, 0), group(4, 1), group(4, 1), group(5, 1), group(7, 2))));
+                draw,
+                task,
+                draw.of(List.of(new Size(3, 0), new Size(4, 1), new Size(4, 1), new Size(5, 1), new Size(7, 2))));
         int last = history.stages(twist) - 1;
         history.addStages(twist, 0, last);
         history.goals.forEach(
@@ -94,9 +96,9 @@ final class Thresholds {
     }
 
     /** No twist, but all messages are changed. */
-    static List<Move> extreme(Draw draw, UnaryOperator<Move> change) {
+    static List<Move> extreme(Draw draw, UnaryOperator<Message> change) {
         return twistedLate(draw, Task.DELIVER, new Twist(Task.FLOOD, List::of)).stream()
-                .map(move -> move.isMessage() ? change.apply(move) : move)
+                .map(move -> move.changing(change))
                 .toList();
     }
 
@@ -104,14 +106,14 @@ final class Thresholds {
         return twist.moves().apply(goals.get(0).decisive()).size();
     }
 
-    private static Move lastMove(Twist twist, Goal goal) {
+    private static Message lastMove(Twist twist, Goal goal) {
         List<Move> all = twist.moves().apply(goal.decisive());
-        return all.get(all.size() - 1);
+        return (Message) all.get(all.size() - 1);
     }
 
     private void addEarlierVotes(Goal goal, Credential credential) {
         for (int back = goal.needed() - 1; back > 0; back--) {
-            moves.add(goal.decisive().from(goal.decisive().who() - back).showing(credential));
+            moves.add(goal.decisive().from(goal.decisive().sender() - back).showing(credential));
         }
     }
 
@@ -131,7 +133,7 @@ final class Thresholds {
         for (Goal goal : goals.subList(1, goals.size())) {
             moves.add(Twist.next(goal.decisive()).showing(lastMove(twist, goal).credential()));
         }
-        moves.add(broadcast(Payloads.X));
+        moves.add(broadcast(Payload.X));
         return moves;
     }
 }

@@ -12,7 +12,8 @@ import static gossipkit.tests.quorum.history.Credential.USUAL;
 import static gossipkit.tests.quorum.history.Move.revoke;
 import static gossipkit.tests.quorum.history.Move.waitUntil;
 
-import gossipkit.tests.quorum.history.Move.Type;
+import gossipkit.quorum.Kind;
+import gossipkit.tests.quorum.history.Move.Revocation;
 import gossipkit.tests.quorum.model.History;
 import gossipkit.tests.quorum.model.Task;
 import java.util.ArrayList;
@@ -25,9 +26,9 @@ import java.util.stream.Stream;
  * kind of mistake, add a twist. It is then played with each kind of message, at each threshold, and in random histories.
  *
  * @param task the first task that it is about
- * @param moves what happens instead of the message. Each message gives the same number of moves
+ * @param moves what happens instead of the message. Each message gives the same number of moves, and the last is a message
  */
-record Twist(int task, Function<Move, List<Move>> moves) {
+record Twist(int task, Function<Message, List<Move>> moves) {
 
     /** In the order of the tasks. Of two that find one mistake, that which names its rule better comes first. */
     static final List<Twist> ALL = Stream.of(counting(), admitting(), lapsing(), flooding())
@@ -77,7 +78,7 @@ record Twist(int task, Function<Move, List<Move>> moves) {
     private static List<Twist> lapsing() {
         Move expiry = waitUntil(Moment.SHORT_EXPIRY);
         Move weeks = waitUntil(Moment.FOUR_WEEKS);
-        Stream<Function<Move, List<Move>>> all = Stream.of(
+        Stream<Function<Message, List<Move>>> all = Stream.of(
                 plain -> List.of(plain.showing(EXPIRED), plain.showing(EXPIRED), plain),
                 plain -> List.of(plain.showing(ANCIENT), previous(plain).showing(EXPIRED), plain),
                 plain -> List.of(elsewhere(plain).showing(SHORT), expiry, plain.showing(SHORT), plain),
@@ -86,7 +87,7 @@ record Twist(int task, Function<Move, List<Move>> moves) {
                 plain -> List.of(elsewhere(plain).showing(RENEWED), weeks, plain.showing(SHORT), plain),
                 plain -> List.of(revoke(1), plain.showing(SECOND)),
                 plain -> List.of(proposal(plain), revoke(plain.origin()), plain.showing(SECOND)),
-                plain -> List.of(revoke(plain.who() - 1), plain.showing(SECOND)),
+                plain -> List.of(revoke(plain.sender() - 1), plain.showing(SECOND)),
                 plain -> List.of(revoke(Move.MALLORY), revoke(Move.NEIGHBOUR), plain),
                 plain -> List.of(revocation(plain, USUAL), plain, plain, plain.showing(SECOND)),
                 plain -> List.of(
@@ -126,7 +127,7 @@ record Twist(int task, Function<Move, List<Move>> moves) {
                 new Twist(
                         Task.FLOOD,
                         plain -> List.of(
-                                previous(plain).saying(Payloads.TOO_LARGE), plain.saying(Payloads.TOO_LARGE), plain)),
+                                previous(plain).saying(Payload.TOO_LARGE), plain.saying(Payload.TOO_LARGE), plain)),
                 new Twist(Task.FLOOD, plain -> List.of(plain.numbered(plain.number() + (1L << Integer.SIZE)), plain)),
                 new Twist(
                         Task.FLOOD,
@@ -135,33 +136,33 @@ record Twist(int task, Function<Move, List<Move>> moves) {
     }
 
     /** From the member that has voted before this one. */
-    private static Move previous(Move plain) {
-        return plain.from(plain.who() - 1);
+    private static Message previous(Message plain) {
+        return plain.from(plain.sender() - 1);
     }
 
     /** From a member that has not voted yet. */
-    static Move next(Move plain) {
-        return plain.from(plain.who() + 1);
+    static Message next(Message plain) {
+        return plain.from(plain.sender() + 1);
     }
 
     /** In another slot of the same origin. */
-    static Move elsewhere(Move plain) {
+    static Message elsewhere(Message plain) {
         return plain.numbered(plain.number() ^ (History.LOW_NUMBER_MAX + 1) / 2);
     }
 
-    private static Move otherStory(Move plain) {
-        return plain.saying(Payloads.twin(plain.payload()));
+    private static Message otherStory(Message plain) {
+        return plain.saying(plain.payload().twin());
     }
 
-    private static Move otherVote(Move plain) {
-        return plain.as(plain.type() == Type.READY ? Type.ECHO : Type.READY);
+    private static Message otherVote(Message plain) {
+        return plain.as(plain.kind() == Kind.READY ? Kind.ECHO : Kind.READY);
     }
 
-    static Move proposal(Move plain) {
-        return plain.as(Type.PROPOSE).from(plain.origin());
+    static Message proposal(Message plain) {
+        return plain.as(Kind.PROPOSE).from(plain.origin());
     }
 
-    private static Move revocation(Move plain, Credential revoked) {
-        return revoke(plain.who()).showing(revoked);
+    private static Move revocation(Message plain, Credential revoked) {
+        return new Revocation(1, plain.sender(), revoked, 0);
     }
 }

@@ -25,6 +25,15 @@ public sealed interface Call {
             return new Arrival(from, new QuorumMessage(kind(), other, message.payload(), certificate()));
         }
 
+        /** Whether both are votes of one kind in one slot. */
+        boolean isCountedWith(Arrival other) {
+            return kind() != Kind.PROPOSE && kind() == other.kind() && slot().equals(other.slot());
+        }
+
+        Bytes payload() {
+            return message.payload();
+        }
+
         Kind kind() {
             return message.kind();
         }

@@ -3,6 +3,8 @@ package gossipkit.tests.quorum.model;
 import gossipkit.quorum.Kind;
 import gossipkit.sim.ProtocolCrash;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.quorum.model.Call.Broadcast;
+import gossipkit.tests.quorum.model.Call.Revoke;
 import gossipkit.tests.quorum.model.Model.Expectation;
 import gossipkit.tests.quorum.model.Model.Step;
 import java.util.Optional;
@@ -40,8 +42,10 @@ public record Mismatch(
 
     /** How the result differs. */
     enum Fault {
-        /** A step is not taken, or not as it should be. */
+        /** A step is not taken. */
         MISSING,
+        /** A step is taken, but not as it should be. */
+        WRONG,
         /** A step is taken without a reason. */
         EXTRA,
         /** A step is taken a second time in a slot. */
@@ -50,22 +54,92 @@ public record Mismatch(
         REFUSAL
     }
 
-    /** As a failure of that rule. */
-    public RuleBroken as(String rule) {
-        return new RuleBroken(rule, expectedText(), found);
+    /** Whether the step that is due is not taken, or not as it should be. */
+    boolean isLacking() {
+        return aspect != Aspect.SENDING && (fault == Fault.MISSING || fault == Fault.WRONG);
+    }
+
+    /** Whether a vote has led to a wrong Ready or Deliver, other than a second one in its slot. */
+    boolean isOfCounting() {
+        return (aspect == Aspect.READY || aspect == Aspect.DELIVER)
+                && (history.endsWith(Kind.ECHO) || history.endsWith(Kind.READY))
+                && fault != Fault.AGAIN;
+    }
+
+    /** A TODO names its task itself. */
+    boolean isTodo() {
+        return crash.filter(thrown -> thrown.getCause() instanceof UnsupportedOperationException)
+                .isPresent();
+    }
+
+    /** The later one of two tasks: that which handles the last call, and that which takes the wrong step. */
+    int task() {
+        if (aspect == Aspect.DELIVER || history.endsWith(Kind.READY)) {
+            return Task.DELIVER;
+        } else if (aspect == Aspect.READY || history.endsWith(Kind.ECHO)) {
+            return Task.READY;
+        } else if (history.endsWith(Kind.PROPOSE)) {
+            return Task.ECHO;
+        }
+        return history.lastCall().filter(Revoke.class::isInstance).isPresent() ? Task.LAPSE : Task.PROPOSE;
+    }
+
+    /** The clause that the last call breaks, if no earlier call is the cause. */
+    String clause() {
+        boolean byReady = history.endsWith(Kind.READY);
+        if (aspect == Aspect.PROPOSE) {
+            return clauseOfPropose();
+        } else if (aspect == Aspect.ECHO) {
+            return isLacking()
+                    ? fault == Fault.WRONG ? "E1.same-payload-to-all" : "E1.first-propose-is-echoed"
+                    : history.endsWith(Kind.PROPOSE) ? "E2.one-echo-in-a-slot" : "E1.only-a-propose-is-echoed";
+        } else if (fault == Fault.AGAIN) {
+            return aspect == Aspect.READY ? "Q3.one-ready" : "D2.one-delivery";
+        } else if (aspect == Aspect.DELIVER) {
+            return isLacking() ? "D1.enough-readies" : byReady ? "D1.not-before" : "D1.only-readies-deliver";
+        } else if (byReady) {
+            return isLacking() ? "Q2.enough-readies" : "Q2.not-before";
+        }
+        return isLacking() ? "Q1.enough-echoes" : "Q1.not-before";
+    }
+
+    private String clauseOfPropose() {
+        if (expected.refuses()) {
+            return isTooLarge() ? "B2.too-large" : "B2.no-number-left";
+        } else if (expected.steps().stream().noneMatch(step -> step.aspect() == aspect)) {
+            return "B1.only-broadcast-proposes";
+        }
+        return fault == Fault.REFUSAL
+                ? "B2.no-other-refusal"
+                : fault == Fault.MISSING ? "B1.a-propose" : "B1.next-slot";
+    }
+
+    private boolean isTooLarge() {
+        return history.lastCall().orElseThrow() instanceof Broadcast last
+                && last.payload().size() > history.group().maxPayload();
+    }
+
+    /** As a failure of that clause. */
+    public RuleBroken as(String clause) {
+        String call = history.lastCall().map(QuorumWords::answerTo).orElse("");
+        return new RuleBroken(
+                clause,
+                expectedText() + call + reason().map(why -> " (" + why + ")").orElse(""),
+                found);
     }
 
     private String expectedText() {
         if (aspect == Aspect.SENDING) {
-            return "one Send to each of the " + history.group().members().size()
-                    + " members, itself included, each with its own certificate";
+            return fault == Fault.WRONG
+                    ? "the certificate of " + QuorumWords.name(history.own().holder()) + " in each message"
+                    : "one Send of each message to each of the "
+                            + history.group().members().size() + " members";
         }
-        String steps = expected.steps().stream()
+        return expected.steps().stream()
                 .filter(step -> step.aspect() == aspect)
-                .map(Mismatch::text)
+                .map(step -> (fault == Fault.AGAIN ? "only one " : "") + text(step))
                 .findFirst()
                 .orElse("no " + QuorumWords.capitalised(aspect));
-        return steps + reason().map(why -> " (" + why + ")").orElse("");
     }
 
     private static String text(Step step) {
@@ -76,18 +150,21 @@ public record Mismatch(
     }
 
     private Optional<String> reason() {
-        if (expected.standing() != Standing.VALID) {
-            return Optional.of(
-                    "the last message is ignored: " + expected.standing().flaw());
+        if (aspect == Aspect.SENDING) {
+            return Optional.empty();
+        } else if (expected.standing() != Standing.VALID) {
+            return Optional.of("this message is ignored: " + expected.standing().flaw());
+        } else if (expected.refuses()) {
+            return Optional.of(isTooLarge() ? "maxPayload is " + history.group().maxPayload() : "all numbers are used");
         } else if (fault == Fault.AGAIN) {
-            return Optional.of("only one in a slot");
+            return Optional.of("a slot has only one");
         }
         return history.lastArrival().filter(last -> last.kind() != Kind.PROPOSE).flatMap(last -> {
             int needed = Model.votesNeeded(history.group(), last.kind(), aspect);
             return needed == Integer.MAX_VALUE
                     ? Optional.empty()
-                    : Optional.of(QuorumWords.text(last.message().payload()) + " has " + expected.votes() + " of the "
-                            + needed + (last.kind() == Kind.ECHO ? " Echoes" : " Readies") + " that it needs");
+                    : Optional.of(QuorumWords.text(last.payload()) + " has " + expected.votes() + " of the " + needed
+                            + (last.kind() == Kind.ECHO ? " Echoes" : " Readies") + " that it needs");
         });
     }
 }

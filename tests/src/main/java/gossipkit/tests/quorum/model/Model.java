@@ -5,7 +5,6 @@ import gossipkit.net.Bytes;
 import gossipkit.quorum.Certificate;
 import gossipkit.quorum.Group;
 import gossipkit.quorum.Kind;
-import gossipkit.quorum.QuorumMessage;
 import gossipkit.quorum.Slot;
 import gossipkit.tests.quorum.model.Call.Arrival;
 import gossipkit.tests.quorum.model.Call.Broadcast;
@@ -49,6 +48,10 @@ final class Model {
         static Expectation of(Step... steps) {
             return new Expectation(Standing.VALID, List.of(steps), 0);
         }
+
+        boolean refuses() {
+            return steps.contains(Step.REFUSE);
+        }
     }
 
     private record Round(Slot slot, Kind kind) {}
@@ -68,6 +71,13 @@ final class Model {
         this.group = group;
         this.self = own.holder();
         this.members = new HashSet<>(group.members());
+    }
+
+    /** One that has followed all calls of that history. */
+    static Model after(History history) {
+        Model model = new Model(history.group(), history.own());
+        history.calls().forEach(model::expect);
+        return model;
     }
 
     /** Follows a call. */
@@ -93,30 +103,39 @@ final class Model {
         Certificate shown = arrival.certificate();
         if (!members.contains(arrival.from())) {
             return Standing.STRANGER;
-        } else if (!Certificates.isGenuine(shown)
-                || !shown.group().equals(group.name())
-                || !shown.holder().equals(arrival.from())) {
-            return Standing.BAD_CERTIFICATE;
+        } else if (!Certificates.isGenuine(shown)) {
+            return Standing.FORGED;
+        } else if (!shown.group().equals(group.name())) {
+            return Standing.OTHER_GROUP;
+        } else if (!shown.holder().equals(arrival.from())) {
+            return Standing.OTHER_HOLDER;
         } else if (hasLapsed(shown)) {
-            return Standing.LAPSED;
-        } else if (!isWithinLimits(arrival.message())) {
-            return Standing.BEYOND_LIMITS;
-        } else if (arrival.kind() == Kind.PROPOSE
-                && !arrival.from().equals(arrival.slot().origin())) {
+            return now.isBefore(shown.expires()) ? Standing.REVOKED : Standing.EXPIRED;
+        }
+        return standingInSlot(arrival, arrival.slot());
+    }
+
+    private Standing standingInSlot(Arrival arrival, Slot slot) {
+        if (!members.contains(slot.origin())) {
+            return Standing.UNKNOWN_ORIGIN;
+        } else if (slot.number() < 0 || slot.number() >= group.maxBroadcasts()) {
+            return Standing.BAD_NUMBER;
+        } else if (arrival.payload().size() > group.maxPayload()) {
+            return Standing.TOO_LARGE;
+        } else if (arrival.kind() == Kind.PROPOSE && !arrival.from().equals(slot.origin())) {
             return Standing.NOT_FROM_ORIGIN;
         }
-        return roundOf(arrival).containsKey(arrival.from()) ? Standing.REPEATED : Standing.VALID;
+        Bytes first = roundOf(arrival).get(arrival.from());
+        if (first == null) {
+            return Standing.VALID;
+        } else if (arrival.kind() == Kind.PROPOSE) {
+            return Standing.SECOND_PROPOSE;
+        }
+        return first.equals(arrival.payload()) ? Standing.SAME_VOTE : Standing.OTHER_VOTE;
     }
 
     boolean hasLapsed(Certificate certificate) {
         return !now.isBefore(certificate.expires()) || revoked.contains(certificate.serial());
-    }
-
-    private boolean isWithinLimits(QuorumMessage message) {
-        return members.contains(message.slot().origin())
-                && message.slot().number() >= 0
-                && message.slot().number() < group.maxBroadcasts()
-                && message.payload().size() <= group.maxPayload();
     }
 
     private Map<Address, Bytes> roundOf(Arrival arrival) {

@@ -83,13 +83,25 @@ public final class Player {
         return new Actions(List.of());
     }
 
+    /** {@code Ready x in node2#0 to node1..node4; Deliver x in node2#0}, or {@code nothing}. */
+    public static String text(LoneMember<Quorum> member, Actions actions) {
+        List<String> parts = new ArrayList<>();
+        actions.ofType(Deliver.class).forEach(deliver -> parts.add(QuorumWords.text(deliver)));
+        actions.ofType(Refuse.class).forEach(refuse -> parts.add("Refuse"));
+        List<Send> sends = actions.ofType(Send.class);
+        if (!sends.isEmpty() || parts.isEmpty()) {
+            parts.add(0, member.text(new Actions(List.copyOf(sends))));
+        }
+        return String.join("; ", parts);
+    }
+
     private void play(Call call) {
         calls++;
         expected = model.expect(call);
         Actions actions = call(member, call);
         if (!actions.all().isEmpty() || !expected.steps().isEmpty()) {
             List<Step> found = stepsIn(actions);
-            STEPS.forEach(aspect -> faultIn(aspect, found).ifPresent(fault -> add(aspect, fault, actions)));
+            STEPS.forEach(aspect -> faultIn(aspect, found, actions).ifPresent(fault -> add(aspect, fault, actions)));
             actions.ofType(Deliver.class).forEach(deliver -> delivered.add(deliver.slot()));
         }
     }
@@ -98,7 +110,7 @@ public final class Player {
         Map<Step, List<Send>> sends = new LinkedHashMap<>();
         for (Send send : actions.ofType(Send.class)) {
             QuorumMessage message = send.message();
-            Step step = new Step(STEPS.get(message.kind().ordinal()), message.slot(), message.payload());
+            Step step = new Step(aspectOf(message), message.slot(), message.payload());
             sends.computeIfAbsent(step, first -> new ArrayList<>()).add(send);
         }
         List<Step> steps = new ArrayList<>();
@@ -106,35 +118,31 @@ public final class Player {
         sends.forEach((step, all) -> {
             if (!isToAll(all)) {
                 add(Aspect.SENDING, Fault.EXTRA, actions);
+            } else if (!all.stream()
+                    .allMatch(send -> send.message().certificate().equals(history.own()))) {
+                add(Aspect.SENDING, Fault.WRONG, actions);
             }
             // The task "echo" does not count S1. But an Echo that other members do not get is none.
             if (step.aspect() != Aspect.ECHO || all.size() >= others) {
                 steps.add(step);
             }
         });
-        if (others == 0 && sends.isEmpty()) {
-            // Alone in its group, a member that leaves itself out sends nothing. That is a mistake of S1.
-            expected.steps().stream()
-                    .filter(step ->
-                            step.aspect() != Aspect.DELIVER && step.slot().isPresent() && !isFree(step))
-                    .forEach(step -> {
-                        add(Aspect.SENDING, Fault.EXTRA, actions);
-                        steps.add(step);
-                    });
-        }
         actions.ofType(Deliver.class).forEach(one -> steps.add(new Step(Aspect.DELIVER, one.slot(), one.payload())));
         actions.ofType(Refuse.class).forEach(refuse -> steps.add(Step.REFUSE));
         return steps;
     }
 
+    private static Aspect aspectOf(QuorumMessage message) {
+        return STEPS.get(message.kind().ordinal());
+    }
+
     private boolean isToAll(List<Send> sends) {
         List<Address> members = history.group().members();
         return sends.size() == members.size()
-                && sends.stream().allMatch(send -> send.message().certificate().equals(history.own()))
                 && sends.stream().map(Send::to).collect(Collectors.toSet()).containsAll(members);
     }
 
-    private Optional<Fault> faultIn(Aspect aspect, List<Step> all) {
+    private Optional<Fault> faultIn(Aspect aspect, List<Step> all, Actions actions) {
         List<Step> wanted = only(aspect, expected.steps());
         List<Step> found = only(aspect, all);
         if (found.equals(wanted) || found.isEmpty() && isFree(wanted.get(0))) {
@@ -142,7 +150,9 @@ public final class Player {
         } else if (wanted.contains(Step.REFUSE) || found.contains(Step.REFUSE)) {
             return Optional.of(Fault.REFUSAL);
         } else if (!found.containsAll(wanted)) {
-            return Optional.of(Fault.MISSING);
+            boolean tried = !found.isEmpty()
+                    || actions.messages(QuorumMessage.class).stream().anyMatch(sent -> aspectOf(sent) == aspect);
+            return Optional.of(tried ? Fault.WRONG : Fault.MISSING);
         }
         return Optional.of(model.hasTaken(found.get(0).slot().orElseThrow(), aspect) ? Fault.AGAIN : Fault.EXTRA);
     }
@@ -159,7 +169,7 @@ public final class Player {
     private void add(Aspect aspect, Fault fault, Actions actions) {
         mismatches.computeIfAbsent(
                 aspect,
-                first -> new Mismatch(sofar(), aspect, fault, expected, member.text(actions), Optional.empty()));
+                first -> new Mismatch(sofar(), aspect, fault, expected, text(member, actions), Optional.empty()));
     }
 
     private History sofar() {

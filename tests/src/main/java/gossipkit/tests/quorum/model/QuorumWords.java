@@ -9,6 +9,7 @@ import gossipkit.quorum.Slot;
 import gossipkit.sim.TraceEvent;
 import gossipkit.tests.TracedRun;
 import gossipkit.tests.protocol.Nodes;
+import gossipkit.tests.quorum.model.Call.Arrival;
 import gossipkit.tests.quorum.model.Call.Broadcast;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Message;
@@ -63,7 +64,16 @@ public record QuorumWords(String group) implements TracedRun.Words {
 
     /** {@code broadcast(x)}. */
     public static String text(Broadcast call) {
-        return "broadcast(" + text(call.payload()) + ")";
+        String payload = text(call.payload());
+        return "broadcast" + (payload.startsWith("(") ? payload : "(" + payload + ")");
+    }
+
+    /** {@code " after the Echo from node3"}. */
+    static String answerTo(Call call) {
+        if (call instanceof Arrival arrival) {
+            return " after the " + capitalised(arrival.kind()) + " from " + name(arrival.from());
+        }
+        return call instanceof Broadcast broadcast ? " after " + text(broadcast) : "";
     }
 
     /** {@code Deliver x in node2#0}. */

@@ -1,16 +1,15 @@
 package gossipkit.tests.quorum.viva;
 
-import static gossipkit.tests.quorum.history.Move.group;
-import static gossipkit.tests.quorum.history.Move.setting;
-
 import gossipkit.net.Address;
 import gossipkit.quorum.Quorum;
 import gossipkit.quorum.QuorumAction.Deliver;
 import gossipkit.quorum.QuorumMessage;
 import gossipkit.tests.Subject;
+import gossipkit.tests.quorum.history.Message;
 import gossipkit.tests.quorum.history.Move;
-import gossipkit.tests.quorum.history.Move.Type;
 import gossipkit.tests.quorum.history.Scene;
+import gossipkit.tests.quorum.history.Setting.MaxBroadcasts;
+import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.Call;
 import gossipkit.tests.quorum.model.Call.Arrival;
 import gossipkit.tests.quorum.model.Call.Broadcast;
@@ -19,7 +18,6 @@ import gossipkit.tests.quorum.model.Certificates;
 import gossipkit.tests.quorum.model.History;
 import gossipkit.tests.quorum.model.QuorumProtocol;
 import gossipkit.tests.quorum.model.QuorumWords;
-import gossipkit.tests.story.Message;
 import gossipkit.tests.viva.Stage;
 import java.util.List;
 
@@ -36,7 +34,7 @@ final class Actor {
 
     Actor(Stage stage, int members) {
         this.stage = stage;
-        this.size = group(members, 1);
+        this.size = new Size(members, 1);
         History start = history(size);
         this.member = Subject.make(Quorum.class, start.group(), start.own(), Certificates.AUTHORITY, stage.clock());
         this.words = new QuorumWords(start.group().name());
@@ -46,8 +44,7 @@ final class Actor {
     }
 
     private History history(Move move) {
-        return Scene.of(size, setting(Type.MAX_BROADCASTS, MAX_BROADCASTS), move)
-                .history();
+        return Scene.of(size, new MaxBroadcasts(MAX_BROADCASTS), move).history();
     }
 
     /** Broadcasts, messages and revocations, one after the other. */
@@ -58,7 +55,8 @@ final class Actor {
             if (call instanceof Broadcast broadcast) {
                 stage.called(QuorumWords.text(broadcast), member.broadcast(broadcast.payload()));
             } else if (call instanceof Arrival arrival) {
-                stage.received(move.who(), arrival, member.handleMessage(arrival.from(), arrival.message()));
+                stage.received(
+                        ((Message) move).sender(), arrival, member.handleMessage(arrival.from(), arrival.message()));
             } else {
                 long serial = ((Revoke) call).serial();
                 member.revoke(serial);
@@ -77,7 +75,7 @@ final class Actor {
     }
 
     private String text(QuorumMessage said, Address sender) {
-        Message message = words.message(said, QuorumWords.name(sender));
+        var message = words.message(said, QuorumWords.name(sender));
         return message.label() + " " + message.text();
     }
 }

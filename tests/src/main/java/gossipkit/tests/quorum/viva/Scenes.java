@@ -1,14 +1,14 @@
 package gossipkit.tests.quorum.viva;
 
+import static gossipkit.tests.quorum.history.Message.echo;
+import static gossipkit.tests.quorum.history.Message.propose;
+import static gossipkit.tests.quorum.history.Message.ready;
 import static gossipkit.tests.quorum.history.Move.broadcast;
-import static gossipkit.tests.quorum.history.Move.echo;
-import static gossipkit.tests.quorum.history.Move.propose;
-import static gossipkit.tests.quorum.history.Move.ready;
 import static gossipkit.tests.quorum.history.Move.revoke;
 
 import gossipkit.tests.quorum.history.Credential;
-import gossipkit.tests.quorum.history.Move;
-import gossipkit.tests.quorum.history.Payloads;
+import gossipkit.tests.quorum.history.Message;
+import gossipkit.tests.quorum.history.Payload;
 import gossipkit.tests.viva.Scene;
 import gossipkit.tests.viva.Stage;
 import java.util.List;
@@ -33,16 +33,16 @@ public final class Scenes implements Supplier<List<Scene>> {
         Actor node1 = new Actor(stage, stage.draw(4, 5));
         stage.ask("The application of node1 broadcasts three times. The second payload is too large. What does your"
                 + " class return?");
-        node1.play(broadcast(Payloads.X), broadcast(Payloads.TOO_LARGE), broadcast(Payloads.Y));
+        node1.play(broadcast(Payload.X), broadcast(Payload.TOO_LARGE), broadcast(Payload.Y));
     }
 
     private static void stories(Stage stage) {
         Actor node1 = new Actor(stage, 4);
         stage.ask("Three Proposes arrive in one slot of node2. The first is not from node2. What does your class do?");
         node1.play(
-                propose(2).from(stage.draw(3, 4)).saying(Payloads.Z),
+                propose(2).from(stage.draw(3, 4)).saying(Payload.Z),
                 propose(2),
-                propose(2).saying(Payloads.Y));
+                propose(2).saying(Payload.Y));
     }
 
     private static void echoes(Stage stage) {
@@ -51,7 +51,7 @@ public final class Scenes implements Supplier<List<Scene>> {
                 + " send its Ready?");
         // A diagram has room for five columns, so node6 stays silent.
         int repeated = stage.draw(2, 3);
-        node1.play(echo(2), echo(3), echo(repeated), echo(4).saying(Payloads.Y), echo(5), echo(1));
+        node1.play(echo(2), echo(3), echo(repeated), echo(4).saying(Payload.Y), echo(5), echo(1));
     }
 
     private static void readies(Stage stage) {
@@ -66,8 +66,8 @@ public final class Scenes implements Supplier<List<Scene>> {
         int origin = stage.draw(2, 3);
         stage.ask("Three Proposes arrive in one slot, each with another certificate. What does your class do?");
         node1.play(
-                propose(origin).showing(Credential.OTHER_HOLDER).saying(Payloads.Z),
-                propose(origin).showing(Credential.FORGED).saying(Payloads.Y),
+                propose(origin).showing(Credential.OTHER_HOLDER).saying(Payload.Z),
+                propose(origin).showing(Credential.FORGED).saying(Payload.Y),
                 propose(origin));
     }
 
@@ -82,8 +82,8 @@ public final class Scenes implements Supplier<List<Scene>> {
 
     private static void limits(Stage stage) {
         Actor node1 = new Actor(stage, 4);
-        Move first = propose(stage.draw(2, 4));
+        Message first = propose(stage.draw(2, 4));
         stage.ask("Four Proposes arrive, with good certificates. Which of them does your class echo?");
-        node1.play(first.numbered(3), first.numbered(-1), first.saying(Payloads.TOO_LARGE), first.numbered(2));
+        node1.play(first.numbered(3), first.numbered(-1), first.saying(Payload.TOO_LARGE), first.numbered(2));
     }
 }

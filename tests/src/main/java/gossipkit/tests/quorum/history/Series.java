@@ -1,0 +1,59 @@
+package gossipkit.tests.quorum.history;
+
+import gossipkit.tests.quorum.history.Move.Revocation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** A move happens so many times, each time with the next number or the next sender. */
+public record Series(Move first, Each each, int times) implements Move {
+
+    /** What goes up. */
+    public enum Each {
+        /** That of the slot, or the revoked serial. */
+        NUMBER,
+        /** The sender of a message. */
+        SENDER
+    }
+
+    @Override
+    public List<Move> parts() {
+        return IntStream.range(0, times).mapToObj(this::part).toList();
+    }
+
+    private Move part(int index) {
+        if (first instanceof Revocation one) {
+            return new Revocation(one.at(), one.holder(), one.credential(), one.offset() + index);
+        }
+        return first.changing(
+                one -> each == Each.NUMBER ? one.numbered(one.number() + index) : one.from(one.sender() + index));
+    }
+
+    /** Shorter by a half, by a quarter, and so on: the shortest series is found in few runs. */
+    @Override
+    public List<Move> simpler() {
+        List<Move> all = new ArrayList<>(List.of(first));
+        for (int fewer = times / 2; fewer > 0; fewer /= 2) {
+            all.add(new Series(first, each, times - fewer));
+        }
+        return all;
+    }
+
+    @Override
+    public List<UnaryOperator<Move>> tamings() {
+        return first.tamings();
+    }
+
+    @Override
+    public Move changing(UnaryOperator<Message> change) {
+        return new Series(first.changing(change), each, times);
+    }
+
+    @Override
+    public Optional<String> awkward() {
+        String what = first instanceof Message ? each == Each.NUMBER ? "slots" : "senders" : "calls";
+        return Optional.of("a series of " + times + " " + what);
+    }
+}

@@ -1,0 +1,100 @@
+package gossipkit.tests.quorum.history;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** A move that holds from the start, wherever it stands. Of two of one type, the first counts. */
+public sealed interface Setting extends Move {
+
+    /** n and f. The default is 4 and 1. */
+    record Size(int members, int faults) implements Setting {
+
+        static final Size USUAL = new Size(4, 1);
+
+        private static final int SMALL_MAX = 10;
+
+        @Override
+        public List<Move> simpler() {
+            List<Move> all = new ArrayList<>();
+            for (int fewer = USUAL.members; fewer <= Math.min(SMALL_MAX, Math.max(USUAL.members, members)); fewer++) {
+                for (int failing = Math.min(1, faults); failing <= faults && 3 * failing < fewer; failing++) {
+                    all.add(new Size(fewer, failing));
+                }
+            }
+            all.remove(this);
+            return all;
+        }
+
+        /** Each member gets one number, so that it stays one member in a smaller group. */
+        @Override
+        public List<UnaryOperator<Move>> tamings() {
+            return List.of(move ->
+                    move.renumbering(member -> member < 0 ? member : Math.floorMod(member - 1, members) + 1));
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return Optional.of("a group other than n = 4, f = 1");
+        }
+    }
+
+    /** The addresses are awkward, beginning with the one at that place. */
+    record AwkwardAddresses(int first) implements Setting {
+
+        @Override
+        public Optional<String> awkward() {
+            return Optional.of("addresses that look alike, or a group name with special characters");
+        }
+    }
+
+    /** The list of members is rotated by so many places. */
+    record Rotation(int places) implements Setting {
+
+        @Override
+        public Optional<String> awkward() {
+            return Optional.of("another order of group.members()");
+        }
+    }
+
+    /** The group has that limit. */
+    record MaxBroadcasts(int limit) implements Setting {
+
+        @Override
+        public List<Move> simpler() {
+            return lower(limit).<Move>mapToObj(MaxBroadcasts::new).toList();
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return limit == Integer.MAX_VALUE ? Optional.of("maxBroadcasts = Integer.MAX_VALUE") : Optional.empty();
+        }
+    }
+
+    /** The group has that limit. */
+    record MaxPayload(int bytes) implements Setting {
+
+        @Override
+        public Optional<String> awkward() {
+            return Optional.of("maxPayload = " + bytes);
+        }
+    }
+
+    /** The member under test has that certificate. */
+    record OwnCertificate(Credential credential) implements Setting {
+
+        @Override
+        public Optional<String> awkward() {
+            return credential.awkward();
+        }
+    }
+
+    /** In a storm, so many of the faulty members do not lie, but have certificates that lapse. */
+    record Lapsing(int members) implements Setting {}
+
+    private static IntStream lower(int limit) {
+        return IntStream.of(1, 2).filter(tame -> tame < limit);
+    }
+}

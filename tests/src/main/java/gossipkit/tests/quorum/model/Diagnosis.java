@@ -1,0 +1,246 @@
+package gossipkit.tests.quorum.model;
+
+import gossipkit.quorum.Kind;
+import gossipkit.tests.Referee;
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.quorum.model.Call.Arrival;
+import gossipkit.tests.quorum.model.Call.Broadcast;
+import gossipkit.tests.quorum.model.Mismatch.Aspect;
+import gossipkit.tests.quorum.model.Mismatch.Fault;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Finds the task and the clause that cause a mismatch.
+ *
+ * <p>A member has no view, so a mistake shows only later: a stranger's vote that was counted, as a Ready that comes too
+ * early. So the history is played again without what the last task is about, then also without what the one before is
+ * about, and so on. The first of these control runs in which the member is right names the cause.
+ */
+public final class Diagnosis {
+
+    private record Cause(int task, String clause) {}
+
+    private final Cause cause;
+    /** That of the last run that went wrong. */
+    private Mismatch mismatch;
+
+    /** Makes the control runs. */
+    public Diagnosis(Mismatch first) {
+        mismatch = first;
+        cause = first.isTodo()
+                ? ofLastCall()
+                : inFlood()
+                        .or(this::inLapse)
+                        .or(this::inAdmission)
+                        .or(this::inEarlierVotes)
+                        .or(this::inCounting)
+                        .or(this::inProposing)
+                        .orElseGet(this::ofLastCall);
+    }
+
+    /** The task that is to blame. */
+    public int task() {
+        return cause.task();
+    }
+
+    /** Tells a referee. If the cause counts, it is thrown. A crash is always thrown. */
+    public void reportTo(Referee referee) {
+        referee.begins(task());
+        if (mismatch.crash().isPresent()) {
+            fail();
+        }
+        try {
+            referee.note(task(), mismatch.as(cause.clause()));
+        } catch (RuleBroken counts) {
+            fail();
+        }
+    }
+
+    /** Fails the check. A report draws the run that was played last, so this plays the failing one again. */
+    public void fail() {
+        Player.play(history());
+        if (mismatch.crash().isPresent()) {
+            throw mismatch.crash().get();
+        }
+        throw mismatch.as(cause.clause());
+    }
+
+    private Optional<Cause> inFlood() {
+        boolean crash = mismatch.aspect() == Aspect.CRASH;
+        return control(crash ? Controls.withoutExtremeDates(history()) : history(), Task.ROBUST, "R1")
+                .or(() -> inIgnored(Task.FLOOD, "L1.ignored-is-not-first"))
+                .or(() -> control(Controls.withFewSlots(history()), Task.FLOOD, "L2.nothing-is-forgotten"))
+                .or(() -> control(
+                        Controls.farFromLimits(history()), crash ? Task.ROBUST : Task.FLOOD, "L2.no-other-limit"));
+    }
+
+    private Optional<Cause> inLapse() {
+        return inIgnored(Task.LAPSE, "A4.refused-is-not-first")
+                .or(() -> ifMissing(
+                        () -> control(Controls.withLastingVoters(history()), Task.LAPSE, "A4.counted-stays-counted")))
+                .or(() -> ifMissing(() ->
+                        control(Controls.withLastingSenders(history()), Task.LAPSE, "A3.good-certificate-passes")))
+                .or(() -> control(Controls.withoutLapses(history()), this::ofLapse));
+    }
+
+    /** If time alone makes the difference, the member forgets old slots. */
+    private Cause ofLapse() {
+        if (Controls.onlyTimePasses(history())) {
+            return new Cause(Task.FLOOD, "L2.nothing-is-forgotten");
+        }
+        return new Cause(Task.LAPSE, mismatch.isLacking() ? "A5.the-member-goes-on" : "A5.the-group-stays");
+    }
+
+    /** With one certificate each, it would not show that a member sends on the one that it has received. */
+    private Optional<Cause> inAdmission() {
+        return inIgnored(Task.ADMIT, "A4.refused-is-not-first")
+                .or(() -> mismatch.aspect() == Aspect.SENDING
+                        ? Optional.empty()
+                        : control(Controls.withOneCertificateEach(history()), Task.ADMIT, "A1.one-voice"));
+    }
+
+    /** Votes that have nothing to do with the last call. */
+    private Optional<Cause> inEarlierVotes() {
+        return control(without(Kind.READY, Task.DELIVER), this::ofEarlierReadies)
+                .or(() -> mismatch.aspect() == Aspect.ECHO || mismatch.aspect() == Aspect.CRASH
+                        ? control(without(Kind.ECHO, Task.READY), Task.READY, "E1.whatever-votes-came")
+                        : Optional.empty());
+    }
+
+    private History without(Kind kind, int itsTask) {
+        return mismatch.task() >= itsTask ? history() : history().withoutArrivals(one -> one.kind() == kind);
+    }
+
+    private Cause ofEarlierReadies() {
+        boolean again = mismatch.fault() == Fault.AGAIN;
+        return switch (mismatch.aspect()) {
+            case ECHO ->
+                again
+                        ? new Cause(Task.FLOOD, "L2.nothing-is-forgotten")
+                        : new Cause(Task.READY, "E1.whatever-votes-came");
+            case PROPOSE, SENDING -> ofLastCall();
+            default -> new Cause(Task.DELIVER, again ? "Q3.one-ready-for-both-rules" : "V2.kinds-apart");
+        };
+    }
+
+    /** A vote has led to a wrong Ready or Deliver. A second one in a slot needs no explanation. */
+    private Optional<Cause> inCounting() {
+        if (!mismatch.isOfCounting()) {
+            return Optional.empty();
+        }
+        return inIgnored(Task.READY, flaw -> new Cause(mismatch.task(), flaw.clause()))
+                .or(() -> inOthers("V2.slots-apart", (last, one) -> !one.slot().equals(last.slot())))
+                .or(() -> inOthers(
+                        "V2.kinds-apart", (last, one) -> one.kind() != last.kind() && one.kind() != Kind.PROPOSE))
+                .or(() -> inOthers(
+                        "V2.payloads-apart",
+                        (last, one) ->
+                                one.kind() == last.kind() && !one.payload().equals(last.payload())))
+                .or(() -> inOthers(
+                        countsOwnEchoEarly() ? "S1.own-vote-on-arrival" : "V2.whatever-was-proposed",
+                        (last, one) -> one.kind() == Kind.PROPOSE))
+                .or(() -> ifMissing(() ->
+                        control(Controls.withProposeFirst(history()), mismatch.task(), "V2.whatever-was-proposed")))
+                .or(() -> mismatch.aspect() == Aspect.DELIVER
+                        ? ifMissing(
+                                () -> control(Controls.inFirstSlot(history()), Task.DELIVER, "D2.slots-do-not-wait"))
+                        : Optional.empty());
+    }
+
+    /** Then its Ready comes before its own Echo has arrived, or is missing when that arrives. */
+    private boolean countsOwnEchoEarly() {
+        Predicate<Arrival> own = one ->
+                one.kind() == Kind.ECHO && one.from().equals(history().own().holder());
+        return mismatch.fault() == Fault.EXTRA
+                ? history().endsWith(Kind.ECHO) && history().arrivals().noneMatch(own)
+                : mismatch.fault() == Fault.MISSING
+                        && history().lastArrival().filter(own).isPresent();
+    }
+
+    private Optional<Cause> inProposing() {
+        if (mismatch.aspect() == Aspect.PROPOSE) {
+            int limit = history().group().maxPayload();
+            return mismatch.fault() == Fault.REFUSAL && mismatch.expected().refuses()
+                    ? Optional.empty()
+                    : control(
+                            history()
+                                    .without(call -> call instanceof Broadcast one
+                                            && one.payload().size() > limit),
+                            Task.PROPOSE,
+                            "B2.a-refusal-uses-no-number");
+        } else if (mismatch.aspect() != Aspect.ECHO || !history().endsWith(Kind.PROPOSE)) {
+            return Optional.empty();
+        }
+        return inIgnored(Task.ECHO, "E2.ignored-is-not-first")
+                .or(() -> ifMissing(() ->
+                        inOthers("E1.each-slot", (last, one) -> !one.slot().equals(last.slot()))));
+    }
+
+    private Cause ofLastCall() {
+        int task = mismatch.task();
+        if (mismatch.aspect() == Aspect.CRASH) {
+            return new Cause(task == Task.ECHO ? Task.ROBUST : task, "R1");
+        } else if (mismatch.aspect() == Aspect.SENDING || isAloneAndLeavesItselfOut()) {
+            return new Cause(
+                    task == Task.PROPOSE ? task : Task.READY,
+                    mismatch.fault() == Fault.WRONG ? "S1.own-certificate" : "S1.one-send-to-each");
+        }
+        return new Cause(task, mismatch.clause());
+    }
+
+    private boolean isAloneAndLeavesItselfOut() {
+        return history().group().members().size() == 1
+                && mismatch.fault() == Fault.MISSING
+                && mismatch.aspect() != Aspect.DELIVER
+                && Player.play(Controls.sendingToTwo(history())).containsKey(Aspect.SENDING);
+    }
+
+    /** @param displacing is blamed if a step is missing: then an ignored message has taken the place of a good one */
+    private Optional<Cause> inIgnored(int task, String displacing) {
+        return inIgnored(task, flaw -> new Cause(task, mismatch.fault() == Fault.MISSING ? displacing : flaw.clause()));
+    }
+
+    /** Leaves out the messages that the rules of that task ignore, one flaw after the other. */
+    private Optional<Cause> inIgnored(int task, Function<Standing, Cause> blame) {
+        return Stream.of(Standing.values())
+                .filter(flaw -> flaw.task() == task)
+                .flatMap(flaw -> control(history().without(flaw), () -> blame.apply(flaw)).stream())
+                .findFirst();
+    }
+
+    /** Leaves out the messages that differ in some way from the last one. */
+    private Optional<Cause> inOthers(String clause, BiPredicate<Arrival, Arrival> differs) {
+        return history()
+                .lastArrival()
+                .flatMap(last ->
+                        control(history().withoutArrivals(one -> differs.test(last, one)), mismatch.task(), clause));
+    }
+
+    private Optional<Cause> ifMissing(Supplier<Optional<Cause>> control) {
+        return mismatch.isLacking() && history().lastArrival().isPresent() ? control.get() : Optional.empty();
+    }
+
+    private Optional<Cause> control(History easier, int task, String clause) {
+        return control(easier, () -> new Cause(task, clause));
+    }
+
+    /** That cause, if the member is right in the easier history. If it is not, the search goes on in that history. */
+    private Optional<Cause> control(History easier, Supplier<Cause> ifRight) {
+        Mismatch left =
+                easier.equals(history()) ? mismatch : Player.play(easier).get(mismatch.aspect());
+        if (left == null) {
+            return Optional.of(ifRight.get());
+        }
+        mismatch = left;
+        return Optional.empty();
+    }
+
+    private History history() {
+        return mismatch.history();
+    }
+}
