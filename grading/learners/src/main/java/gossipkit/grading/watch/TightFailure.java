@@ -19,7 +19,8 @@ final class TightFailure {
     private final List<String> text = new ArrayList<>();
     private final List<String> state;
     private final List<String> diagram;
-    private final List<String> hint = new ArrayList<>();
+    private final List<String> hint;
+    private final List<String> suspects;
 
     /** @param hints how many hints the user has asked for */
     TightFailure(CheckReport check, int hints, Paint paint, int columns) {
@@ -35,10 +36,10 @@ final class TightFailure {
                 .filter(line -> !line.isBlank())
                 .toList();
         List<String> shown = check.hints(hints);
-        if (!shown.isEmpty()) {
-            hint.addAll(Labelled.lines("hint " + shown.size(), shown.get(shown.size() - 1), columns));
-        }
-        hint.addAll(SuspectsText.brief(check.suspects(), hints, columns));
+        hint = shown.isEmpty()
+                ? List.of()
+                : Labelled.lines("hint " + shown.size(), shown.get(shown.size() - 1), columns);
+        suspects = SuspectsText.brief(check.suspects(), hints, columns);
     }
 
     /** At most that many lines; empty if even the shortest form needs more. No line is shortened. */
@@ -47,6 +48,8 @@ final class TightFailure {
         if (diagram.isEmpty() || free < DIAGRAM_ROWS_MIN) {
             return Optional.empty();
         }
+        List<String> guess = free - suspects.size() < DIAGRAM_ROWS_MIN ? List.of() : suspects;
+        free -= guess.size();
         List<String> lines = new ArrayList<>(text);
         if (state.size() + diagram.size() < free) {
             lines.addAll(state);
@@ -58,6 +61,7 @@ final class TightFailure {
         }
         lines.addAll(diagram.subList(diagram.size() - steps, diagram.size()));
         lines.addAll(hint);
+        lines.addAll(guess);
         if (steps == diagram.size() - 1) {
             lines.add(paint.weak("  ... press m for more"));
         }

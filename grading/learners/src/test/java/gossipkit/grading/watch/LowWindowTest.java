@@ -50,6 +50,20 @@ class LowWindowTest {
         assertThat(screen.afterItems(standing)).allMatch(line -> line.length() <= 80);
     }
 
+    @Test
+    void theSuspectLinesComeWithTheSecondHint() throws Ungradable {
+        GradeReport report = grade("mutant:no-indirect-probe", "indirect_probe");
+        String best = report.suspects().lines().get(0).toString();
+        Standing first = Reports.graded(report);
+        Standing second = first.after(new Event.Pressed(Key.HINT));
+        Screen screen = new Screen("exercise", Paint.PLAIN);
+
+        for (Size size : List.of(new Size(80, 30), new Size(80, 200))) {
+            assertThat(String.join(" ", screen.lines(first, size))).doesNotContain(best);
+            assertThat(String.join(" ", screen.lines(second, size))).contains("a guess", best);
+        }
+    }
+
     private static String lastLine(String text) {
         return text.lines().reduce((earlier, later) -> later).orElseThrow();
     }

@@ -89,7 +89,9 @@ final class SuspectSearch {
     private Suspects find(Origin origin, List<CheckResult> failed, List<Sample> passed) {
         Listing listing = new Listing(origin.sources().files());
         List<Place> lines = spectrum(origin, failed, passed)
-                .map(spectrum -> spectrum.suspects(listing::hasCode))
+                .map(spectrum -> spectrum.rank(listing::isCandidate).stream()
+                        .limit(Suspects.LINES_MAX)
+                        .toList())
                 .orElse(List.of());
         boolean secret = SubjectFinder.isReferenceOrMutant(origin.sources().name());
         return new Suspects(lines, secret ? List.of() : listing.around(lines));

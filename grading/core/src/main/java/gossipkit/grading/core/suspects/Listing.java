@@ -6,12 +6,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** The source files of a subject, line by line. */
 public final class Listing {
 
     /** This is the whole of a usual file, and keeps the report of a huge one small. */
     private static final int LINES_AROUND = 300;
+
+    private static final Pattern DECLARES_TYPE =
+            Pattern.compile("\\s*+((public|private|static|final)\\s++){0,3}(record|enum|class)\\s");
 
     private final Map<String, List<String>> files = new HashMap<>();
 
@@ -25,6 +29,14 @@ public final class Listing {
         List<String> lines = files.get(place.file());
         return place.line() <= lines.size()
                 && lines.get(place.line() - 1).chars().anyMatch(Character::isLetterOrDigit);
+    }
+
+    /** Whether that line can be a suspect. The head of a type has only instructions that javac has written. */
+    public boolean isCandidate(Place place) {
+        return hasCode(place)
+                && !DECLARES_TYPE
+                        .matcher(files.get(place.file()).get(place.line() - 1))
+                        .lookingAt();
     }
 
     /** The code around those lines. The file of the first comes first. */

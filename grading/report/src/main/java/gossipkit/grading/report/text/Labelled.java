@@ -7,7 +7,7 @@ import java.util.List;
 /** Lines of a label and a text beside it, wrapped so that the text stays in its column. */
 public final class Labelled {
 
-    private static final int WIDTH_MAX = 100;
+    static final int WIDTH_MAX = 100;
     private static final int INDENT = 4;
     private static final int LABEL_WIDTH = 10;
 

@@ -3,6 +3,7 @@ package gossipkit.grading.report.text;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.Suspects;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -11,19 +12,28 @@ public final class SuspectsText {
 
     /** What they are. */
     public static final String GUESS =
-            "This is a guess, best first. In this failure, these lines do something that is rare in passing runs.";
+            "This is a guess, best first. These lines act differently in failing and in passing runs.";
 
     private static final String LABEL = "suspects";
+    private static final String CONTINUED = "    ";
 
     private SuspectsText() {}
 
     /** Each with its code; nothing if they are not shown with so many hints. */
     static List<String> lines(Suspects suspects, int hintSteps, int columns) {
-        String places = suspects.lines().stream()
-                .map(place -> name(place)
-                        + suspects.codeAt(place).map(code -> "  " + code).orElse(""))
-                .collect(Collectors.joining("\n"));
-        return suspects.areShownWith(hintSteps) ? Labelled.lines(LABEL, GUESS + "\n" + places, columns) : List.of();
+        if (!suspects.areShownWith(hintSteps)) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>(Labelled.lines(LABEL, GUESS, columns));
+        for (Place place : suspects.lines()) {
+            String text = name(place)
+                    + suspects.codeAt(place).map(code -> "  " + code).orElse("");
+            int room = Math.min(columns, Labelled.WIDTH_MAX) - CONTINUED.length();
+            List<String> wrapped = Labelled.lines("", text, room);
+            lines.add(wrapped.get(0));
+            wrapped.stream().skip(1).forEach(rest -> lines.add(CONTINUED + rest));
+        }
+        return lines;
     }
 
     /** The same without their code, for a low window. */
