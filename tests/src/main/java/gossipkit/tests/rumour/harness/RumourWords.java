@@ -5,6 +5,7 @@ import gossipkit.rumour.RumourAction.Deliver;
 import gossipkit.rumour.RumourMessage.Known;
 import gossipkit.rumour.RumourMessage.Pull;
 import gossipkit.rumour.RumourMessage.Push;
+import gossipkit.sim.Trace;
 import gossipkit.sim.TraceEvent;
 import gossipkit.tests.TracedRun;
 import gossipkit.tests.story.Event;
@@ -16,6 +17,11 @@ import java.util.Optional;
 
 /** How the run of a group is told, or that of one member among played ones: by which rumours go where. */
 public final class RumourWords implements TracedRun.Words {
+
+    /** A run with that trace, for {@code Subject.began}. */
+    public static TracedRun run(Trace trace) {
+        return new TracedRun(trace, new RumourWords());
+    }
 
     /** {@code Push cake}: with its rumours, a message is short enough to stand on its arrow. */
     @Override
