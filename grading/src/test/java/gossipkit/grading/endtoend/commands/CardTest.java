@@ -20,6 +20,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.grading.instructor.compat.EarlierCard;
 import gossipkit.grading.instructor.publish.Card;
 import gossipkit.grading.instructor.publish.CardVerification;
 import java.io.IOException;
@@ -34,6 +35,8 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 @Tag("slow")
@@ -153,6 +156,36 @@ class CardTest {
 
         assertThat(kit("verify", "--pack", file.toString())).as(out + " " + err).isZero();
         assertThat(out.toString()).contains(": 1 mutants", "passes: 1 subjects");
+    }
+
+    @Test
+    void aCardOfAnEarlierVersionMayNameTheItemThatAMutantHadThenButNoOther() throws IOException {
+        KnownMutant moved = new KnownMutants(KIT).known("open-pings-are-kept");
+        JsonNode card = Card.of(KIT, Swim.LAB, List.of(moved));
+        ((ObjectNode) card.get("deploy")).put("kit_version", "1.0.0");
+        ObjectNode expected = (ObjectNode) card.at("/deploy/validation/expected_fail/1");
+
+        expected.put("item", "leave");
+        assertThat(EarlierCard.of(card).orElseThrow().followMoves(List.of(moved)))
+                .isEmpty();
+
+        expected.put("item", "probe_cycle");
+        EarlierCard earlier = EarlierCard.of(card).orElseThrow();
+        assertThat(earlier.followMoves(List.of(moved)))
+                .containsExactly("mutant:open-pings-are-kept now counts for ping_ack, not for probe_cycle");
+        assertThat(earlier.mutants(List.of(moved))).containsExactly(moved);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"c999d64b", "64d0339f", "1.1.0"})
+    void eachMutantOfAReleasedCardHasItsItemOrIsListedAsMoved(String release) {
+        List<KnownMutant> all = new KnownMutants(KIT).list();
+        Path file = KIT.root().resolve("grading/src/test/resources/releases/" + release + "/printed/card.json");
+        EarlierCard card = EarlierCard.of(Card.read(file)).orElseThrow();
+
+        card.followMoves(all);
+
+        assertThat(card.mutants(all)).hasSizeGreaterThan(50).isSubsetOf(all);
     }
 
     @Test

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.compat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KnownMutant;
 import java.util.ArrayList;
@@ -15,6 +16,8 @@ public final class EarlierCard {
     private static final String PASS = "/deploy/validation/expected_pass";
     private static final String FAIL = "/deploy/validation/expected_fail";
     private static final String SUBJECT = "subject";
+    private static final String ITEM = "item";
+    private static final String MOVED = "moved-mutants.tsv";
 
     private final JsonNode card;
 
@@ -39,12 +42,32 @@ public final class EarlierCard {
         return card;
     }
 
+    /**
+     * Lets the card expect each mutant that has moved since then at its item of today.
+     *
+     * @return a note on each such mutant
+     */
+    public List<String> followMoves(List<KnownMutant> all) {
+        List<String> moved = Resource.text(EarlierCard.class, MOVED).lines().toList();
+        List<String> notes = new ArrayList<>();
+        for (KnownMutant mutant : all) {
+            if (find(FAIL, mutant.argument()).orElse(null) instanceof ObjectNode expected) {
+                String item = expected.path(ITEM).asText();
+                if (!item.equals(mutant.declared()) && moved.contains(mutant.id() + "\t" + item)) {
+                    expected.put(ITEM, mutant.declared());
+                    notes.add(mutant.argument() + " now counts for " + mutant.declared() + ", not for " + item);
+                }
+            }
+        }
+        return notes;
+    }
+
     /** The mutants that it names, each declared for the item that the card expects it to fail. */
     public List<KnownMutant> mutants(List<KnownMutant> all) {
         List<KnownMutant> named = new ArrayList<>();
         for (KnownMutant mutant : all) {
             find(FAIL, mutant.argument())
-                    .map(expected -> expected.path("item").asText())
+                    .map(expected -> expected.path(ITEM).asText())
                     .filter(item -> mutant.lab().item(item).isPresent())
                     .ifPresent(item -> named.add(declared(mutant, item)));
         }

@@ -56,6 +56,9 @@ public final class CardVerification {
      */
     public boolean run(JsonNode card, Consumer<Finding> listener, Progress progress) {
         Optional<EarlierCard> earlier = EarlierCard.of(card);
+        earlier.map(old -> old.followMoves(mutants))
+                .orElse(List.of())
+                .forEach(note -> listener.accept(new Finding("note on this card of an earlier release", true, note)));
         List<KnownMutant> named = earlier.map(old -> old.mutants(mutants)).orElse(mutants);
         ObjectNode ownCard = Card.of(kit, grader.lab(), named);
         earlier.ifPresent(old -> old.narrow(ownCard));
