@@ -41,11 +41,11 @@ record FilePatch(List<String> head, List<Hunk> hunks) {
     private static Hunk hunk(String header, List<String> lines) {
         Matcher sizes = HUNK.matcher(header);
         if (!sizes.matches()) {
-            throw new BrokenMutant("expected a hunk's @@ line, found \"" + header + "\"");
+            throw new BrokenMutant("expected a hunk's @@ line, found \"" + header + "\"", header);
         }
         Hunk hunk = new Hunk(lines);
         if (hunk.before().size() != size(sizes.group(1)) || hunk.after().size() != size(sizes.group(2))) {
-            throw new BrokenMutant("the hunk " + header + " has other numbers of lines than it says");
+            throw new BrokenMutant("the hunk " + header + " has other numbers of lines than it says", header);
         }
         return hunk;
     }

@@ -90,10 +90,11 @@ record MutantCatalogue(Lab lab, List<MutantDiff> diffs) {
 
     private static MutantDiff read(Path file) {
         String name = file.getFileName().toString();
+        String text = TextFile.read(file);
         try {
-            return MutantDiff.parse(name.substring(0, name.length() - EXTENSION.length()), TextFile.read(file));
+            return MutantDiff.parse(name.substring(0, name.length() - EXTENSION.length()), text);
         } catch (BrokenMutant e) {
-            throw new UsageError(file + ": " + e.getMessage());
+            throw e.in(file, text);
         }
     }
 

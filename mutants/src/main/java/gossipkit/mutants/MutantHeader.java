@@ -31,10 +31,10 @@ record MutantHeader(Map<String, String> fields) {
     static MutantHeader parse(String id, List<String> lines) {
         Map<String, String> fields = fields(lines);
         for (String key : REQUIRED) {
-            require(fields.containsKey(key), "the header has no " + key);
+            require(fields.containsKey(key), "the header has no " + key, "");
         }
-        require(fields.get("id").equals(id), "the header's id is " + fields.get("id"));
-        require(ORIGINS.contains(fields.get("origin")), "origin must be sheet or kit");
+        require(fields.get("id").equals(id), "the header's id is " + fields.get("id"), "id:");
+        require(ORIGINS.contains(fields.get("origin")), "origin must be sheet or kit", "origin:");
         return new MutantHeader(fields);
     }
 
@@ -52,8 +52,8 @@ record MutantHeader(Map<String, String> fields) {
             } else if (!line.isBlank()) {
                 key = keyOf(line);
                 String value = unquoted(line.substring(key.length() + 1));
-                require(!value.isEmpty(), "the header's " + key + " is empty");
-                require(fields.put(key, value) == null, "the header has " + key + " twice");
+                require(!value.isEmpty(), "the header's " + key + " is empty", line);
+                require(fields.put(key, value) == null, "the header has " + key + " twice", line);
             }
         }
         return fields;
@@ -61,9 +61,9 @@ record MutantHeader(Map<String, String> fields) {
 
     private static String keyOf(String line) {
         int colon = line.indexOf(':');
-        require(colon > 0, "not a header line: " + line);
+        require(colon > 0, "not a header line: " + line, line);
         String key = line.substring(0, colon);
-        require(REQUIRED.contains(key) || key.equals(LETTER), "unknown header field " + key);
+        require(REQUIRED.contains(key) || key.equals(LETTER), "unknown header field " + key, line);
         return key;
     }
 
@@ -71,9 +71,9 @@ record MutantHeader(Map<String, String> fields) {
         return value.strip().replaceAll("^\"|\"$", "");
     }
 
-    private static void require(boolean holds, String otherwise) {
+    private static void require(boolean holds, String otherwise, String lineStart) {
         if (!holds) {
-            throw new BrokenMutant(otherwise);
+            throw new BrokenMutant(otherwise, lineStart);
         }
     }
 

@@ -47,6 +47,7 @@ final class Sources {
     /** Writes one file, which is there whole or not at all. */
     static void replace(Path file, String text) throws IOException {
         Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
+        Files.createDirectories(file.getParent());
         try {
             Files.writeString(unfinished, text);
             Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);

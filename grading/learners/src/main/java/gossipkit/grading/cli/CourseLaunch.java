@@ -1,6 +1,7 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,14 +29,21 @@ import java.util.stream.Stream;
  * <p>The kit never searches for a course: a submission could bring its own.
  *
  * @param folder as the user has named it
+ * @param byOption whether the commands that the kit suggests need the option too
  * @param arguments the command line without the option
  */
-record CourseLaunch(String folder, List<String> arguments) {
+record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
 
     static final String OPTION = "--course";
     static final String VARIABLE = "GOSSIPKIT_COURSE";
 
     private static final String CLASS_PATH = "java.class.path";
+
+    /** Set between the two starts of the kit in one process. */
+    private static final String UNCHECKED = "gossipkit.courseIsUnchecked";
+
+    /** These judge the checks of a lab, not a learner, so they get all its tasks with the points of its card. */
+    private static final Set<String> ABOUT_WHOLE_LABS = Set.of("verify", "mutants", "report", "pit", "soak", "pack");
 
     /**
      * Empty if the command line can run as it is.
@@ -64,7 +73,7 @@ record CourseLaunch(String folder, List<String> arguments) {
         return folders.stream()
                 .findFirst()
                 .or(() -> Optional.ofNullable(variable).filter(named -> !named.isBlank() && needsCourse(rest)))
-                .map(folder -> new CourseLaunch(folder, rest));
+                .map(folder -> new CourseLaunch(folder, !folders.isEmpty(), rest));
     }
 
     /** A process that the kit has started has its course already. A handout carries its own. */
@@ -90,6 +99,12 @@ record CourseLaunch(String folder, List<String> arguments) {
         classPath.addAll(CourseBuild.jars(course, kit, UserCache.folder().resolve("courses")));
         System.setProperty(
                 CLASS_PATH, classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        System.setProperty(UNCHECKED, "true");
+        System.setProperty(
+                Labs.WHOLE, Boolean.toString(Boolean.getBoolean(Labs.WHOLE) || ABOUT_WHOLE_LABS.contains(command())));
+        if (byOption) {
+            System.setProperty(KitCommand.COURSE, folder);
+        }
         ClassLoader loader = new URLClassLoader(
                 classPath.stream().map(CourseLaunch::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
         Thread.currentThread().setContextClassLoader(loader);
@@ -99,6 +114,27 @@ record CourseLaunch(String folder, List<String> arguments) {
                     .invoke(null, (Object) arguments.toArray(String[]::new));
         } catch (ReflectiveOperationException e) {
             throw new GraderFault("the kit cannot be started with the course: " + e, e);
+        }
+    }
+
+    private String command() {
+        return arguments.stream()
+                .filter(word -> !word.startsWith("-"))
+                .findFirst()
+                .orElse("");
+    }
+
+    /**
+     * After {@link #run}, finds the mistakes that only show with the course on the class path. It does so for all labs,
+     * whichever the command is about.
+     *
+     * @throws UsageError about the first one
+     */
+    static void check(Equipment equipment, List<String> arguments) {
+        if (System.clearProperty(UNCHECKED) != null) {
+            Labs.settings();
+            ActiveCourse.folder().orElseThrow().ownLabs().forEach(Labs::whole);
+            MoreCommands.checkCourses(equipment, arguments);
         }
     }
 

@@ -95,11 +95,11 @@ final class GradeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Ungradable {
-        int hintSteps = hint.steps();
         LabChoice labs = new LabChoice(equipment, spec.commandLine().getErr());
         Subject subject = argument.map(equipment.subjects()::parse)
                 .orElseGet(() -> itemId == null ? labs.usual() : labs.forItem(itemId));
         Lab lab = subject.lab();
+        int hintSteps = hint.steps(lab);
         Optional<Item> item = Optional.ofNullable(itemId).map(id -> item(lab, id));
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
         Seed seed = seedOption.seed();
@@ -130,6 +130,7 @@ final class GradeCommand implements Callable<Integer> {
     }
 
     private static Item item(Lab lab, String id) {
+        LabChoice.requireSet(lab, id);
         return lab.item(id).orElseThrow(() -> {
             String elsewhere = LabChoice.withItem(id).stream()
                     .map(other -> ". For the lab " + other + ", run: " + KitCommand.of("grade", other, "--item", id))

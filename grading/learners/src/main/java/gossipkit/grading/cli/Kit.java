@@ -179,6 +179,7 @@ public final class Kit implements Runnable {
             return with(List.of());
         }
         Equipment equipment = Equipment.ofKit();
+        CourseLaunch.check(equipment, List.of(arguments));
         List<Object> all = commands(equipment);
         // Reading the options of all commands takes half a second.
         List<Object> named = all.stream()

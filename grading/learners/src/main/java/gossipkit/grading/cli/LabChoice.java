@@ -31,9 +31,19 @@ record LabChoice(Equipment equipment, PrintWriter err) {
     static List<Lab> withItem(String itemId) {
         return Labs.all().stream()
                 .filter(lab -> lab.item(itemId).isPresent()
+                        || lab.terms().drops(itemId)
                         || itemId.equals(Item.GUARANTEES.id())
                                 && !lab.guarantees().isEmpty())
                 .toList();
+    }
+
+    /** @throws UsageError if the course has dropped that item */
+    static void requireSet(Lab lab, String itemId) {
+        if (lab.terms().drops(itemId)) {
+            throw new UsageError("this course does not grade "
+                    + (itemId.equals(Item.GUARANTEES.id()) ? "the guarantees" : "the task " + itemId) + " of the lab "
+                    + lab);
+        }
     }
 
     /** The learner's class of the default lab. */

@@ -1,5 +1,6 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.report.text.Columns;
@@ -30,14 +31,28 @@ final class LabsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Labs.flagship()
+                .terms()
+                .course()
+                .ifPresent(name -> spec.commandLine().getOut().println(name + "\n"));
         List<List<String>> rows = new ArrayList<>(List.of(List.of("lab", "hours", "last score", "about", "")));
         for (Lab lab : Labs.all()) {
             rows.add(List.of(
                     lab.id(),
                     lab.hours().pass() + " to " + lab.hours().all(),
                     LastScores.of(equipment.kit()).find(lab).orElse("-"),
-                    lab.title(),
-                    "exercise/" + lab + "/README.md"));
+                    lab.title()
+                            + lab.terms()
+                                    .deadline()
+                                    .map(time -> " (due " + time + ")")
+                                    .orElse(""),
+                    ActiveCourse.owns(lab.id())
+                            ? equipment
+                                    .kit()
+                                    .instructions(lab)
+                                    .resolve("README.md")
+                                    .toString()
+                            : "exercise/" + lab + "/README.md"));
         }
         spec.commandLine().getOut().print(new Columns(Set.of()).text(rows));
         spec.commandLine().getOut().flush();

@@ -10,6 +10,14 @@ public interface MoreCommands {
     /** Each is an object that picocli can run. */
     List<Object> commands(Equipment equipment);
 
+    /** Refuses a course that has a mistake, before that command line runs. Learners never have a course folder. */
+    void checkCourse(Equipment equipment, List<String> arguments);
+
+    /** Asks all that there are in this kit. */
+    static void checkCourses(Equipment equipment, List<String> arguments) {
+        ServiceLoader.load(MoreCommands.class).forEach(source -> source.checkCourse(equipment, arguments));
+    }
+
     /** All that there are in this kit. */
     static Stream<Object> all(Equipment equipment) {
         return ServiceLoader.load(MoreCommands.class).stream()

@@ -5,8 +5,11 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that several commands have. */
 public final class Options {
@@ -21,16 +24,29 @@ public final class Options {
         @Option(
                 names = "--hint",
                 paramLabel = "N",
-                defaultValue = "1",
                 description =
                         "Number of hints: 1 a question (the default), 2 also where to look, 3 also nearly the answer.")
         private String hint;
 
-        public int steps() {
+        @Spec(Spec.Target.MIXEE)
+        private CommandSpec spec;
+
+        /** A course may set the number, and then nobody gets more. */
+        public int steps(Lab lab) {
+            Optional<Integer> ofCourse = lab.terms().hints();
+            if (hint == null) {
+                return ofCourse.orElse(1);
+            }
             if (!STEPS.contains(hint)) {
                 throw new UsageError("--hint is 1, 2 or 3");
             }
-            return Integer.parseInt(hint);
+            int wanted = Integer.parseInt(hint);
+            ofCourse.filter(most -> most < wanted)
+                    .ifPresent(most -> ErrorLine.notice(
+                            "in this course, the lab " + lab + " gives "
+                                    + (most == 0 ? "no hints" : most == 1 ? "only one hint" : "only two hints"),
+                            spec.commandLine().getErr()));
+            return Math.min(wanted, ofCourse.orElse(wanted));
         }
     }
 

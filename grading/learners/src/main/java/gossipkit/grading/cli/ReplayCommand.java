@@ -1,5 +1,6 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
@@ -17,6 +18,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.debug.DebugSession;
+import gossipkit.grading.report.html.ReplayPage;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.PrintedText;
@@ -97,7 +99,6 @@ final class ReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        int hintSteps = hint.steps();
         Seed chosen = seed.seed();
         target = ReplayTarget.of(
                 new LabChoice(equipment, spec.commandLine().getErr()),
@@ -105,6 +106,7 @@ final class ReplayCommand implements Callable<Integer> {
                 argument.map(equipment.subjects()::parse),
                 seed.isGiven());
         subject = target.subject();
+        int hintSteps = hint.steps(subject.lab());
         Optional<DebugSession> debugger = debugPort.map(port -> debugSession(port, chosen));
         IsolationOption.Use<List<Told>> replay = target.check()
                 .map(check -> play(check, target.seed().map(Seed::of).orElse(chosen)))
@@ -117,7 +119,9 @@ final class ReplayCommand implements Callable<Integer> {
                     .orElse(runs.get(0));
             if (html != null) {
                 OutputFolder.writeFile(
-                        html, ReplayHtml.of(subject.argument(), told.result(), told.seedIsHidden(), hintSteps));
+                        html,
+                        ReplayHtml.of(
+                                subject.argument(), told.result(), told.seedIsHidden(), hintSteps, Token.isOld(run)));
             }
             show(told, runs, hintSteps);
             debugger.ifPresent(session -> debug(session, told.result()));
@@ -184,7 +188,12 @@ final class ReplayCommand implements Callable<Integer> {
         CheckReport full = CheckReport.of(result);
         CheckReport check =
                 told.seedIsHidden() ? full.withoutSeed() : target.remembered() ? full.replayedByName() : full;
-        if (result.passed()) {
+        if (result.passed() && Token.isOld(run)) {
+            screen.println("  " + check.id() + "  " + paint.strong(ReplayPage.NOTHING));
+            screen.println(
+                    "  The token is from an earlier release, whose checks were different: the mistake may still be there.");
+            screen.println("  To find out, run " + KitCommand.of("grade", subject.argument()));
+        } else if (result.passed()) {
             screen.println("  " + check.id() + "  " + paint.good("PASSED") + ": " + FailureText.whatHeld(check));
             text.drawing(check).forEach(screen::println);
         } else {

@@ -18,9 +18,9 @@ final class ReplayHtml {
     private ReplayHtml() {}
 
     /** @param subject the subject as the user has typed it */
-    static String of(String subject, CheckResult result, boolean seedIsHidden, int hintSteps) {
+    static String of(String subject, CheckResult result, boolean seedIsHidden, int hintSteps, boolean oldToken) {
         CheckReport full = CheckReport.of(result);
-        ReplayPage page = ReplayPage.of(subject, result, seedIsHidden ? full.withoutSeed() : full, hintSteps);
+        ReplayPage page = ReplayPage.of(subject, result, seedIsHidden ? full.withoutSeed() : full, hintSteps, oldToken);
         Lab lab = result.check().lab();
         if (lab.simulation().isEmpty()
                 || full.alone()

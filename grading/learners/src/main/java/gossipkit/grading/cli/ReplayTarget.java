@@ -69,6 +69,7 @@ record ReplayTarget(
     }
 
     private static void requireItem(Lab lab, String checkId, String run) {
+        LabChoice.requireSet(lab, LabChoice.itemOf(checkId));
         List<Lab> owners = LabChoice.withItem(LabChoice.itemOf(checkId));
         if (!owners.isEmpty() && !owners.contains(lab)) {
             throw new UsageError("the lab " + lab + " has no check " + checkId + "; for the lab " + owners.get(0)

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,6 +67,18 @@ class PackageIT {
 
         assertThat(machine.home().resolve("shell/gossip-kit.zip"))
                 .hasSameBinaryContentAs(folder.resolve("gossip-kit.zip"));
+    }
+
+    @Test
+    void itCompilesTheHiddenCheckOfACourse() throws Exception {
+        machine.kit(0, "course", "new", "ds");
+        Path checks = machine.home().resolve("ds/checks");
+        String example = Files.readString(checks.resolve("README.md")).split("```(java)?\n")[1];
+        OutputFolder.writeFile(checks.resolve("versions/SelfMergeChecks.java"), example);
+        machine.administer("chmod", "-R", "a+rX", checks.resolve("versions").toString());
+
+        assertThat(machine.kit(0, "grade", "solution:versions", "--item=merge", "--json", "--course=ds"))
+                .contains("merge.hidden-1");
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.Token;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.publish.Card;
 import gossipkit.grading.instructor.publish.CardVerification;
@@ -142,6 +143,17 @@ class OldCommandsTest {
                         Progress.NONE))
                 .isInstanceOf(CancellationException.class);
         assertThat(findings).singleElement().matches(Finding::kept);
+    }
+
+    @Test
+    void anOldTokenThatShowsNothingDoesNotSayPassed() {
+        String old = "overwrite.null-is-refused-and-changes-nothing~1~AabFCzBbXQ";
+
+        assertThat(kit("replay " + old + " solution:versions").ending(0))
+                .contains("this old token shows no mistake", "grade solution:versions")
+                .doesNotContain("PASSED");
+        assertThat(kit("replay " + Token.parse(old) + " solution:versions").ending(0))
+                .contains("PASSED");
     }
 
     @Test

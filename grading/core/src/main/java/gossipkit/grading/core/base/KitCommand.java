@@ -14,16 +14,24 @@ public record KitCommand(String launcher, Shell shell) {
     /** The launcher's path from the root of a checkout or a handout. */
     public static final String SCRIPT = "grading/kit";
 
+    /** The system property with the folder that the user has named after {@code --course}. */
+    public static final String COURSE = "gossipkit.courseOption";
+
     /** For files. They are read on other machines, and must be the same bytes wherever they are written. */
     public static final KitCommand IN_FILES = new KitCommand(SCRIPT, Shell.POSIX);
 
     /** For the terminal. The launcher tells its shell, and that of the package also how its user calls it. */
-    public static final KitCommand ON_TERMINAL =
-            started(System.getProperty("gossipkit.command", SCRIPT), Shell.ofUser());
+    public static final KitCommand ON_TERMINAL = started(
+                    System.getProperty("gossipkit.command", SCRIPT), Shell.ofUser())
+            .withCourse(System.getProperty(COURSE));
 
     /** The launcher at that path, called from that shell. */
     public static KitCommand started(String path, Shell shell) {
         return new KitCommand(shell.program(path), shell);
+    }
+
+    private KitCommand withCourse(String folder) {
+        return folder == null ? this : new KitCommand(line("--course", folder), shell);
     }
 
     /** The command with these arguments, for a message on the terminal. */

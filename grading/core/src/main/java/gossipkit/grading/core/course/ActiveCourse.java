@@ -1,5 +1,6 @@
 package gossipkit.grading.core.course;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Resource;
 import java.io.IOException;
@@ -51,6 +52,20 @@ public final class ActiveCourse {
     /** Both jars, or none. */
     public static List<Path> classes() {
         return Stream.concat(vocabularies().stream(), checks().stream()).toList();
+    }
+
+    /** A hash for each lab to which it adds sources: none if it has neither hidden checks nor own labs. */
+    public static List<String> sourceHashes() {
+        return ENTRIES.stringPropertyNames().stream()
+                .filter(key -> key.startsWith(hashKey("", true)))
+                .sorted()
+                .map(ENTRIES::getProperty)
+                .toList();
+    }
+
+    /** Whether that class was compiled from its sources. */
+    public static boolean has(Class<?> type) {
+        return !classes().isEmpty() && classes().contains(CodeSources.of(type));
     }
 
     /** Whether the lab is one of the course's own. */

@@ -1,12 +1,14 @@
 package gossipkit.grading.core.course;
 
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -26,6 +28,9 @@ public record CourseFolder(Path root) {
     private static final Pattern LEFTOVER =
             Pattern.compile("[.#].*|.*~|.*\\.iml|__MACOSX|Thumbs\\.db|desktop\\.ini", Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern NOTES =
+            Pattern.compile("(README|LICENSE)(\\.(?!java|diff).*)?", Pattern.CASE_INSENSITIVE);
+
     /** The file with the settings. */
     public Path settings() {
         return root.resolve(SETTINGS);
@@ -39,6 +44,11 @@ public record CourseFolder(Path root) {
     /** The mutants, a folder of diffs for each lab. */
     public Path mutants() {
         return root.resolve("mutants");
+    }
+
+    /** The mutants that are being written. */
+    public Path drafts() {
+        return mutants().resolve("drafts");
     }
 
     /** The course's own labs. The folder of each has the four modules of a kit. */
@@ -56,9 +66,19 @@ public record CourseFolder(Path root) {
         return labsIn(labs());
     }
 
+    /** The file of a source of checks, given the path that it would have in a module. */
+    public Optional<Path> sourceOfChecks(String name) {
+        Stream<Path> hidden = Stream.of(name.replaceFirst("^gossipkit/tests/([a-z]+)/hidden/", "$1/"))
+                .map(checks()::resolve);
+        return Stream.concat(
+                        hidden, ownLabs().stream().map(lab -> labs().resolve(lab + "/tests/src/main/java/" + name)))
+                .filter(Files::exists)
+                .findFirst();
+    }
+
     /** The diffs of all its mutants, each with the name of its lab. */
     public SortedMap<Path, String> diffs() {
-        SortedMap<Path, String> diffs = new TreeMap<>();
+        SortedMap<Path, String> diffs = new TreeMap<>(PathOrder.PORTABLE);
         for (String lab : labsIn(mutants())) {
             entries(mutants().resolve(lab)).forEach(file -> diffs.put(file, lab));
         }
@@ -66,7 +86,7 @@ public record CourseFolder(Path root) {
             entries(labs().resolve(lab + "/mutants/src/main/resources/gossipkit/mutants/" + lab))
                     .forEach(file -> diffs.put(file, lab));
         }
-        diffs.keySet().removeIf(file -> !file.toString().endsWith(".diff"));
+        diffs.keySet().removeIf(file -> !file.toString().endsWith(".diff") || file.startsWith(drafts()));
         return diffs;
     }
 
@@ -86,11 +106,18 @@ public record CourseFolder(Path root) {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.filter(entry ->
                             !LEFTOVER.matcher(entry.getFileName().toString()).matches())
-                    .sorted()
+                    .sorted(PathOrder.PORTABLE)
                     .toList();
         } catch (IOException e) {
             throw new UsageError(folder + " cannot be read: " + FileErrors.reason(e), e);
         }
+    }
+
+    /** The same without the files that are only for people to read. */
+    public static List<Path> withoutNotes(Path folder) {
+        return entries(folder).stream()
+                .filter(entry -> !NOTES.matcher(entry.getFileName().toString()).matches())
+                .toList();
     }
 
     /** The same for all files below a folder. */

@@ -14,12 +14,11 @@ final class CourseLayout {
 
     private static final List<String> TOP = List.of(CourseFolder.SETTINGS, "checks", "mutants", "labs");
     private static final List<String> MODULES = List.of("exercise", "tests", "solution", "mutants");
-    private static final Pattern NOTES = Pattern.compile("(README|LICENSE)([.-].*)?", Pattern.CASE_INSENSITIVE);
     private static final Pattern LAB_NAME = Pattern.compile("[a-z]+");
 
-    /** The names of packages below {@code gossipkit} and {@code gossipkit.tests} that are not labs. */
+    /** The folders and packages beside those of labs. */
     private static final List<String> SHARED =
-            List.of("exercise grading mutants net protocol purity sim simulation solution tests".split(" "));
+            List.of("drafts exercise grading mutants net protocol purity sim simulation solution tests".split(" "));
 
     private final CourseFolder course;
     private final List<String> ofKit;
@@ -64,7 +63,7 @@ final class CourseLayout {
     }
 
     private static void requireOnly(Path folder, List<String> known) {
-        for (Path entry : withoutNotes(folder)) {
+        for (Path entry : CourseFolder.withoutNotes(folder)) {
             if (!known.contains(nameOf(entry))) {
                 throw new UsageError(entry + ": the kit would not use this"
                         + NearestNames.orAll(nameOf(entry), known, "this folder may hold")
@@ -77,7 +76,7 @@ final class CourseLayout {
         if (Files.exists(parent) && !Files.isDirectory(parent)) {
             throw new UsageError(parent + " must be a folder");
         }
-        List<Path> folders = withoutNotes(parent);
+        List<Path> folders = CourseFolder.withoutNotes(parent);
         for (Path folder : folders) {
             if (!Files.isDirectory(folder)) {
                 throw new UsageError(folder + ": move it into the folder of its lab, " + shape);
@@ -90,11 +89,14 @@ final class CourseLayout {
         List<String> labs = new ArrayList<>(ofKit);
         labs.addAll(course.ownLabs());
         for (Path lab : foldersIn(parent, nameOf(parent) + "/LAB")) {
+            if (lab.equals(course.drafts())) {
+                continue;
+            }
             if (!labs.contains(nameOf(lab))) {
                 throw new UsageError(lab + ": there is no lab \"" + nameOf(lab) + "\""
                         + NearestNames.orAll(nameOf(lab), labs, "the labs are"));
             }
-            for (Path file : withoutNotes(lab)) {
+            for (Path file : CourseFolder.withoutNotes(lab)) {
                 if (!Files.isRegularFile(file) || !nameOf(file).endsWith(extension)) {
                     throw new UsageError(file + ": the kit would not use this. The name of " + what + " ends in "
                             + extension + ", and the file lies directly in " + CourseFolder.nameIn(course.root(), lab));
@@ -133,12 +135,6 @@ final class CourseLayout {
                 }
             }
         }
-    }
-
-    private static List<Path> withoutNotes(Path folder) {
-        return CourseFolder.entries(folder).stream()
-                .filter(entry -> !NOTES.matcher(nameOf(entry)).matches())
-                .toList();
     }
 
     private static String nameOf(Path file) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * The fingerprint of a lab's checks: two kits with the same one give a submission the same grade for the same seed. It
- * covers the {@link SourceHashes sources that grade} and the lab's card, which has the points.
+ * covers the {@link SourceHashes sources that grade} and the lab's card, which has the points, and what a course changes of these.
  */
 public final class Fingerprint {
 
@@ -31,14 +31,22 @@ public final class Fingerprint {
     /** The fingerprint of that lab in the running kit. */
     public static String of(Lab lab) {
         String card = Resource.text(Labs.class, "/gossipkit/tests/" + lab + "/lab.yaml");
-        return new Sha256()
-                .addPart(sourceHash(lab, ""))
-                .addPart(card.replace("\r\n", "\n"))
-                .hex()
-                .substring(0, DIGITS);
+        Sha256 hash = new Sha256().addPart(sourceHash(lab, "")).addPart(card.replace("\r\n", "\n"));
+        if (!marking(lab).equals(marking(Labs.whole(lab.id())))) {
+            hash.addPart(marking(lab));
+        }
+        return hash.hex().substring(0, DIGITS);
     }
 
-    /** A hash of that lab's checks and of all that they use, without the grader and the card. A handout has none. */
+    /** What a course can change of a grade. Its name, its deadlines and its hints change none. */
+    private static String marking(Lab lab) {
+        return lab.items().stream()
+                .map(item -> item.id() + "=" + item.points())
+                .collect(Collectors.joining(
+                        " ", lab.passMark() + " " + lab.terms().dropped() + lab.classicMistakes(), ""));
+    }
+
+    /** A hash of that lab's checks and of all that they use, without the grader, the card and a course's hidden checks. A handout has none. */
     public static String ofChecks(Lab lab) {
         return sourceHash(lab, SourceHashes.CHECKS);
     }
@@ -64,7 +72,7 @@ public final class Fingerprint {
     /** A course's own lab may use any part of the kit. */
     private static String sourceHash(Lab lab, String variant) {
         String ofKit = ActiveCourse.owns(lab.id()) ? ofKit() : stored(lab + variant);
-        return ActiveCourse.sourceHash(lab.id(), !variant.equals(SourceHashes.SHOWN))
+        return ActiveCourse.sourceHash(lab.id(), variant.isEmpty())
                 .map(ofCourse -> new Sha256().addPart(ofKit).addPart(ofCourse).hex())
                 .orElse(ofKit);
     }

@@ -53,12 +53,16 @@ public final class Rubric {
 
     private static List<ItemReport> scoredAnew(Lab lab, List<ItemReport> items) {
         return items.stream()
+                .filter(item -> !lab.terms().drops(item.item().id()))
                 .map(item -> item(lab.item(item.item().id()).orElse(item.item()), toldBy(lab, item.checks())))
                 .toList();
     }
 
     private static List<CheckReport> toldBy(Lab lab, List<CheckReport> checks) {
-        return checks.stream().map(check -> check.toldBy(lab)).toList();
+        return checks.stream()
+                .filter(check -> !lab.terms().dropsCheck(check.id()))
+                .map(check -> check.toldBy(lab))
+                .toList();
     }
 
     /** What came of the guarantees among those results. A report gives their figures; {@code replay} draws the run. */

@@ -1,10 +1,14 @@
 package gossipkit.grading.core.lab;
 
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -14,11 +18,16 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /** A value in a card, or another YAML file. Asked for what it is not, it throws an error with its line. */
 public final class CardNode {
 
+    private static final int WORD_CHARS_MAX = 60;
+    private static final int PERCENT = 100;
+
     private final String file;
     private final String name;
+    private final Node key;
     private final Node node;
 
-    private CardNode(String file, String name, Node node) {
+    private CardNode(String file, String name, Node key, Node node) {
+        this.key = key;
         this.file = file;
         this.name = name;
         this.node = node;
@@ -26,9 +35,12 @@ public final class CardNode {
 
     /** @throws UsageError if the text is no YAML */
     public static CardNode read(String file, String text) {
-        return YamlText.parse(file, text)
-                .map(root -> new CardNode(file, "the card", root))
-                .orElseThrow(() -> new UsageError(file + " is empty"));
+        return readIfAny(file, text, "the card").orElseThrow(() -> new UsageError(file + " is empty"));
+    }
+
+    /** @param name what errors call the whole */
+    static Optional<CardNode> readIfAny(String file, String text, String name) {
+        return YamlText.parse(file, text).map(root -> new CardNode(file, name, root, root));
     }
 
     /** The value of that key. */
@@ -47,12 +59,42 @@ public final class CardNode {
         }
         Map<String, CardNode> entries = new LinkedHashMap<>();
         for (NodeTuple pair : mapping.getValue()) {
-            String key = ((ScalarNode) pair.getKeyNode()).getValue();
-            if (entries.put(key, new CardNode(file, key, pair.getValueNode())) != null) {
-                throw wrong("has two values for " + key);
+            ScalarNode word = (ScalarNode) pair.getKeyNode();
+            if (entries.put(word.getValue(), new CardNode(file, word.getValue(), word, pair.getValueNode())) != null) {
+                throw error(word, name + " has two values for " + word.getValue());
             }
         }
         return entries;
+    }
+
+    /** The same; none if nothing follows the key, as when all lines below it are comments. */
+    Map<String, CardNode> entriesIfAny() {
+        return node instanceof ScalarNode scalar && scalar.getValue().matches("|~|null") ? Map.of() : entries();
+    }
+
+    /**
+     * The same, if each key is one of those.
+     *
+     * @param kind what a key is, such as {@code lab}
+     */
+    Map<String, CardNode> entriesAmong(List<String> known, String kind) {
+        Map<String, CardNode> entries = entriesIfAny();
+        entries.forEach((word, value) -> {
+            if (!known.contains(word)) {
+                throw error(value.key, whyUnknown(word, known, kind));
+            }
+        });
+        return entries;
+    }
+
+    private static String whyUnknown(String word, List<String> known, String kind) {
+        if (word.matches("(?s).*[\\h&&[^ \\t]].*")) {
+            return "replace the no-break spaces in this line with plain ones";
+        }
+        String shown = "\"" + Harmless.part(word, WORD_CHARS_MAX) + "\"";
+        return word.contains(":")
+                ? "put a space after the colon in " + shown
+                : "there is no " + kind + " " + shown + NearestNames.orAll(word, known, "the " + kind + "s are");
     }
 
     List<String> texts() {
@@ -60,7 +102,7 @@ public final class CardNode {
             throw wrong("must be a list");
         }
         return list.getValue().stream()
-                .map(element -> new CardNode(file, name, element).text())
+                .map(element -> new CardNode(file, name, key, element).text())
                 .toList();
     }
 
@@ -84,11 +126,46 @@ public final class CardNode {
         }
     }
 
+    /** A whole number in those bounds. */
+    int number(int least, int most) {
+        return number(least, most, "");
+    }
+
+    /** A whole number from 0 to 100, with or without the sign. */
+    int percent() {
+        return number(0, PERCENT, "\\h*%?");
+    }
+
+    private int number(int least, int most, String unit) {
+        String text = node instanceof ScalarNode scalar ? scalar.getValue().strip() : "";
+        Matcher whole = Pattern.compile("(\\d{1,9})(\\.0+)?" + unit).matcher(text);
+        if (whole.matches() && Integer.parseInt(whole.group(1)) >= least && Integer.parseInt(whole.group(1)) <= most) {
+            return Integer.parseInt(whole.group(1));
+        }
+        throw wrongKey("must be a whole number from " + least + " to " + most
+                + (text.isEmpty() ? "" : ", not " + Harmless.part(text, WORD_CHARS_MAX)));
+    }
+
+    boolean yesOrNo() {
+        if (!(node instanceof ScalarNode scalar) || !scalar.getValue().matches("(?i)true|yes|on|false|no|off")) {
+            throw wrongKey("must be true or false");
+        }
+        return scalar.getValue().matches("(?i)true|yes|on");
+    }
+
     /** An error about this value. */
     public UsageError wrong(String what) {
-        String line = node.getStartMark()
-                .map(mark -> ", line " + (mark.getLine() + 1))
-                .orElse("");
-        return new UsageError(file + line + ": " + name + " " + what);
+        return error(node, name + " " + what);
+    }
+
+    /** The same with the line of its key. */
+    UsageError wrongKey(String what) {
+        return error(key, name + " " + what);
+    }
+
+    private UsageError error(Node at, String what) {
+        String line =
+                at.getStartMark().map(mark -> ", line " + (mark.getLine() + 1)).orElse("");
+        return new UsageError(file + line + ": " + what);
     }
 }

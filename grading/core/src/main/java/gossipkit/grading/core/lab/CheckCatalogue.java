@@ -110,6 +110,9 @@ public final class CheckCatalogue {
         if (checks == null) {
             throw new GraderFault(type.getName() + " is not marked @Checks");
         }
+        if (lab.terms().drops(checks.value())) {
+            return Stream.empty();
+        }
         Item item = lab.item(checks.value())
                 .or(() -> Optional.of(Item.GUARANTEES).filter(none -> none.id().equals(checks.value())))
                 .orElseThrow(() -> new GraderFault(type.getName() + " is about the item " + checks.value()

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.lab;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Nobody passes with such a mistake, whatever the score. A class makes it if one of the checks sees its symptom.
@@ -21,6 +22,11 @@ public record ClassicMistake(String letter, String name, Rule rule, List<String>
      */
     public boolean isShownBy(String check, String blamed, boolean symptom) {
         return checks.contains(check) && rule.id().equals(blamed) && (symptom || !marked);
+    }
+
+    /** The ids of the items of its checks. */
+    Stream<String> items() {
+        return checks.stream().map(check -> check.split("\\.", 2)[0]);
     }
 
     /** As reports name it: {@code no indirect probe (A)}. */

@@ -2,10 +2,14 @@ package gossipkit.grading.core.lab;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +29,7 @@ import java.util.stream.Stream;
  * @param essential the ids of the checks without which an item is worth nothing
  * @param hints of the checks that have their own, by the check's id
  * @param clauses the single demands of the rules, by their ids
+ * @param terms what else a course says of it. Its points and its pass mark are the course's already
  */
 public record Lab(
         String id,
@@ -40,7 +45,42 @@ public record Lab(
         List<ClassicMistake> classicMistakes,
         Set<String> essential,
         Map<String, List<String>> hints,
-        Map<String, Clause> clauses) {
+        Map<String, Clause> clauses,
+        CourseTerms terms) {
+
+    /** One as its card has it. */
+    public Lab(
+            String id,
+            int place,
+            String title,
+            Hours hours,
+            int passMark,
+            Part exercise,
+            Optional<Part> bonus,
+            Optional<Class<?>> simulation,
+            Map<String, Class<?>> over,
+            List<Guarantee> guarantees,
+            List<ClassicMistake> classicMistakes,
+            Set<String> essential,
+            Map<String, List<String>> hints,
+            Map<String, Clause> clauses) {
+        this(
+                id,
+                place,
+                title,
+                hours,
+                passMark,
+                exercise,
+                bonus,
+                simulation,
+                over,
+                guarantees,
+                classicMistakes,
+                essential,
+                hints,
+                clauses,
+                CourseTerms.NONE);
+    }
 
     /**
      * What learners need for a lab who know Java.
@@ -49,6 +89,46 @@ public record Lab(
      * @param all for all of its points, without the bonus
      */
     public record Hours(int pass, int all) {}
+
+    /** The same as a course sets it. What is dropped is not in it. */
+    Lab with(int mark, ToIntFunction<Item> points, List<ClassicMistake> mistakes, CourseTerms others) {
+        return new Lab(
+                id,
+                place,
+                title,
+                hours,
+                mark,
+                exercise.with(points, others),
+                bonus.map(part -> part.with(points, others)),
+                simulation,
+                over,
+                others.drops(Item.GUARANTEES.id()) ? List.of() : guarantees,
+                mistakes,
+                essential,
+                hints,
+                clauses,
+                others);
+    }
+
+    /** The same without those items, for a worker: the batch that it works for awards the points. */
+    public Lab without(Collection<String> dropped) {
+        return with(
+                passMark,
+                Item::points,
+                classicMistakes,
+                new CourseTerms(terms.course(), terms.deadline(), terms.hints(), new TreeSet<>(dropped)));
+    }
+
+    /** The tasks that the guarantees of a card may need: the first ones, which together reach its pass mark. */
+    public List<Item> tasksOfGuarantees() {
+        List<Item> tasks = new ArrayList<>();
+        for (Item item : exercise.items()) {
+            if (tasks.stream().mapToInt(Item::points).sum() < passMark) {
+                tasks.add(item);
+            }
+        }
+        return tasks;
+    }
 
     /** The learner's class, and that of the bonus if there is one. */
     public List<Part> parts() {
@@ -107,7 +187,7 @@ public record Lab(
         return Labs.of(id);
     }
 
-    /** There is one object for each lab, so its name is enough to tell it. */
+    /** A lab stays the same lab when a course changes it, so its name is enough to tell it. */
     @Override
     public boolean equals(Object other) {
         return other instanceof Lab lab && lab.id.equals(id);

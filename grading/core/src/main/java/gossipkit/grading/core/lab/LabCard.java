@@ -42,7 +42,7 @@ final class LabCard {
                 card.find("place").map(CardNode::number).orElse(LAST),
                 card.get("title").text(),
                 new Lab.Hours(hours.get("pass").number(), hours.get("all").number()),
-                card.get("passMark").number(),
+                card.get("passMark").percent(),
                 exercise,
                 bonus,
                 card.find("simulation").map(node -> type(node, node.text())),
@@ -62,12 +62,7 @@ final class LabCard {
         part.find("clauses").map(CardNode::entries).orElse(Map.of()).forEach((id, node) -> addClause(id, node, rules));
         List<Item> items = new ArrayList<>();
         part.get("items").entries().forEach((id, item) -> {
-            items.add(new Item(
-                    id,
-                    bonus,
-                    items.size() + 1,
-                    item.get("category").text(),
-                    item.get("points").number()));
+            items.add(new Item(id, bonus, items.size() + 1, item.get("category").text(), points(item.get("points"))));
             essential.add(id + "." + item.get("essential").text());
             item.find("hints")
                     .map(CardNode::entries)
@@ -88,6 +83,13 @@ final class LabCard {
                 part.find("calls").map(CardNode::texts).orElse(List.of()),
                 part.find("view").map(CardNode::text),
                 part.find("determinism").map(node -> determinism(node, rules)));
+    }
+
+    private static int points(CardNode points) {
+        if (points.number() < 1) {
+            throw points.wrong("must be at least 1. To drop a task, give it 0 points in the course.yaml of a course");
+        }
+        return points.number();
     }
 
     private void addClause(String id, CardNode clause, List<Rule> rules) {

@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.tests.Check;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,10 +25,16 @@ public final class Labs {
     /** The one that is meant where none is named. */
     public static final String FLAGSHIP = "swim";
 
+    /** If this system property is true, labs are as their cards have them, whatever the course sets. */
+    public static final String WHOLE = "gossipkit.wholeLabs";
+
     private static final Pattern NAME = Pattern.compile("[a-z]+");
     private static final String FOLDER = "gossipkit/tests/";
     private static final String CARD = "/lab.yaml";
     private static final Map<String, Lab> READ = new ConcurrentHashMap<>();
+
+    private static final Map<String, Lab> SET = new ConcurrentHashMap<>();
+    private static CourseSettings settings;
 
     private Labs() {}
 
@@ -41,11 +49,39 @@ public final class Labs {
     }
 
     /**
-     * The lab of that name.
+     * The lab of that name, as the course sets it.
+     *
+     * @throws UsageError if there is none, or its card or the course's settings are wrong
+     */
+    public static Lab of(String id) {
+        Lab card = whole(id);
+        return Boolean.getBoolean(WHOLE)
+                ? card
+                : SET.computeIfAbsent(id, name -> settings().applyTo(card));
+    }
+
+    /**
+     * Reads the settings of the course, if there is one.
+     *
+     * @throws UsageError if they are wrong
+     */
+    public static synchronized CourseSettings settings() {
+        if (settings == null) {
+            String file = ActiveCourse.folder()
+                    .map(course -> course.settings().toString())
+                    .orElse(CourseFolder.SETTINGS);
+            Optional<String> text = ActiveCourse.settings();
+            settings = CourseSettings.read(file, text.orElse(""), text.isEmpty() ? List.of() : names(), Labs::whole);
+        }
+        return settings;
+    }
+
+    /**
+     * The lab of that name as its card has it, with all its tasks.
      *
      * @throws UsageError if there is none, or its card is wrong
      */
-    public static Lab of(String id) {
+    public static Lab whole(String id) {
         if (!has(id)) {
             throw new UsageError("no lab \"" + id + "\": there are " + String.join(", ", names()));
         }

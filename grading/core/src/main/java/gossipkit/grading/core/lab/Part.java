@@ -3,6 +3,7 @@ package gossipkit.grading.core.lab;
 import gossipkit.grading.remote.host.Contract;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 
 /**
  * What a lab asks of one class of the learner's.
@@ -35,6 +36,15 @@ public record Part(
      * @param check the id of the check that fails
      */
     public record Determinism(String rule, String check) {}
+
+    /** The same with other points. The items that stay keep their numbers. */
+    Part with(ToIntFunction<Item> points, CourseTerms terms) {
+        List<Item> set = items.stream()
+                .filter(item -> !terms.drops(item.id()))
+                .map(item -> new Item(item.id(), item.bonus(), item.number(), item.category(), points.applyAsInt(item)))
+                .toList();
+        return new Part(className, type, constructor, rules, set, queries, calls, view, determinism);
+    }
 
     /** What can be called on the class, as both ends of a pipe know it. */
     public Contract contract() {

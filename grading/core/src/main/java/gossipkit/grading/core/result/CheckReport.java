@@ -96,7 +96,7 @@ public record CheckReport(
                 result.outcome(),
                 broken(result),
                 result.failure().map(failure -> Message.of(check.lab(), check.id(), failure)),
-                Hints.of(check, result.outcome(), result.failure()),
+                check.lab().terms().allowed(Hints.of(check, result.outcome(), result.failure())),
                 result.token().map(Token::toString),
                 story.filter(run -> result.outcome() != Outcome.NOT_RUN)
                         .flatMap(run -> Diagram.of(run, result.failure().flatMap(Failure::about), result.prints())),
@@ -174,7 +174,19 @@ public record CheckReport(
     public CheckReport toldBy(Lab lab) {
         Optional<Message> anew = message.map(told -> Message.of(lab, id, told.failure()));
         return new CheckReport(
-                id, essential, hidden, rules, outcome, broken, anew, hints, replay, diagram, alone, history, suspects);
+                id,
+                essential,
+                hidden,
+                rules,
+                outcome,
+                broken,
+                anew,
+                lab.terms().allowed(hints),
+                replay,
+                diagram,
+                alone,
+                history,
+                suspects);
     }
 
     /** What the member held when the check failed, if the lab tells it. */

@@ -22,7 +22,9 @@ public record Token(String checkId, long seed, String sample) {
     /** Between its parts, and in no name of a check. */
     public static final char SEPARATOR = '~';
 
-    private static final byte FORMAT = 1;
+    /** Goes up with each release whose checks have changed, so that a replay can tell an old token. */
+    private static final byte GENERATION = 2;
+
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
     private static final Pattern SHAPE = Pattern.compile("([a-z0-9_.-]+)~(-?[0-9]{1,19})~([A-Za-z0-9_-]+)");
 
@@ -44,15 +46,23 @@ public record Token(String checkId, long seed, String sample) {
         }
     }
 
+    /** Whether that text is a token of an earlier release. The checks may judge its run differently today. */
+    public static boolean isOld(String text) {
+        Matcher parts = SHAPE.matcher(text.strip());
+        return parts.matches()
+                && parts.group(3).length() > 1
+                && Base64.getUrlDecoder().decode(parts.group(3).substring(0, 2))[0] < GENERATION;
+    }
+
     private static Token verified(String checkId, long seed, ByteBuffer payload) {
         if (payload.remaining() < HEADER_BYTES) {
             throw mistyped();
         }
-        byte format = payload.get();
+        byte generation = payload.get();
         int checksum = payload.getInt();
         Token token =
                 new Token(checkId, seed, StandardCharsets.UTF_8.decode(payload).toString());
-        if (format != FORMAT || checksum != token.checksum()) {
+        if (generation < 1 || generation > GENERATION || checksum != token.checksum()) {
             throw mistyped();
         }
         return token;
@@ -73,7 +83,7 @@ public record Token(String checkId, long seed, String sample) {
     public String toString() {
         byte[] json = sample.getBytes(StandardCharsets.UTF_8);
         ByteBuffer payload = ByteBuffer.allocate(HEADER_BYTES + json.length);
-        payload.put(FORMAT).putInt(checksum()).put(json);
+        payload.put(GENERATION).putInt(checksum()).put(json);
         String letters = Base64.getUrlEncoder().withoutPadding().encodeToString(payload.array());
         return checkId + SEPARATOR + seed + SEPARATOR + letters;
     }

@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,8 +161,15 @@ public record KitFolder(Path root) {
         return rootOf(lab).resolve("mutants/failures/" + lab + ".txt");
     }
 
-    /** Where the mutants' diffs are; a learners' kit has none. */
+    /** Where mutants of that lab are written: with a course, never into the kit. A learners' kit has none. */
     public Path diffs(Lab lab) {
+        return ActiveCourse.folder()
+                .filter(course -> !ActiveCourse.owns(lab.id()))
+                .map(course -> course.mutants().resolve(lab.id()))
+                .orElse(diffsInModule(lab));
+    }
+
+    private Path diffsInModule(Lab lab) {
         return rootOf(lab).resolve("mutants/src/main/resources/gossipkit/mutants/" + lab);
     }
 
@@ -171,7 +179,15 @@ public record KitFolder(Path root) {
         return ActiveCourse.folder()
                 .map(course -> course.mutants().resolve(mutant.lab().id()).resolve(name))
                 .filter(Files::exists)
-                .orElse(diffs(mutant.lab()).resolve(name));
+                .orElse(diffsInModule(mutant.lab()).resolve(name));
+    }
+
+    /** The source of a class of checks, in the course or else in the kit. */
+    public Path sourceOf(Class<?> checks) {
+        String name = checks.getNestHost().getName().replace('.', '/') + ".java";
+        return ActiveCourse.folder()
+                .flatMap(course -> course.sourceOfChecks(name))
+                .orElse(root.resolve("tests/src/main/java/" + name));
     }
 
     /** The source of that lab's card; only a checkout has it. */
@@ -196,7 +212,7 @@ public record KitFolder(Path root) {
 
     /** Where mutants are written. */
     public Path mutantDrafts() {
-        return root.resolve("mutants/drafts");
+        return ActiveCourse.folder().map(CourseFolder::drafts).orElse(root.resolve("mutants/drafts"));
     }
 
     /** The page of what is said of gossip in numbers. */

@@ -2,6 +2,7 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 
 /**
  * A mistake that the suite is known to catch.
@@ -25,6 +26,6 @@ public record KnownMutant(
 
     /** Whether it is a mistake in the bonus: of the exercise itself it breaks nothing. */
     public boolean bonus() {
-        return lab.item(declared).map(Item::bonus).orElse(false);
+        return Labs.whole(lab.id()).item(declared).map(Item::bonus).orElse(false);
     }
 }

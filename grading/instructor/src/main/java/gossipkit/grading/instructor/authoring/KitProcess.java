@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.authoring;
 import gossipkit.grading.core.base.ClassArchives;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class KitProcess {
         List<String> command = ThisJava.command();
         command.addAll(ClassArchives.flags());
         command.addAll(flags);
+        command.add("-D" + Labs.WHOLE + "=" + Boolean.getBoolean(Labs.WHOLE));
         command.add("-D" + KitFolder.HOME + "=" + KitFolder.find().root());
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), "gossipkit.grading.cli.Kit"));
         command.addAll(arguments);

@@ -8,7 +8,6 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectLoader;
@@ -88,7 +87,7 @@ public final class BatchWorker {
     }
 
     private GradeReport grade(GradeRequest request, long seed) {
-        Lab lab = Labs.of(request.lab());
+        Lab lab = request.labToGrade();
         Grader grader = graders.apply(lab);
         try (LoadedSubject subject = loader.load(new SubjectSources(NAME, lab, request.files()))) {
             return grader.grade(subject, seed, Optional.empty());

@@ -4,9 +4,12 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KnownMutant;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +38,7 @@ public final class FailureRecord {
 
     private final Path file;
     private final MutantChecks checks;
+    private final List<CheckInfo> covered;
     private final String checksHash;
     private final SortedMap<String, String> lines = new TreeMap<>();
 
@@ -44,7 +48,13 @@ public final class FailureRecord {
         this.checks = checks;
         Sha256 hash =
                 new Sha256().addPart(Fingerprint.ofChecks(checks.catalogue().lab()));
-        checks.catalogue().base().stream().map(CheckInfo::id).forEach(hash::addPart);
+        CheckCatalogue catalogue = checks.catalogue();
+        boolean whole = catalogue.lab().terms().dropped().isEmpty();
+        this.covered = (whole
+                        ? catalogue
+                        : CheckCatalogue.of(Labs.whole(catalogue.lab().id())))
+                .base().stream().filter(FailureRecord::covers).toList();
+        covered.stream().map(CheckInfo::id).forEach(hash::addPart);
         this.checksHash = hash.hex();
         if (Files.exists(file)) {
             TextFile.read(file)
@@ -52,6 +62,11 @@ public final class FailureRecord {
                     .filter(line -> !line.startsWith("#"))
                     .forEach(line -> lines.put(line.split(" ", 2)[0], line));
         }
+    }
+
+    /** The record is the same for all courses: it has the dropped tasks, and none of their hidden checks. */
+    static boolean covers(CheckInfo check) {
+        return !check.hidden() || !ActiveCourse.has(check.type());
     }
 
     /** Those of the mutants that have no line, or an outdated one. */
@@ -71,7 +86,7 @@ public final class FailureRecord {
         List<KnownMutant> missing = missing(mutants);
         for (int done = 0; done < missing.size(); done++) {
             KnownMutant mutant = missing.get(done);
-            List<String> failed = checks.failed(mutant, checks.catalogue().base(), SEED);
+            List<String> failed = checks.failed(mutant, covered, SEED);
             lines.put(mutant.id(), line(mutant, failed));
             write();
             progress.ended(done + 1, missing.size());

@@ -1,5 +1,8 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -10,5 +13,18 @@ import java.util.SortedMap;
  * @param lab the name of the lab
  * @param files the text of the submission's files, by file name
  * @param mutants as in {@link JobKind}
+ * @param dropped the ids of the items that the course of the batch does not grade
  */
-public record GradeRequest(GradeKey key, String lab, SortedMap<String, String> files, Optional<String> mutants) {}
+public record GradeRequest(
+        GradeKey key, String lab, SortedMap<String, String> files, Optional<String> mutants, List<String> dropped) {
+
+    /** Jobs of earlier releases have no list. */
+    public GradeRequest {
+        dropped = dropped == null ? List.of() : dropped;
+    }
+
+    /** What to grade. The worker's own {@code course.yaml}, if it has one, plays no part. */
+    public Lab labToGrade() {
+        return Labs.whole(lab).without(dropped);
+    }
+}

@@ -30,6 +30,15 @@ final class GradeStore implements AutoCloseable {
                 .map(JobResult.class::cast);
     }
 
+    /** The same from before a task was dropped, if the checks of that task cannot have changed the others. */
+    Optional<JobResult> findWider(Job job) {
+        return job.widerKeys()
+                .flatMap(key -> kept.find(key.fileName(), TimedReport.class, job.names()).stream())
+                .filter(TimedReport::hasIndependentItems)
+                .findFirst()
+                .map(JobResult.class::cast);
+    }
+
     /** Says so if these jobs have to be graded because the kit has changed since an earlier call. */
     void tellIfOutdated(List<Job> open) {
         Set<String> names = Set.copyOf(kept.names());

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A grade that is wanted, for one submission or for several that are identical. */
 public final class Job {
@@ -20,15 +21,18 @@ public final class Job {
 
     private final JobKind kind;
     private final GradeKey key;
+    private final String files;
     private final Seed seed;
     private final List<Submission> submissions = new ArrayList<>();
     private final Map<String, Ungradable> lost = new HashMap<>();
 
     /**
      * @param key decides the grade
+     * @param files the hash of the sources alone
      * @param seed that of the key, with its number
      */
-    Job(JobKind kind, GradeKey key, Seed seed) {
+    Job(JobKind kind, GradeKey key, String files, Seed seed) {
+        this.files = files;
         this.kind = kind;
         this.key = key;
         this.seed = seed;
@@ -41,6 +45,11 @@ public final class Job {
     /** Decides the grade. */
     public GradeKey key() {
         return key;
+    }
+
+    /** The keys of the same job with more tasks. */
+    Stream<GradeKey> widerKeys() {
+        return kind.widerHashes(files).map(hash -> new GradeKey(hash, key.suite(), key.seed(), key.isolation()));
     }
 
     Seed seed() {
@@ -85,7 +94,7 @@ public final class Job {
         if (sources == null) {
             throw lost(submissions.get(0)).orElseThrow();
         }
-        return new GradeRequest(key, sources.lab().id(), sources.files(), kind.mutants());
+        return new GradeRequest(key, sources.lab().id(), sources.files(), kind.mutants(), kind.dropped());
     }
 
     /** It could be read when the batch began, so nothing that is wrong now is its author's mistake. */

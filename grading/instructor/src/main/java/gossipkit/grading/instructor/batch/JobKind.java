@@ -5,7 +5,10 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What a batch grades of each submission: the lab's class, or the learner's own tests.
@@ -13,6 +16,9 @@ import java.util.Optional;
  * @param mutants for tests, the hash of the implementations that they run on; empty for classes
  */
 public record JobKind(Lab lab, Optional<String> mutants) {
+
+    /** Bounds the search among the subsets of the dropped items. */
+    private static final int DROPPED_MAX = 10;
 
     /** The lab's class, by the checks. */
     public static JobKind classes(Lab lab) {
@@ -23,11 +29,33 @@ public record JobKind(Lab lab, Optional<String> mutants) {
         return mutants.isPresent() ? submission.readTests(lab) : submission.read(lab);
     }
 
-    /** For {@link GradeKey#sources}. The hash of the suite does not cover the mutants, so this one does. */
+    /** For {@link GradeKey#sources}. The hash of the suite covers neither the mutants nor which tasks are dropped, so this one does. */
     public String hash(SubjectSources sources) {
         String files = GradeKey.hash(sources);
         return mutants.map(hash -> new Sha256().addPart(files).addPart(hash).hex())
-                .orElse(files);
+                .orElseGet(() -> hash(files, dropped()));
+    }
+
+    /** The ids of the items whose checks do not run. */
+    List<String> dropped() {
+        return List.copyOf(lab.terms().dropped());
+    }
+
+    /** The hashes that those sources had in batches which dropped only some of these items, or none. */
+    Stream<String> widerHashes(String files) {
+        List<String> dropped = dropped();
+        return IntStream.range(0, mutants.isPresent() ? 0 : (1 << Math.min(dropped.size(), DROPPED_MAX)) - 1)
+                .mapToObj(subset -> IntStream.range(0, Math.min(dropped.size(), DROPPED_MAX))
+                        .filter(index -> (subset >> index & 1) == 1)
+                        .mapToObj(dropped::get)
+                        .toList())
+                .map(fewer -> hash(files, fewer));
+    }
+
+    private static String hash(String files, List<String> dropped) {
+        return dropped.isEmpty()
+                ? files
+                : new Sha256().addPart(files).addPart(dropped.toString()).hex();
     }
 
     Class<? extends JobResult> resultType() {

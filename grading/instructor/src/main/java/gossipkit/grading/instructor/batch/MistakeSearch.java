@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Part;
@@ -64,10 +65,22 @@ public final class MistakeSearch {
         tellOfGrading(missing, notices);
         List<KnownMutant> recorded =
                 mutants.stream().filter(mutant -> !missing.contains(mutant)).toList();
-        recorded.forEach(mutant -> failed.put(mutant, record.failedBy(mutant).orElseThrow()));
+        List<CheckInfo> unrecorded =
+                all().stream().filter(check -> !FailureRecord.covers(check)).toList();
+        List<KnownMutant> toComplete = unrecorded.isEmpty() ? List.of() : recorded;
+        for (KnownMutant mutant : recorded) {
+            List<String> ids = record.failedBy(mutant).orElseThrow();
+            failed.put(
+                    mutant,
+                    all().stream().map(CheckInfo::id).filter(ids::contains).toList());
+        }
         List<List<String>> toCompare = seed.value() == FailureRecord.SEED ? List.of() : failures;
-        int total = missing.size() + toCompare.size();
+        int total = toComplete.size() + missing.size() + toCompare.size();
         int done = 0;
+        for (KnownMutant mutant : toComplete) {
+            runAgain(mutant, unrecorded);
+            progress.ended(++done, total);
+        }
         for (KnownMutant mutant : missing) {
             failed.put(mutant, kept.failed(mutant, all()));
             progress.ended(++done, total);
@@ -84,10 +97,16 @@ public final class MistakeSearch {
     private void tellOfGrading(List<KnownMutant> missing, Consumer<String> notices) {
         long count = missing.stream().filter(mutant -> !kept.has(mutant)).count();
         if (count > 0) {
-            notices.accept("grading " + count + " of the " + mutants.size() + " mutants to compare with. To do this"
-                    + " once for all classes, run "
-                    + KitCommand.of(
-                            "mutants", "--record", "--lab", checks.catalogue().lab()) + " in a checkout");
+            notices.accept("grading " + count + " of the " + mutants.size() + " mutants to compare with"
+                    + (ActiveCourse.folder().isPresent()
+                            ? ""
+                            : ". To do this"
+                                    + " once for all classes, run "
+                                    + KitCommand.of(
+                                            "mutants",
+                                            "--record",
+                                            "--lab",
+                                            checks.catalogue().lab()) + " in a checkout"));
         }
     }
 

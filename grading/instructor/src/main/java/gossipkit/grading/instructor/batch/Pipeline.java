@@ -69,7 +69,9 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
         progress = new BatchProgress(0, submissions.size(), 0, 0);
         List<Job> open = new ArrayList<>();
         for (Job job : jobs(kind, submissions)) {
-            store.find(job).ifPresentOrElse(kept -> write(job, kept), () -> open.add(job));
+            store.find(job)
+                    .or(() -> store.findWider(job))
+                    .ifPresentOrElse(kept -> write(job, kept), () -> open.add(job));
         }
         store.tellIfOutdated(open);
         // Those so far needed no worker: they say nothing of how long the others will take.
@@ -89,7 +91,7 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
                 SubjectSources sources = kind.read(submission);
                 reports.found(submission, sources);
                 GradeKey key = new GradeKey(kind.hash(sources), suite, order.seed(), order.isolation());
-                jobs.computeIfAbsent(key, first -> new Job(kind, key, order.seed()))
+                jobs.computeIfAbsent(key, first -> new Job(kind, key, GradeKey.hash(sources), order.seed()))
                         .add(submission);
             } catch (Ungradable why) {
                 write(submission, why, false);

@@ -33,9 +33,8 @@ public final class SuiteHash {
             CodeSources.addTo(
                     hash, CodeSources.of(module), LEFT_OUT.asMatchPredicate().negate());
         }
-        ActiveCourse.classes()
-                .forEach(jar ->
-                        CodeSources.addTo(hash, jar, LEFT_OUT.asMatchPredicate().negate()));
+        // By its sources: each machine compiles the course itself, maybe with another JDK.
+        ActiveCourse.sourceHashes().forEach(hash::addPart);
         return hash.hex();
     }
 }

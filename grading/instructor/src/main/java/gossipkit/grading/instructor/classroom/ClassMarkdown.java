@@ -35,6 +35,7 @@ final class ClassMarkdown {
         Scores scores = report.scores();
         line("# Class report: " + scores.passed() + " of " + scores.count() + " passed");
         line("");
+        report.setting().lab().terms().heading().ifPresent(heading -> line(code(heading) + "\n"));
         line(report.rows().size() + " submissions, " + report.setting().seedText() + ", Gossip Kit "
                 + report.setting().kit() + ", fingerprint "
                 + Fingerprint.of(report.setting().lab()) + ". The pass mark is "

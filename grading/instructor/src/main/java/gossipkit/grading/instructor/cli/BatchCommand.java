@@ -8,6 +8,7 @@ import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
@@ -156,13 +157,14 @@ final class BatchCommand implements Callable<Integer> {
     }
 
     private BatchOrder order() {
+        Lab graded = lab();
         return new BatchOrder(
-                lab(),
+                graded,
                 folder,
                 out(),
                 seedOption.seed(),
                 BatchWorkerCommand.mode(isolation),
-                hint.steps(),
+                hint.steps(graded),
                 hidden.shown(),
                 anonymous);
     }
@@ -194,6 +196,7 @@ final class BatchCommand implements Callable<Integer> {
 
     private static String waiting(int jobs, QueueAddress address, Seed seed) {
         return jobs + " submissions wait at " + address + " for " + KitCommand.of("worker") + ", on any machine"
+                + (ActiveCourse.sourceHashes().isEmpty() ? "" : " with a copy of the course")
                 + (seed.hidden() ? " with the same --hidden-seed (" + seed + ")" : "");
     }
 

@@ -5,6 +5,7 @@ import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
@@ -13,6 +14,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.authoring.CourseSummary;
 import gossipkit.grading.instructor.publish.Handout;
 import gossipkit.grading.instructor.publish.HandoutRepository;
 import gossipkit.grading.instructor.publish.KitSecrets;
@@ -96,6 +98,10 @@ final class HandoutCommand implements Callable<Integer> {
 
     private void update(PrintWriter screen) {
         HandoutRepository earlier = new HandoutRepository(folder);
+        if (earlier.hasCourse() && ActiveCourse.folder().isEmpty()) {
+            throw new UsageError(folder + " was not updated: it has the settings of a course, which it would lose."
+                    + " Add --course DIR");
+        }
         List<Lab> added = namedLabs().stream()
                 .filter(lab -> !earlier.labs().contains(lab))
                 .toList();
@@ -117,6 +123,11 @@ final class HandoutCommand implements Callable<Integer> {
     }
 
     private Handout handout(List<Lab> labs) {
+        for (Lab lab : labs) {
+            new CourseSummary(lab, Labs.whole(lab.id()))
+                    .consequences()
+                    .forEach(note -> spec.commandLine().getOut().println("note on " + lab + ": " + note));
+        }
         KitFolder kit = equipment.kit();
         return new Handout(kit.root(), labs, () -> secrets(kit));
     }

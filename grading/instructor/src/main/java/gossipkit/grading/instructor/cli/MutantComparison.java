@@ -25,8 +25,7 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
     KnownMistakes mistakes(List<List<String>> failures) {
         List<KnownMutant> mutants;
         try {
-            mutants = KnownMutants.ofBase(
-                    KnownMutants.of(order.lab(), equipment.mutants().get()));
+            mutants = KnownMutants.forOwnTests(order.lab(), equipment.mutants().get());
         } catch (UsageError none) {
             return KnownMistakes.absent(none.getMessage());
         }

@@ -3,8 +3,11 @@ package gossipkit.grading.instructor.cli;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -14,6 +17,7 @@ import gossipkit.grading.instructor.mutation.KillsRefresh;
 import gossipkit.grading.instructor.mutation.KillsTable;
 import gossipkit.grading.instructor.mutation.MutantRun;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -21,19 +25,18 @@ import java.util.stream.Collectors;
 final class MutantDesk {
 
     private static final String WRITTEN = """
-            mutants/src/main/resources/gossipkit/mutants/%2$s/%1$s.diff is written, and mutants/drafts/%1$s is gone.
-              %3$s --only %1$s   tests it: does the declared item kill it?
-              %3$s --refresh   adds it to mutants/kills.txt
-              %3$s --new %1$s   opens it again
+            %2$s is written, and %3$s is gone.
+              %4$s --only %1$s   tests it: does the declared item kill it?
+            %6$s  %5$s   opens it again
             """;
     private static final String OPENED = """
-            mutants/drafts/%1$s holds a copy of the reference.
+            %1$s holds a copy of the reference.
               1. Put one mistake into the .java files there.
-              2. Fill in mutants/drafts/%1$s/header.txt: title, the mistake in a few words; rule, the number of
+              2. Fill in %1$s/header.txt: title, the mistake in a few words; rule, the number of
                  the rule that it breaks; declared, the item that must catch it; belief, what its author
                  believed; wrong, why that is wrong.
                  Items: %2$s.
-              3. %3$s --new %1$s   writes its diff
+              3. %3$s   writes its diff
             """;
 
     private final PrintWriter out;
@@ -49,16 +52,46 @@ final class MutantDesk {
 
     /** Opens that mutant, or writes its diff. */
     ExitStatus openOrWrite(String id) {
+        requireOwn(id);
         Opened done = new KnownMutants(kit).module().openOrWrite(kit, lab, id);
+        String draft = shown(kit.mutantDrafts().resolve(id));
         if (done.open()) {
             String items = lab.items().stream().map(Item::id).collect(Collectors.joining(", "));
-            out.print(OPENED.formatted(id, items, KitCommand.of("mutants")));
+            out.print(OPENED.formatted(draft, items, toOpen(id)));
             done.misfits().forEach(hunk -> out.println("  Not in the copy: " + hunk + ". Make its change by hand."));
         } else {
-            out.print(WRITTEN.formatted(id, lab, KitCommand.of("mutants")));
+            String mutants = KitCommand.of("mutants");
+            String toTable = ActiveCourse.folder().isPresent()
+                    ? ""
+                    : "  " + mutants + " --refresh   adds it to mutants/kills.txt\n";
+            out.print(WRITTEN.formatted(
+                    id, shown(kit.diffs(lab).resolve(id + ".diff")), draft, mutants, toOpen(id), toTable));
         }
         out.flush();
         return ExitStatus.OK;
+    }
+
+    /** A course cannot change a mutant of the kit, nor have two with one id. */
+    private void requireOwn(String id) {
+        if (ActiveCourse.folder().isPresent()
+                && new KnownMutants(kit)
+                        .list().stream()
+                                .anyMatch(other -> other.id().equals(id)
+                                        && !kit.diff(other).startsWith(kit.diffs(lab)))) {
+            throw new UsageError("the kit or another lab has a mutant " + id + " already: choose another id");
+        }
+    }
+
+    private String toOpen(String id) {
+        return lab.equals(Labs.flagship())
+                ? KitCommand.of("mutants", "--new", id)
+                : KitCommand.of("mutants", "--lab", lab, "--new", id);
+    }
+
+    private String shown(Path file) {
+        return file.startsWith(kit.root())
+                ? kit.root().relativize(file).toString().replace('\\', '/')
+                : file.toString();
     }
 
     /**
@@ -71,12 +104,14 @@ final class MutantDesk {
         Refreshed diffs = new KnownMutants(kit).module().refresh(kit, lab);
         diffs.rewritten().forEach(id -> out.println("updated  " + id));
         diffs.stuck()
-                .forEach((id, why) -> out.println("no longer fits  " + id + ": " + why + "; "
-                        + KitCommand.of("mutants", "--new", id) + " opens it without this hunk"));
+                .forEach((id, why) -> out.println(
+                        "no longer fits  " + id + ": " + why + "; " + toOpen(id) + " opens it without this hunk"));
         out.println("diffs: " + diffs.same().size() + " unchanged, "
                 + diffs.rewritten().size() + " updated, " + diffs.stuck().size() + " no longer fit");
         boolean ready = diffs.rewritten().isEmpty() && diffs.stuck().isEmpty();
-        boolean kept = ready ? refreshKills(mutants, run, progress) : tellLater(mutants);
+        // The table of kills is the kit's own.
+        boolean kept = ActiveCourse.folder().isPresent()
+                || (ready ? refreshKills(mutants, run, progress) : tellLater(mutants));
         out.flush();
         return kept && diffs.stuck().isEmpty() ? ExitStatus.OK : ExitStatus.BELOW;
     }

@@ -7,6 +7,7 @@ import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Terminal;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -18,6 +19,7 @@ import gossipkit.grading.instructor.mutation.MatrixJson;
 import gossipkit.grading.instructor.mutation.MatrixText;
 import gossipkit.grading.report.text.Paint;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +93,7 @@ final class MutantsCommand implements Callable<Integer> {
         if (record) {
             return record().code();
         }
-        if (newId != null || refresh) {
+        if ((newId != null || refresh) && ActiveCourse.folder().isEmpty()) {
             equipment.kit().requireCheckout(refresh ? "mutants --refresh" : "mutants --new");
         }
         if (newId != null) {
@@ -102,6 +104,9 @@ final class MutantsCommand implements Callable<Integer> {
         boolean asDeclared = true;
         for (Lab one : lab.all()) {
             List<KnownMutant> ofLab = KnownMutants.of(one, mutants);
+            if (refresh && !Files.isDirectory(equipment.kit().diffs(one))) {
+                continue;
+            }
             if (refresh) {
                 asDeclared &= refresh(one, equipment.mutants().get()) == ExitStatus.OK;
             } else if (!ofLab.isEmpty()) {
@@ -120,7 +125,11 @@ final class MutantsCommand implements Callable<Integer> {
                 throw new UsageError(option.longestName() + " does not work with --record: leave it out");
             }
         }
-        equipment.kit().requireCheckout("mutants --record");
+        if (ActiveCourse.folder().isEmpty()) {
+            equipment.kit().requireCheckout("mutants --record");
+        } else if (!lab.all().stream().map(Lab::id).allMatch(ActiveCourse::owns)) {
+            throw new UsageError("with a course, --record is only for its own labs: name one with --lab");
+        }
         lab.all().forEach(this::record);
         return ExitStatus.OK;
     }

@@ -7,6 +7,7 @@ import gossipkit.grading.compat.NumberSeed;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.WireText;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.instructor.batch.GradeKey;
@@ -90,9 +91,10 @@ public final class EarlierQueue {
         queue.retry(notices).run(() -> {
             int waiting = waiting().size();
             if (waiting > 0) {
-                notices.accept("jobs that wait for another version of the kit or of its checks: " + waiting
-                        + ". If no such worker is left, " + KitCommand.of("worker", "--adopt")
-                        + " grades them with this version");
+                notices.accept(
+                        "jobs that wait for another version of the kit or of its checks: " + waiting
+                                + ". If no such worker is left, " + KitCommand.of("worker", "--adopt")
+                                + " grades them with this version. The jobs of a course with hidden checks or own labs need a worker with that --course");
             }
         });
     }
@@ -151,10 +153,13 @@ public final class EarlierQueue {
                 ? NumberSeed.of(number)
                 : new Seed(number, Optional.ofNullable(old.path("fingerprint").textValue()));
         Optional<String> mutants = Optional.ofNullable(job.path("mutants").textValue());
-        String sources = new JobKind(Labs.of(lab), mutants).hash(new SubjectSources(lab, Labs.of(lab), files));
+        List<String> dropped =
+                job.path("dropped").valueStream().map(JsonNode::asText).toList();
+        Lab graded = Labs.whole(lab).without(dropped);
+        String sources = new JobKind(graded, mutants).hash(new SubjectSources(lab, graded, files));
         GradeKey key =
                 new GradeKey(sources, suite, seed, job.at("/key/isolation").asText());
-        return Optional.of(new GradeRequest(key, lab, files, mutants));
+        return Optional.of(new GradeRequest(key, lab, files, mutants, dropped));
     }
 
     /** The rows of the result, if the statement has one. */

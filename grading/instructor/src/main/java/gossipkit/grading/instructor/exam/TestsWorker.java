@@ -8,7 +8,6 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.KitFolder;
@@ -29,7 +28,7 @@ public final class TestsWorker {
 
     private final KitFolder kit;
     private final Supplier<IsolatedTests> sandbox;
-    private final Map<Lab, OwnTestsGrader> graders = new HashMap<>();
+    private final Map<String, OwnTestsGrader> graders = new HashMap<>();
     private IsolatedTests isolated;
 
     /** @param sandbox asked at the first job; what it gives lives as long as this process */
@@ -47,11 +46,12 @@ public final class TestsWorker {
     /** Grades the tests of one job. */
     public TestsGrade grade(GradeRequest request, Seed seed) {
         try {
-            Lab lab = Labs.of(request.lab());
-            OwnTestsGrader grader = graders.computeIfAbsent(lab, first -> new OwnTestsGrader(kit, lab));
+            Lab lab = request.labToGrade();
+            OwnTestsGrader grader =
+                    graders.computeIfAbsent(lab + " " + request.dropped(), first -> new OwnTestsGrader(kit, lab));
             if (!request.mutants().equals(Optional.of(grader.hash()))) {
                 throw new GraderFault("a worker's kit has other mutants, variants or another reference of " + lab
-                        + " than the batch: use the same kit everywhere");
+                        + " than the batch: use the same kit and the same --course everywhere");
             }
             isolated = isolated == null ? sandbox.get() : isolated;
             SubjectSources tests = new SubjectSources(NAME, lab, request.files());

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.mutation;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -42,6 +43,7 @@ final class LabCode {
         Sha256 hash = new Sha256();
         List<Path> places = new ArrayList<>(sourceRoots());
         places.addAll(List.of(CodeSources.of(Check.class), CodeSources.of(Simulation.class)));
+        places.addAll(ActiveCourse.classes());
         places.forEach(place -> CodeSources.addTo(hash, place, this::belongs));
         return hash.hex();
     }

@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.JavaOptions;
 import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Part;
@@ -33,6 +34,7 @@ import java.util.function.LongConsumer;
 import java.util.jar.JarFile;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs PIT on one implementation. Maven's plugin cannot do this for variants: they all have the same class names, so
@@ -107,7 +109,12 @@ final class PitProcess {
     private void compile() throws IOException {
         List<String> arguments = new ArrayList<>(List.of("-g", "-parameters", "-proc:none", "--release", "17"));
         arguments.addAll(List.of(
-                "-encoding", "UTF-8", "-cp", CodeSources.of(Simulation.class).toString()));
+                "-encoding",
+                "UTF-8",
+                "-cp",
+                Stream.concat(Stream.of(CodeSources.of(Simulation.class)), ActiveCourse.vocabularies().stream())
+                        .map(Path::toString)
+                        .collect(Collectors.joining(File.pathSeparator))));
         arguments.addAll(List.of("-d", folder.resolve(CLASSES).toString()));
         for (Map.Entry<String, String> source : target.sources().files().entrySet()) {
             Path file = folder.resolve("src").resolve(source.getKey());
@@ -124,14 +131,18 @@ final class PitProcess {
 
     /** PIT finds no tests in a jar. */
     private void copyChecks() throws IOException {
-        CodeSources.read(CodeSources.of(Check.class), root -> {
-            for (Map.Entry<String, Path> file :
-                    CodeSources.filesIn(root.resolve("gossipkit")).entrySet()) {
-                Path copy = folder.resolve(CHECKS).resolve("gossipkit").resolve(file.getKey());
-                Files.createDirectories(copy.getParent());
-                Files.copy(file.getValue(), copy);
-            }
-        });
+        for (Path jar : Stream.concat(Stream.of(CodeSources.of(Check.class)), ActiveCourse.checks().stream())
+                .toList()) {
+            CodeSources.read(jar, root -> {
+                for (Map.Entry<String, Path> file : CodeSources.filesIn(root).entrySet()) {
+                    if (!file.getKey().startsWith("META-INF/")) {
+                        Path copy = folder.resolve(CHECKS).resolve(file.getKey());
+                        Files.createDirectories(copy.getParent());
+                        Files.copy(file.getValue(), copy);
+                    }
+                }
+            });
+        }
     }
 
     /** The mutated classes come first, because the kit may contain a starter of the same name. */
@@ -141,6 +152,7 @@ final class PitProcess {
                 folder.resolve(CHECKS),
                 CodeSources.of(Check.class),
                 CodeSources.of(Simulation.class)));
+        places.addAll(ActiveCourse.classes());
         // PIT does not follow the manifest by which the kit's jar names its libraries.
         for (URL manifest : Collections.list(PitProcess.class.getClassLoader().getResources(JarFile.MANIFEST_NAME))) {
             if (manifest.openConnection() instanceof JarURLConnection jar) {

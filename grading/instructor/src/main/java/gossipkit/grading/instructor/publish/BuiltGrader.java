@@ -67,6 +67,9 @@ public final class BuiltGrader {
         for (Map.Entry<String, Class<?>> module : MODULES.entrySet()) {
             modules.put(module.getKey(), entries(module.getValue(), belongs));
         }
+        CourseClasses course = new CourseClasses(new KitFolder(kit), labs);
+        modules.get("gossipkit-exercise").putAll(course.vocabularies());
+        modules.get("gossipkit-tests").putAll(course.checks(withHiddenChecks));
         modules.get("gossipkit-core")
                 .put(
                         Fingerprint.RESOURCE,

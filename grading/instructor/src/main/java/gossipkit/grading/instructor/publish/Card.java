@@ -60,7 +60,7 @@ public final class Card {
                     .put("score", 100.0);
         }
         for (KnownMutant mutant : KnownMutants.of(lab, mutants)) {
-            deploy.withObject("files").put(path(kit, kit.diffs(lab).resolve(mutant.id() + ".diff")), mutant.title());
+            deploy.withObject("files").put(path(kit, kit.diff(mutant)), mutant.title());
             validation
                     .withArray("expected_fail")
                     .addObject()

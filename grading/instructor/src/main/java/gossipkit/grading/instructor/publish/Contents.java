@@ -4,7 +4,10 @@ import gossipkit.grading.cli.Starters;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,12 +32,18 @@ final class Contents {
             "exercise/src/main/java/gossipkit/exercise/%s",
             "exercise/src/main/java/gossipkit/%s",
             "tests/src/main/java/gossipkit/tests/%s");
+    /** The same of a course's own lab, whose packages may have any name. */
+    private static final List<String> OF_OWN_LAB = List.of("exercise/%s", "exercise/src/main", "tests/src/main/java");
+
     /** What labs share. */
     private static final List<String> SHARED = List.of("exercise/docs", "exercise/src/main/java/gossipkit/net");
     /** What lies here is laid over the rest. */
     private static final String OVERLAY = "grading/src/handout";
 
     private static final String JARS = "grading/jars/";
+
+    /** Only a handout of a course has this file. */
+    static final String COURSE_MARK = JARS + "course.txt";
 
     private final SortedMap<String, byte[]> files = new TreeMap<>();
     private final BuiltGrader grader;
@@ -56,13 +65,13 @@ final class Contents {
             addAll(kit, kit.resolve(folder));
         }
         for (Lab lab : labs) {
-            for (String folder : FOLDERS) {
-                addAll(kit, kit.resolve(folder.formatted(lab)));
-            }
-            TaskTests.of(lab).forEach(this::add);
+            addLab(new KitFolder(kit).rootOf(lab), lab);
         }
         files.keySet().removeIf(Contents::isHidden);
         add(Starters.FILE, new Starters(new KitFolder(kit)).checksums(labs));
+        ActiveCourse.folder()
+                .ifPresent(course ->
+                        add(COURSE_MARK, "These jars have the settings of a course. An update needs --course.\n"));
         Path overlay = kit.resolve(OVERLAY);
         addAll(overlay, overlay);
         // In the kit's own build, its modules have its own version; here, that of the jars.
@@ -97,6 +106,27 @@ final class Contents {
         grader.classes().forEach((path, content) -> all.put(JARS + path, content));
         attached.sources().forEach((path, content) -> all.put(JARS + path, content));
         return all;
+    }
+
+    private void addLab(Path root, Lab lab) throws IOException {
+        if (ActiveCourse.owns(lab.id())) {
+            for (String folder : OF_OWN_LAB) {
+                for (Path file : CourseFolder.files(root.resolve(folder.formatted(lab)))) {
+                    add(root, file);
+                }
+            }
+        } else {
+            for (String folder : FOLDERS) {
+                addAll(root, root.resolve(folder.formatted(lab)));
+            }
+        }
+        TaskTests.of(lab).forEach(this::add);
+        CourseInstructions instructions = new CourseInstructions(lab, Labs.whole(lab.id()));
+        for (String path : List.copyOf(files.keySet())) {
+            if (path.matches("exercise/" + lab + "/[^/]*\\.md")) {
+                add(path, instructions.page(path.substring(path.lastIndexOf('/') + 1), text(path)));
+            }
+        }
     }
 
     private void addAll(Path root, Path folder) throws IOException {

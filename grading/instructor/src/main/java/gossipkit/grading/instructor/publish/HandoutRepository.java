@@ -70,6 +70,11 @@ public final class HandoutRepository {
         labs = findLabs();
     }
 
+    /** Whether it was handed out with {@code --course}. */
+    public boolean hasCourse() {
+        return baseFiles.contains(Contents.COURSE_MARK);
+    }
+
     /** The labs that it has, in the order of its first page. */
     public List<Lab> labs() {
         return labs;

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
@@ -37,9 +38,17 @@ public final class KitSecrets {
             for (Lab lab : Labs.all()) {
                 references.putAll(texts(kit.solution(lab), kit.solution(lab)));
                 everybodys.putAll(whatEveryClassHas(kit, lab));
-                checks.apply(lab).checks().stream().filter(CheckInfo::hidden).forEach(hidden::add);
+                checks.apply(Labs.whole(lab.id())).checks().stream()
+                        .filter(check -> check.hidden() && !ActiveCourse.has(check.type()))
+                        .forEach(hidden::add);
             }
-            return Secrets.of(references, everybodys.values(), mutants, hidden);
+            // A course's checks and diffs are never copied, and their names may be common words.
+            List<KnownMutant> ofKit = mutants.stream()
+                    .filter(mutant -> ActiveCourse.folder()
+                            .filter(course -> kit.diff(mutant).startsWith(course.root()))
+                            .isEmpty())
+                    .toList();
+            return Secrets.of(references, everybodys.values(), ofKit, hidden);
         } catch (IOException e) {
             throw new GraderFault("the kit cannot be read: " + e.getMessage(), e);
         }
@@ -47,6 +56,13 @@ public final class KitSecrets {
 
     /** Not the learner's first class: somebody may have written it here. */
     private static SortedMap<String, String> whatEveryClassHas(KitFolder kit, Lab lab) throws IOException {
+        if (ActiveCourse.owns(lab.id())) {
+            // Its starter may be the reference without the bodies of its methods.
+            SortedMap<String, String> texts =
+                    texts(kit.rootOf(lab), kit.rootOf(lab).resolve("exercise"));
+            texts.putAll(texts(kit.rootOf(lab), kit.rootOf(lab).resolve("tests")));
+            return texts;
+        }
         SortedMap<String, String> texts =
                 texts(kit.root(), kit.root().resolve("exercise/src/main/java/gossipkit/" + lab));
         Path effortless = kit.trivial(lab).resolve("do-nothing");

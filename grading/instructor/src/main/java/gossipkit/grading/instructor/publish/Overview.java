@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,14 +35,23 @@ final class Overview {
                 .entrySet()) {
             text = text.replace(part.getKey(), part.getValue());
         }
-        return text;
+        String title = first.terms().course().map(CourseInstructions::asText).orElse(heading(text));
+        return text.replaceFirst("(?m)^# .*", Matcher.quoteReplacement("# " + title));
     }
 
     private static String row(Lab lab) {
         String file = lab.exercise().file();
-        return "| `%s` | [%s](exercise/%1$s/README.md) | [`%s`](exercise/src/main/java/gossipkit/exercise/%1$s/%3$s) | %d to %d |"
+        return "| `%s` | [%s](exercise/%1$s/README.md)%6$s | [`%s`](exercise/src/main/java/gossipkit/exercise/%1$s/%3$s) | %d to %d |"
                 .formatted(
-                        lab, lab.title(), file, lab.hours().pass(), lab.hours().all());
+                        lab,
+                        lab.title(),
+                        file,
+                        lab.hours().pass(),
+                        lab.hours().all(),
+                        lab.terms()
+                                .deadline()
+                                .map(time -> ", due **" + CourseInstructions.asText(time) + "**")
+                                .orElse(""));
     }
 
     /** A row for each page in that folder, with its title. */

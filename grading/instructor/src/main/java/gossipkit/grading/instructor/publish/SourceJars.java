@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.publish;
 import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The sources of the checks and of the simulator, in jars beside their classes: an editor can step into them. */
 final class SourceJars {
@@ -24,12 +26,17 @@ final class SourceJars {
      * @param version of the jars with the classes
      */
     SourceJars(Path kit, Collection<Lab> labs, String version) throws IOException {
+        List<Path> roots = Stream.concat(Stream.of(kit), labs.stream().map(new KitFolder(kit)::rootOf))
+                .distinct()
+                .toList();
         for (String module : MODULES) {
             SortedMap<String, byte[]> sources = new TreeMap<>();
-            for (Map.Entry<String, Path> file :
-                    PortableFiles.in(kit.resolve(module + "/src/main/java")).entrySet()) {
-                if (belongs(file.getKey(), labs)) {
-                    sources.put(file.getKey(), PortableFiles.read(file.getValue()));
+            for (Path root : roots) {
+                for (Map.Entry<String, Path> file : PortableFiles.in(root.resolve(module + "/src/main/java"))
+                        .entrySet()) {
+                    if (belongs(file.getKey(), labs)) {
+                        sources.put(file.getKey(), PortableFiles.read(file.getValue()));
+                    }
                 }
             }
             jars.put(BuiltGrader.pathOf("gossipkit-" + module, version) + "-sources.jar", sources);

@@ -51,8 +51,7 @@ final class CheckClasses {
     }
 
     private static LabFile source(KitFolder kit, Class<?> type) {
-        String path = type.getNestHost().getName().replace('.', '/');
-        return LabFile.read(kit.root().resolve("tests/src/main/java/" + path + ".java"));
+        return LabFile.read(kit.sourceOf(type));
     }
 
     /** It refuses two checks with one id, and guarantees that do not fit the card. */

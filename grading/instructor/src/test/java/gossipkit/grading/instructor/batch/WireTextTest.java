@@ -10,6 +10,7 @@ import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.GradeReport;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -35,7 +36,8 @@ class WireTextTest {
                 new GradeKey("a", "b", Seed.of(Long.MIN_VALUE), "none"),
                 "swim",
                 new TreeMap<>(Map.of("A.java", "one\r\ntwo \u2028 \"é😀\0", "B.java", "")),
-                Optional.of("mutants"));
+                Optional.of("mutants"),
+                List.of("leave"));
 
         assertThat(WireText.of(request)).doesNotContain("\n", "\r");
         assertThat(WireText.read(WireText.of(request), GradeRequest.class)).isEqualTo(request);

@@ -14,19 +14,25 @@ import java.util.Optional;
  * @param check what came of the run
  * @param log its steps; empty if none was recorded
  * @param hintSteps how many of the check's hints to show
+ * @param oldToken whether the run was named by a token of an earlier release
  */
-public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, int hintSteps) {
+public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, int hintSteps, boolean oldToken) {
+
+    /** What is said instead of "passed" of an old token: the checks of its release may have seen more in that run. */
+    public static final String NOTHING = "NOTHING SHOWN: this old token shows no mistake";
 
     /**
      * The page of that result.
      *
      * @param check the same result, as its readers may see it
      */
-    public static ReplayPage of(String subject, CheckResult result, CheckReport check, int hintSteps) {
+    public static ReplayPage of(
+            String subject, CheckResult result, CheckReport check, int hintSteps, boolean oldToken) {
         Optional<RunLog> log = result.run()
                 .map(run -> RunLog.of(run.story(), result.prints()))
                 .filter(steps -> !steps.lines().isEmpty());
-        return new ReplayPage(Harmless.line(subject + ": " + check.id(), Harmless.CHARS_MAX), check, log, hintSteps);
+        return new ReplayPage(
+                Harmless.line(subject + ": " + check.id(), Harmless.CHARS_MAX), check, log, hintSteps, oldToken);
     }
 
     /** The whole page. */
@@ -46,6 +52,9 @@ public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, 
 
     /** What came of the run, in a few words. */
     public String verdict() {
+        if (check.passed() && oldToken) {
+            return NOTHING;
+        }
         return check.passed() ? "PASSED: " + FailureText.whatHeld(check) : FailureText.word(check);
     }
 }

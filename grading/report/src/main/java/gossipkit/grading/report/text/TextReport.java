@@ -72,6 +72,7 @@ public final class TextReport {
         }
         line(paint.strong("Gossip Kit " + report.kit()) + "  " + withLab(report.subject(), report.lab()) + ", "
                 + report.seedText());
+        report.lab().terms().heading().ifPresent(this::line);
         text.append(files(report));
     }
 

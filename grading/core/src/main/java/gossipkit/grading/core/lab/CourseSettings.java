@@ -1,0 +1,84 @@
+package gossipkit.grading.core.lab;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.UsageError;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Reads and writes {@code course.yaml}. */
+public final class CourseSettings {
+
+    private static final String NAME = "name";
+    private static final String LABS = "labs";
+    private static final int NAME_CHARS_MAX = 100;
+
+    private final Optional<String> name;
+    private final Map<String, Lab> changed;
+
+    private CourseSettings(Optional<String> name, Map<String, Lab> changed) {
+        this.name = name;
+        this.changed = changed;
+    }
+
+    /**
+     * @param file its name, for errors
+     * @param labs the names of all labs
+     * @param cards gives each of them as its card has it
+     * @throws UsageError if something in it is wrong or unknown, with the line
+     */
+    static CourseSettings read(String file, String text, List<String> labs, Function<String, Lab> cards) {
+        Map<String, CardNode> top = CardNode.readIfAny(file, text, "the file")
+                .map(root -> top(root, labs))
+                .orElse(Map.of());
+        Optional<String> name = Optional.ofNullable(top.get(NAME)).map(CourseSettings::name);
+        Map<String, Lab> changed = new TreeMap<>();
+        if (top.containsKey(LABS)) {
+            top.get(LABS)
+                    .entriesAmong(labs, "lab")
+                    .forEach((id, node) -> changed.put(id, LabSettings.apply(node, cards.apply(id), name)));
+        }
+        return new CourseSettings(name, changed);
+    }
+
+    /** The usual slip is a line that is not indented. */
+    private static Map<String, CardNode> top(CardNode root, List<String> labs) {
+        root.entriesIfAny().forEach((key, node) -> {
+            if (labs.contains(key) || LabSettings.KEYS.contains(key)) {
+                throw node.wrongKey("belongs below " + (labs.contains(key) ? "\"labs:\"" : "a lab in \"labs:\"")
+                        + ", and further to the right");
+            }
+        });
+        return root.entriesAmong(List.of(NAME, LABS), "key");
+    }
+
+    private static String name(CardNode node) {
+        String name = node.text().strip().replaceAll("\\s+", " ");
+        if (name.length() > NAME_CHARS_MAX) {
+            throw node.wrong("has more than " + NAME_CHARS_MAX + " characters");
+        }
+        return Harmless.line(name, Harmless.CHARS_MAX);
+    }
+
+    /** That lab as the course sets it. */
+    Lab applyTo(Lab card) {
+        CourseTerms named = new CourseTerms(name, Optional.empty(), Optional.empty(), CourseTerms.NONE.dropped());
+        return changed.getOrDefault(card.id(), card.with(card.passMark(), Item::points, card.classicMistakes(), named));
+    }
+
+    /** A file that sets those labs as they are, without the comments and the other labs of the instructor's file. */
+    public static String textFor(Collection<Lab> labs) {
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        for (Lab lab : labs) {
+            lab.terms().course().ifPresent(name -> root.put(NAME, name));
+            LabSettings.write(lab, root.withObject(LABS).putObject(lab.id()));
+        }
+        // JSON is YAML too.
+        return root + "\n";
+    }
+}

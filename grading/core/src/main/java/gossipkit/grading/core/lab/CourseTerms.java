@@ -1,0 +1,50 @@
+package gossipkit.grading.core.lab;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * What a course says of a lab, beside its points and its pass mark.
+ *
+ * @param course the course's name
+ * @param deadline as it is shown: {@code 2027-03-01 23:59}. The kit does not enforce it
+ * @param hints how many hints a report gives for a failure, if the learner may not choose
+ * @param dropped the ids of the items that are not graded, and that of {@link Item#GUARANTEES} if these are not
+ */
+public record CourseTerms(
+        Optional<String> course, Optional<String> deadline, Optional<Integer> hints, SortedSet<String> dropped) {
+
+    /** Those of a lab as its card has it. */
+    public static final CourseTerms NONE =
+            new CourseTerms(Optional.empty(), Optional.empty(), Optional.empty(), new TreeSet<>());
+
+    /** Copies the set. */
+    public CourseTerms {
+        dropped = Collections.unmodifiableSortedSet(new TreeSet<>(dropped));
+    }
+
+    /** Whether the checks of the item with that id do not run. */
+    public boolean drops(String item) {
+        return dropped.contains(item);
+    }
+
+    /** The same for the item of the check with that id. */
+    public boolean dropsCheck(String check) {
+        return drops(check.split("\\.", 2)[0]);
+    }
+
+    /** Those of a check's hints that a report may give. */
+    public List<String> allowed(List<String> all) {
+        return all.stream().limit(hints.orElse(all.size())).toList();
+    }
+
+    /** {@code Distributed Systems, due 2027-03-01}; empty if there is neither a name nor a deadline. */
+    public Optional<String> heading() {
+        Optional<String> due = deadline.map(time -> "due " + time);
+        return course.map(name -> name + due.map(time -> ", " + time).orElse(""))
+                .or(() -> due);
+    }
+}

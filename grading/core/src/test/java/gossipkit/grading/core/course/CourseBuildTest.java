@@ -1,0 +1,134 @@
+package gossipkit.grading.core.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.tests.Check;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CourseBuildTest {
+
+    private static final String HIDDEN = "package gossipkit.tests.sets.hidden;\n\nclass More {}\n";
+
+    @TempDir
+    private Path course;
+
+    @TempDir
+    private Path cache;
+
+    @BeforeEach
+    void writeSettings() {
+        write("course.yaml", "");
+    }
+
+    private void write(String file, String text) {
+        OutputFolder.writeFile(course.resolve(file), text);
+    }
+
+    private List<Path> jars() {
+        CourseBuild.Kit kit = new CourseBuild.Kit(List.of(CodeSources.of(Check.class)), List.of("sets", "swim"), "1");
+        return CourseBuild.jars(new CourseFolder(course), kit, cache);
+    }
+
+    private static List<String> classesIn(Path jar) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return zip.stream()
+                    .map(ZipEntry::getName)
+                    .filter(name -> name.endsWith(".class"))
+                    .toList();
+        }
+    }
+
+    @Test
+    void aVocabularyLiesApartFromChecksAndNoJarHasAStarterOrAReference() throws IOException {
+        String main = "labs/bank/%s/src/main/java/gossipkit/";
+        write(main.formatted("exercise") + "bank/Bank.java", "package gossipkit.bank; public interface Bank {}");
+        write(main.formatted("exercise") + "exercise/bank/Account.java", "does not compile");
+        write(main.formatted("solution") + "solution/bank/Account.java", "does not compile");
+        write(
+                main.formatted("tests") + "tests/bank/Sums.java",
+                "package gossipkit.tests.bank; class Sums { gossipkit.bank.Bank bank; }");
+        write("labs/bank/tests/src/main/resources/gossipkit/tests/bank/lab.yaml", "id: bank");
+
+        List<Path> jars = jars();
+
+        assertThat(classesIn(jars.get(0))).containsExactly("gossipkit/bank/Bank.class");
+        assertThat(classesIn(jars.get(1))).containsExactly("gossipkit/tests/bank/Sums.class");
+        assertThat(jars).allMatch(CourseBuild::isJarOfACourse);
+    }
+
+    @Test
+    void onlyAnEditOfSourcesGivesOtherClasses() {
+        write("checks/sets/More.java", HIDDEN);
+        List<Path> first = jars();
+
+        write("course.yaml", "name: DS");
+        List<Path> renamed = jars();
+        write("checks/sets/More.java", HIDDEN + "class Most {}");
+
+        assertThat(renamed.subList(0, 2)).isEqualTo(first.subList(0, 2));
+        assertThat(renamed.get(2)).isNotEqualTo(first.get(2));
+        assertThat(jars().get(1)).isNotEqualTo(first.get(1));
+    }
+
+    @Test
+    void aSourceMayBeSavedAsWindowsDoesAndLieBesideNotesAndLeftovers() throws IOException {
+        write("checks/sets/More.java", HIDDEN);
+        List<Path> plain = jars();
+
+        Files.writeString(
+                course.resolve("checks/sets/More.java"), HIDDEN.replace("\n", "\r\n"), StandardCharsets.UTF_16);
+        List.of("README.md", ".git/config", "checks/sets/More.java~", "checks/.DS_Store", "mutants/drafts/x/A.java")
+                .forEach(file -> write(file, "anything"));
+
+        assertThat(jars()).isEqualTo(plain);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            check/sets/More.java          | check: the kit would not use this; did you mean checks?
+            course.yml                    | did you mean course.yaml?
+            checks/More.java              | move it into the folder of its lab, checks/LAB
+            checks/set/More.java          | there is no lab "set"; did you mean sets?
+            checks/sets/More.java.txt     | The name of a hidden check ends in .java
+            checks/sets/hidden/More.java  | the file lies directly in checks/sets
+            mutants/sets/one.patch        | The name of a mutant ends in .diff
+            labs/swim/README.md           | the kit uses the name swim itself
+            labs/Bank/README.md           | only the letters a to z
+            labs/bank/test/A.java         | did you mean tests?
+            labs/bank/tests/A.java        | there is no tests/src/main/resources/gossipkit/tests/bank/lab.yaml
+            """)
+    void aFileThatWouldNotBeUsedIsRefused(String file, String message) {
+        write(file, HIDDEN);
+
+        assertThatExceptionOfType(UsageError.class).isThrownBy(this::jars).withMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            // Mine./package gossipkit.tests.sets;/class More {}          | 2: the package is gossipkit.tests.sets. In
+            class More {}                                                 | 1: the file names no package
+            package gossipkit.tests.sets.hidden;/class More {/Set set; }  | 3: does not compile: cannot find symbol
+            """)
+    void aMistakeInASourceNamesItsLine(String lines, String message) {
+        write("checks/sets/More.java", lines.replaceAll("(?<!/)/(?!/)", "\n"));
+
+        assertThatExceptionOfType(UsageError.class)
+                .isThrownBy(this::jars)
+                .withMessageStartingWith(course.resolve("checks/sets/More.java") + ", line " + message);
+    }
+}

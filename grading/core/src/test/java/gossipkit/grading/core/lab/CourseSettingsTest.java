@@ -1,0 +1,134 @@
+package gossipkit.grading.core.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.engine.Fingerprint;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What {@code course.yaml} makes of a lab. */
+public class CourseSettingsTest {
+
+    private static final Lab CARD = Labs.whole("versions");
+
+    /** That lab in a course with those settings. */
+    public static Lab set(String lab, String settings) {
+        return CourseSettings.read("course.yaml", settings, Labs.namesOfKit(), Labs::whole)
+                .applyTo(Labs.whole(lab));
+    }
+
+    private static Lab versions(String settings) {
+        return set("versions", "labs:\n  versions: {" + settings + "}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "# nothing yet\n", "labs:\n", "---\nlabs:\n  versions:\n    points:\n      # merge: 1\n"})
+    void aFileThatSetsNothingChangesNothing(String settings) {
+        Lab lab = set("versions", settings);
+
+        assertThat(lab).usingRecursiveComparison().isEqualTo(CARD);
+        assertThat(Fingerprint.of(lab)).isEqualTo(Fingerprint.of(CARD));
+    }
+
+    @Test
+    void aDroppedLastTaskLeavesTheGuaranteesAndTheClassicMistakes() {
+        Lab lab = versions("passMark: 50 %, points: {merge: 35, restart: 0}");
+
+        assertThat(lab.passMark()).isEqualTo(50);
+        assertThat(lab.item("merge").orElseThrow().points()).isEqualTo(35);
+        assertThat(lab.item("restart")).isEmpty();
+        assertThat(lab.guarantees()).isEqualTo(CARD.guarantees());
+        assertThat(lab.classicMistakes()).isEqualTo(CARD.classicMistakes());
+        assertThat(CheckCatalogue.of(lab).checks())
+                .noneMatch(check -> check.id().startsWith("restart."));
+        assertThat(Fingerprint.of(lab)).isNotEqualTo(Fingerprint.of(CARD));
+    }
+
+    @Test
+    void whatMayNeedADroppedTaskDoesNotDecideThePass() {
+        Lab lab = versions("points: {merge: 0, delete: 40}");
+
+        assertThat(CheckCatalogue.of(lab).guarantees()).isEmpty();
+        assertThat(lab.classicMistakes()).map(ClassicMistake::letter).containsExactly("A", "B");
+        assertThat(lab.item("delete").orElseThrow().task()).isEqualTo("6");
+    }
+
+    @Test
+    void theInstructorMayDecideOtherwise() {
+        Lab strict = versions("points: {compare: 0, merge: 35}, guarantees: yes, classicMistakes: [D, A]");
+        Lab mild = versions("guarantees: false, classicMistakes: []");
+
+        assertThat(strict.guarantees()).isEqualTo(CARD.guarantees());
+        assertThat(strict.classicMistakes()).map(ClassicMistake::letter).containsExactly("A", "D");
+        assertThat(mild.guarantees()).isEmpty();
+        assertThat(mild.classicMistakes()).isEmpty();
+    }
+
+    @Test
+    void nameDeadlineAndHintsDoNotChangeTheFingerprint() {
+        Lab lab = set("versions", "name: DS\nlabs: {versions: {deadline: 2027-03-01T9:30:00+01:00, hints: 1}}");
+
+        assertThat(lab.terms().heading()).hasValue("DS, due 2027-03-01 09:30 +01:00");
+        assertThat(lab.terms().allowed(List.of("a", "b", "c"))).containsExactly("a");
+        assertThat(Fingerprint.of(lab)).isEqualTo(Fingerprint.of(CARD));
+    }
+
+    @Test
+    void whatAHandoutGetsSetsTheSameLabAndSaysNothingOfOthers() {
+        Lab lab = set("versions", """
+                name: 'Systèmes "répartis": 2'  # secret remark
+                labs:
+                  sets: {passMark: 10}
+                  versions: {deadline: 2027-03-01 23:59 CET, hints: 0, points: {merge: 0, delete: 40}}
+                """);
+
+        String text = CourseSettings.textFor(List.of(lab));
+
+        assertThat(text).doesNotContain("secret", "sets");
+        assertThat(set("versions", text)).usingRecursiveComparison().isEqualTo(lab);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            nmae: x                                         | 1: there is no key "nmae"; did you mean name?
+            labs:/  version: {}                             | 2: there is no lab "version"; did you mean versions?
+            labs:/versions:/  passMark: 5                   | 2: versions belongs below "labs:"
+            labs:/  versions:/    pass_mark: 5              | 3: there is no key "pass_mark"; did you mean passMark?
+            labs:/  versions:/    points:/    merge: 25     | 4: merge belongs below "points:"
+            labs:/  versions:/    points:/      Merge: 25   | 4: there is no task "Merge"; did you mean merge?
+            labs:/  versions:/    points: {merge:25}        | 3: put a space after the colon in "merge:25"
+            labs:/  versions:/    points:/      restart: 0  | 3: points of versions add up to 90, not to 100: add 10
+            labs:/  swim:/    points: {auto_tune: 30}       | 3: points of the bonus of swim add up to 105
+            labs:/  versions:/    points: {merge: 12.5}     | 3: merge must be a whole number from 0 to 100, not 12.5
+            labs:/  versions:/    passMark: 101             | 3: passMark must be a whole number from 0 to 100
+            labs:/  versions:/    passMark:                 | 3: passMark must be a whole number
+            labs:/  versions:/    hints: -1                 | 3: hints must be a whole number from 0 to 3
+            labs:/  sets: {}/  versions: {}/  sets: {}      | 4: labs has two values for sets
+            labs:/  versions:/    deadline: 01.03.2027      | 3: deadline must look like 2027-03-01
+            labs:/  versions:/    deadline: 2027-02-30      | 3: deadline is not a day or a time that exists
+            labs:/  versions:/    guarantees: some          | 3: guarantees must be true or false
+            labs:/  versions:/    classicMistakes: [Z]      | 3: classicMistakes must be a list of some of these
+            """)
+    void aMistakeNamesItsLineAndItsCause(String lines, String message) {
+        assertThatExceptionOfType(UsageError.class)
+                .isThrownBy(() -> set("sets", lines.replace('/', '\n')))
+                .withMessageStartingWith("course.yaml, line " + message);
+    }
+
+    @Test
+    void aCardCannotGiveATaskNoPoints() {
+        String card =
+                Resource.text(Labs.class, "/gossipkit/tests/versions/lab.yaml").replaceFirst("points: 10", "points: 0");
+
+        assertThatExceptionOfType(UsageError.class)
+                .isThrownBy(() -> LabCard.read("lab.yaml", card))
+                .withMessageMatching("lab.yaml, line \\d+: points must be at least 1.*course.yaml.*");
+    }
+}

@@ -1,0 +1,96 @@
+package gossipkit.grading.instructor.authoring;
+
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What a course changes in one lab, and what follows from that, for its instructor.
+ *
+ * @param lab as the course sets it
+ * @param card as the kit has it
+ */
+public record CourseSummary(Lab lab, Lab card) {
+
+    /** The settings that differ from the card, and the hidden checks, a line each. */
+    public List<String> changes() {
+        List<String> lines = new ArrayList<>();
+        if (ActiveCourse.owns(lab.id())) {
+            lines.add("your own lab: " + lab.title());
+        }
+        lab.terms().deadline().ifPresent(time -> lines.add("deadline: " + time));
+        if (lab.passMark() != card.passMark()) {
+            lines.add("pass mark: " + lab.passMark());
+        }
+        if (!lab.items().equals(card.items())) {
+            lines.add(lab.items().stream()
+                    .map(item -> item.id() + " " + item.points())
+                    .collect(Collectors.joining(", ", "points: ", "")));
+        }
+        dropped().forEach(item -> lines.add("dropped: task " + item.task() + ", " + item.id()));
+        lab.terms().hints().ifPresent(count -> lines.add("hints for each failure: " + count));
+        for (CheckInfo check : new CheckCatalogue(card, List.of(), CheckCatalogue.hiddenClasses(card)).checks()) {
+            boolean runs = !lab.terms().drops(check.item().id());
+            lines.add("hidden check: " + check.id() + (runs ? "" : ", which does not run: its task is dropped"));
+        }
+        return lines;
+    }
+
+    /** What an instructor may not expect of these settings, a sentence each. */
+    public List<String> consequences() {
+        List<String> lines = new ArrayList<>();
+        for (Item item : dropped()) {
+            if (lab.items().stream().anyMatch(set -> set.bonus() == item.bonus() && set.compareTo(item) > 0)) {
+                lines.add("later tasks may build on " + item.id()
+                        + ", so learners may still have to write it. The instructions tell them");
+            }
+        }
+        List<ClassicMistake> waived = new ArrayList<>(card.classicMistakes());
+        waived.removeAll(lab.classicMistakes());
+        if (!waived.isEmpty()) {
+            lines.add(waived.stream()
+                            .map(ClassicMistake::toString)
+                            .collect(Collectors.joining(", ", "a class passes with these classic mistakes: ", ""))
+                    + ". \"classicMistakes\" lists those that count");
+        }
+        List<Item> needed = card.tasksOfGuarantees();
+        String tasks = "tasks 1 to " + needed.size();
+        int worth = needed.stream()
+                .flatMap(item -> lab.item(item.id()).stream())
+                .mapToInt(Item::points)
+                .sum();
+        boolean lacksTask = needed.stream().anyMatch(dropped()::contains);
+        if (lab.terms().drops(Item.GUARANTEES.id())) {
+            lines.add("the guarantees are not checked" + (lacksTask ? ": they need " + tasks : "")
+                    + ". \"guarantees: true\" checks them");
+        } else if (!lab.guarantees().isEmpty() && lacksTask) {
+            lines.add("the guarantees need " + tasks + ", so a learner who skips a dropped one may not pass");
+        } else if (!lab.guarantees().isEmpty() && reachesPassMarkEarlier(worth)) {
+            lines.add("the guarantees need " + tasks + ", which are worth " + worth + " points, so " + lab.passMark()
+                    + " points alone may not pass. \"guarantees: false\" changes that");
+        }
+        return lines;
+    }
+
+    private boolean reachesPassMarkEarlier(int worth) {
+        List<Item> needed = card.tasksOfGuarantees();
+        return !needed.isEmpty()
+                && worth
+                                - lab.item(needed.get(needed.size() - 1).id())
+                                        .orElseThrow()
+                                        .points()
+                        >= lab.passMark();
+    }
+
+    private List<Item> dropped() {
+        return card.items().stream()
+                .filter(item -> lab.terms().drops(item.id()))
+                .toList();
+    }
+}

@@ -1,0 +1,63 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.lab.CourseSettings;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What a built grader gets of the course, so that it needs no {@code --course}.
+ *
+ * @param labs those that it grades: it gets nothing of the others, which may be next month's exam
+ */
+record CourseClasses(KitFolder kit, Collection<Lab> labs) {
+
+    /** The entries for the jar of the vocabularies. */
+    SortedMap<String, byte[]> vocabularies() throws IOException {
+        return entries(ActiveCourse.vocabularies(), "exercise");
+    }
+
+    /** The entries for the jar of the checks, with the settings. */
+    SortedMap<String, byte[]> checks(boolean withHidden) throws IOException {
+        SortedMap<String, byte[]> entries = entries(ActiveCourse.checks(), "tests");
+        entries.keySet().removeIf(path -> !withHidden && Contents.isHidden(path));
+        if (ActiveCourse.settings().isPresent()) {
+            entries.put(ActiveCourse.SETTINGS, CourseSettings.textFor(labs).getBytes(StandardCharsets.UTF_8));
+        }
+        return entries;
+    }
+
+    private SortedMap<String, byte[]> entries(Optional<Path> jar, String module) throws IOException {
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        if (jar.isPresent()) {
+            CodeSources.read(jar.get(), root -> {
+                for (Map.Entry<String, Path> file : CodeSources.filesIn(root).entrySet()) {
+                    if (labs.stream().anyMatch(lab -> isOf(lab, module, file.getKey()))) {
+                        entries.put(file.getKey(), Files.readAllBytes(file.getValue()));
+                    }
+                }
+            });
+        }
+        return entries;
+    }
+
+    /** An own lab may have packages of any name, so its sources tell what is its own. */
+    private boolean isOf(Lab lab, String module, String entry) {
+        Path main = kit.rootOf(lab).resolve(module + "/src/main");
+        return entry.matches("gossipkit/(tests/)?" + lab + "/.*")
+                || ActiveCourse.owns(lab.id())
+                        && Stream.of("resources/" + entry, "java/" + entry.replaceFirst("(\\$.*)?\\.class$", ".java"))
+                                .anyMatch(source -> Files.exists(main.resolve(source)));
+    }
+}

@@ -1,0 +1,197 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.CourseTerms;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Writes the points, the pass mark and the deadline of a course into the pages of a lab. */
+final class CourseInstructions {
+
+    private static final Pattern PASSING = Pattern.compile(
+            "(To\\s+pass,\\s+you\\s+need\\s+|Pour\\s+réussir,\\s+il\\s+vous\\s+faut\\s+)\\d+([^.]*\\.)");
+    private static final Pattern GUARANTEES = Pattern.compile("(?m)^#+ (Guarantees|Garanties)$");
+    private static final Pattern MISTAKES = Pattern.compile("(?m)^## .*(classic mistakes|erreurs classiques)$");
+    private static final Pattern TITLE = Pattern.compile("(?m)^# .*$");
+
+    /** Sums in running text, which other points make untrue. */
+    private static final Pattern SUM =
+            Pattern.compile("(Tasks\\s+\\d+\\s+to\\s+\\d+\\s+are|Each\\s+task\\s+is)\\s+worth\\s+\\d+\\s+points\\.\\s");
+
+    private static final Pattern GLOSSARY = Pattern.compile("(you need to pass: )\\d+( of 100)");
+
+    private final Lab lab;
+    private final Lab card;
+
+    /**
+     * @param lab as the course sets it
+     * @param card as its pages describe it
+     */
+    CourseInstructions(Lab lab, Lab card) {
+        this.lab = lab;
+        this.card = card;
+    }
+
+    /** A page of the lab, by its file name. It stays the same if the course changes nothing. */
+    String page(String name, String original) {
+        if (lab.terms().equals(CourseTerms.NONE)
+                && !changesMarking()
+                && lab.classicMistakes().equals(card.classicMistakes())) {
+            return original;
+        }
+        Words words = name.endsWith(".fr.md") ? Words.FRENCH : Words.ENGLISH;
+        String text = original.replace("\r\n", "\n");
+        for (Item item : card.items()) {
+            text = withPoints(text, item, words);
+        }
+        text = PASSING.matcher(text).replaceAll(found -> Matcher.quoteReplacement(passing(found, words)));
+        text = GLOSSARY.matcher(text).replaceAll("$1" + lab.passMark() + "$2");
+        if (!lab.items().equals(card.items())) {
+            text = SUM.matcher(text).replaceAll("");
+        }
+        if (dropsGuarantees()) {
+            text = addBelow(GUARANTEES, text, words.noGuarantees());
+        }
+        if (!lab.classicMistakes().equals(card.classicMistakes())) {
+            text = addBelow(MISTAKES, text, waived(words));
+        }
+        if (name.startsWith("README") && !summary(words).isEmpty()) {
+            return addBelow(TITLE, text, summary(words));
+        }
+        return name.equals("GUIDE.md") && changesMarking() ? addBelow(TITLE, text, Words.SAMPLES) : text;
+    }
+
+    private boolean changesMarking() {
+        return lab.passMark() != card.passMark() || !lab.items().equals(card.items());
+    }
+
+    private boolean dropsGuarantees() {
+        return lab.terms().drops(Item.GUARANTEES.id());
+    }
+
+    /** In the task's heading, in the links to that heading, and in the table. */
+    private String withPoints(String page, Item item, Words words) {
+        int points = lab.item(item.id()).map(Item::points).orElse(0);
+        String id = Pattern.quote(item.id());
+        String heading = "(?m)^(#+ (?:Task|Tâche) " + item.task() + "\\h?: " + id + " \\()\\d+( points\\))$";
+        String text = page.replaceAll(heading, "$1" + points + "$2")
+                .replaceAll(
+                        "(?i)(#(?:task|tâche)-" + item.task() + "--?" + id + "-)\\d+(-points)", "$1" + points + "$2")
+                .replaceAll("(?m)^(\\| " + item.task() + " \\| `" + id + "` \\| [^|]+ \\| )\\d+", "$1" + points);
+        boolean last = lab.items().stream().noneMatch(set -> set.bonus() == item.bonus() && set.compareTo(item) > 0);
+        return points > 0 ? text : addBelow(Pattern.compile(heading), text, last ? words.skip() : words.needed());
+    }
+
+    private String passing(MatchResult sentence, Words words) {
+        String start = sentence.group(1) + lab.passMark();
+        if (!dropsGuarantees() && lab.classicMistakes().equals(card.classicMistakes())) {
+            return start + sentence.group(2);
+        }
+        List<String> parts = new ArrayList<>(List.of(start + " points"));
+        if (!lab.guarantees().isEmpty()) {
+            parts.add(words.allGuarantees());
+        }
+        if (!lab.classicMistakes().isEmpty()) {
+            parts.add(words.noMistake().formatted(letters(lab.classicMistakes())));
+        }
+        String end = parts.remove(parts.size() - 1);
+        return (parts.isEmpty() ? "" : String.join(", ", parts) + words.and()) + end + ".";
+    }
+
+    private String summary(Words words) {
+        List<String> lines = new ArrayList<>();
+        lab.terms().course().ifPresent(name -> lines.add(words.course().formatted(asText(name))));
+        lab.terms().deadline().ifPresent(time -> lines.add(words.deadline().formatted(asText(time))));
+        if (lab.passMark() != card.passMark()) {
+            lines.add(words.passMark().formatted(lab.passMark()));
+        }
+        String dropped = card.items().stream()
+                .filter(item -> lab.terms().drops(item.id()))
+                .map(item -> item.task() + " (`" + item.id() + "`)")
+                .collect(Collectors.joining(", "));
+        if (!dropped.isEmpty()) {
+            lines.add(words.dropped().formatted(dropped));
+        }
+        if (!lab.classicMistakes().equals(card.classicMistakes())) {
+            lines.add(waived(words));
+        }
+        if (dropsGuarantees()) {
+            lines.add(words.noGuarantees());
+        }
+        lab.terms().hints().ifPresent(count -> lines.add(words.hints().formatted(count)));
+        return lines.stream().map(line -> "- " + line).collect(Collectors.joining("\n> "));
+    }
+
+    private String waived(Words words) {
+        List<ClassicMistake> waived = new ArrayList<>(card.classicMistakes());
+        waived.removeAll(lab.classicMistakes());
+        return words.waived().formatted(letters(waived));
+    }
+
+    private static String letters(List<ClassicMistake> mistakes) {
+        return mistakes.stream().map(ClassicMistake::letter).collect(Collectors.joining(", "));
+    }
+
+    /** Adds a quotation below the first such heading. */
+    private static String addBelow(Pattern heading, String page, String note) {
+        return heading.matcher(page).replaceFirst(found -> Matcher.quoteReplacement(found.group() + "\n\n> " + note));
+    }
+
+    /** The instructor's words, with nothing in them that Markdown would interpret. */
+    static String asText(String words) {
+        return words.replaceAll("[\\\\`*_\\[\\]<>|#&~${}]", "\\\\$0");
+    }
+
+    private record Words(
+            String course,
+            String deadline,
+            String passMark,
+            String dropped,
+            String waived,
+            String hints,
+            String skip,
+            String needed,
+            String noGuarantees,
+            String allGuarantees,
+            String noMistake,
+            String and) {
+
+        static final String SAMPLES = "Your course has other points or another pass mark than the reports on this page."
+                + " [The instructions](README.md) have yours.";
+
+        static final Words ENGLISH = new Words(
+                "Course: **%s**",
+                "Deadline: **%s**",
+                "Pass mark: %d points",
+                "Tasks that are not graded: %s",
+                "Classic mistakes that do not count in your course: %s",
+                "Hints for each failure: %d",
+                "This task is not graded in your course. You can skip it.",
+                "This task is not graded in your course. Later tasks may build on it: write as much of it as they need.",
+                "In your course, the guarantees are not checked, and you do not need them to pass.",
+                "all [guarantees](#guarantees)",
+                "none of these classic mistakes: %s",
+                " and ");
+
+        static final Words FRENCH = new Words(
+                "Cours : **%s**",
+                "Date limite : **%s**",
+                "Seuil de réussite : %d points",
+                "Tâches qui ne sont pas notées : %s",
+                "Erreurs classiques qui ne comptent pas dans votre cours : %s",
+                "Indices pour chaque échec : %d",
+                "Cette tâche n'est pas notée dans votre cours. Vous pouvez la sauter.",
+                "Cette tâche n'est pas notée dans votre cours. Les suivantes peuvent en dépendre : écrivez-en ce qu'il"
+                        + " leur faut.",
+                "Dans votre cours, les garanties ne sont pas contrôlées, et il ne vous les faut pas pour réussir.",
+                "toutes les [garanties](#garanties)",
+                "aucune de ces erreurs classiques : %s",
+                " et ");
+    }
+}

@@ -1,0 +1,156 @@
+package gossipkit.grading.instructor.review;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.NearestNames;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.instructor.authoring.Flaw;
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** Finds the hidden checks and the mutants of a course that would not count. It runs before each command. */
+public final class CourseReview {
+
+    private final CourseFolder course;
+    private final Subjects subjects;
+    private final KitFolder kit;
+
+    /** @param subjects has the mutants */
+    public CourseReview(CourseFolder course, Subjects subjects) {
+        this.course = course;
+        this.subjects = subjects;
+        this.kit = subjects.kit();
+    }
+
+    /** @throws UsageError about the first check that would not run, or would count for nothing */
+    public void requireChecks() {
+        for (String name : CourseFolder.labsIn(course.checks())) {
+            Lab lab = Labs.whole(name);
+            List<Class<?>> marked = CheckCatalogue.hiddenClasses(lab);
+            hiddenClasses(lab).forEach(type -> requireMarked(lab, type, marked));
+            Path folder = course.checks().resolve(name);
+            for (Flaw flaw : CheckClasses.review(kit, lab).flaws()) {
+                if (flaw.file().startsWith(folder)) {
+                    throw refusal(flaw);
+                }
+            }
+            requireOwnIds(lab, marked);
+        }
+    }
+
+    private static Stream<Class<?>> hiddenClasses(Lab lab) {
+        String hidden = "gossipkit.tests." + lab + ".hidden";
+        return ReflectionSupport.findAllClassesInPackage(hidden, ActiveCourse::has, name -> true).stream()
+                .sorted(Comparator.comparing(Class::getName));
+    }
+
+    private void requireMarked(Lab lab, Class<?> type, List<Class<?>> marked) {
+        List<String> items = lab.items().stream().map(Item::id).toList();
+        LabFile source = LabFile.read(kit.sourceOf(type));
+        String declaration = "class " + type.getSimpleName();
+        if (marked.contains(type)) {
+            String item = type.getAnnotation(Checks.class).value();
+            if (item.equals(Checks.GUARANTEES)) {
+                throw refusal(source.flaw("a guarantee cannot be hidden: name a task", "@Checks("));
+            }
+            if (!items.contains(item)) {
+                throw refusal(source.flaw(
+                        "there is no task \"" + item + "\"" + NearestNames.orAll(item, items, "the tasks are"),
+                        "@Checks("));
+            }
+            if (Modifier.isAbstract(type.getModifiers())) {
+                throw refusal(source.flaw("the checks of an abstract class cannot run", declaration));
+            }
+        } else if (marked.stream().noneMatch(type::isAssignableFrom)
+                && Stream.of(type.getDeclaredMethods()).anyMatch(CourseReview::isCheck)) {
+            throw refusal(source.flaw(
+                    "these checks would not run. Write @Checks(\"TASK\") above the class; the tasks are "
+                            + String.join(", ", items),
+                    declaration));
+        }
+    }
+
+    private static boolean isCheck(Method method) {
+        return method.isAnnotationPresent(Check.class) || AnnotationSupport.isAnnotated(method, Testable.class);
+    }
+
+    /** The catalogue refuses two checks with one id, but does not know their files. */
+    private void requireOwnIds(Lab lab, List<Class<?>> hidden) {
+        for (int count = 1; count <= hidden.size(); count++) {
+            try {
+                new CheckCatalogue(lab, CheckCatalogue.shownClasses(lab), hidden.subList(0, count));
+            } catch (GraderFault refused) {
+                throw refusal(
+                        new Flaw(kit.sourceOf(hidden.get(count - 1)), refused.getMessage() + ": rename your method"));
+            }
+        }
+    }
+
+    /** @throws UsageError about the first mutant that does not fit its lab */
+    public void requireMutants() {
+        if (course.diffs().isEmpty()) {
+            return;
+        }
+        for (KnownMutant mutant : subjects.mutants().list()) {
+            if (kit.diff(mutant).startsWith(course.mutants())) {
+                requireFit(mutant, LabFile.read(kit.diff(mutant)));
+            }
+        }
+    }
+
+    private void requireFit(KnownMutant mutant, LabFile diff) {
+        Lab lab = Labs.whole(mutant.lab().id());
+        requireAmong(
+                diff,
+                "declared",
+                mutant.declared(),
+                "task",
+                lab.items().stream().map(Item::id).toList());
+        requireAmong(
+                diff,
+                "rule",
+                mutant.rule(),
+                "rule",
+                lab.rules().stream().map(Rule::id).toList());
+        try {
+            subjects.mutants().module().sources(mutant, kit.solution(lab));
+        } catch (UsageError | IOException e) {
+            String why = e.getMessage().replace(mutant.id() + ".diff: ", "");
+            String repair = KitCommand.of("mutants", "--lab", lab, "--refresh");
+            throw refusal(diff.flaw(why + ". If the reference has changed, run " + repair, "\n@@"));
+        }
+    }
+
+    private static void requireAmong(LabFile diff, String key, String value, String kind, List<String> known) {
+        if (!known.isEmpty() && !known.contains(value)) {
+            throw refusal(diff.flaw(
+                    "there is no " + kind + " \"" + value + "\""
+                            + NearestNames.orAll(value, known, "the " + kind + "s are"),
+                    "\n" + key + ":"));
+        }
+    }
+
+    private static UsageError refusal(Flaw flaw) {
+        return new UsageError(flaw.file() + (flaw.line() > 0 ? ", line " + flaw.line() : "") + ": " + flaw.text());
+    }
+}

@@ -1,0 +1,15 @@
+# The settings of your course. To change one, delete the "# " before it and edit its value.
+# Then check the course: kit course check --course DIR
+# The kit's page grading/docs/YOUR-COURSE.md explains everything here.
+
+# Reports and handouts show the name.
+# name: Distributed Systems
+
+# Each lab can have these keys:
+#   deadline     a day, or a day and a time. Reports and handouts show it; the kit does not enforce it
+#   passMark     the points that pass, from 0 to 100
+#   points       what each task is worth. They must add up to 100. A task with 0 points is dropped
+#   hints        how many hints a report gives for a failure, from 0 to 3. Without it, learners choose
+#   guarantees   false lets a class pass without the lab's guarantees
+#   classicMistakes   the letters of those with which nobody passes, such as [A, C]
+labs:

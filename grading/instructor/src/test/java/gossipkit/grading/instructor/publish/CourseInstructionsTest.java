@@ -1,0 +1,70 @@
+package gossipkit.grading.instructor.publish;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.lab.CourseSettingsTest;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class CourseInstructionsTest {
+
+    private static List<Lab> labs() {
+        return Labs.all();
+    }
+
+    private static String original(Lab lab, String name) {
+        return TextFile.read(KitFolder.find().instructions(lab).resolve(name));
+    }
+
+    private static String page(Lab card, String name, String settings) {
+        Lab lab = CourseSettingsTest.set(card.id(), "name: <b>DS</b> $1\nlabs: {" + card + ": {" + settings + "}}");
+        return new CourseInstructions(lab, card).page(name, original(card, name));
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void withoutACourseAPageStaysAsItIs(Lab lab) {
+        String readme = original(lab, "README.md");
+
+        assertThat(new CourseInstructions(lab, lab).page("README.md", readme)).isEqualTo(readme);
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void theInstructionsOfEachLabTellWhatTheCourseSets(Lab card) {
+        Item first = card.items().get(0);
+        Item second = card.items().get(1);
+        int both = first.points() + second.points();
+
+        String page = page(
+                card,
+                "README.md",
+                "passMark: 41, deadline: 2027-03-01, points: {%s: 0, %s: %d}".formatted(first.id(), second.id(), both));
+
+        assertThat(page)
+                .contains("Course: **\\<b\\>DS\\</b\\> \\$1**", "Deadline: **2027-03-01**")
+                .contains("### Task 1: " + first.id() + " (0 points)\n\n> This task is not graded")
+                .contains("### Task 2: " + second.id() + " (" + both + " points)")
+                .contains("| 2 | `" + second.id() + "` | " + second.category() + " | " + both + " |")
+                .contains("To pass, you need 41 points.", "Guarantees\n\n> In your course, the guarantees are not")
+                .contains("classic mistakes\n\n> Classic mistakes that do not count")
+                .doesNotContain(card.passMark() + " points", first.id() + "-" + first.points() + "-points");
+    }
+
+    @Test
+    void theFrenchPageAndItsLinksFollow() {
+        String page = page(Labs.flagship(), "README.fr.md", "passMark: 60, points: {leave: 0, bootstrap: 10}");
+
+        assertThat(page)
+                .contains("### Tâche 1 : bootstrap (10 points)", "#tâche-1--bootstrap-10-points", "faut 60 points")
+                .contains("Cette tâche n'est pas notée")
+                .doesNotContain("bootstrap-5-points");
+    }
+}

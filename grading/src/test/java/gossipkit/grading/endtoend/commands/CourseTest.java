@@ -1,0 +1,158 @@
+package gossipkit.grading.endtoend.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.instructor.authoring.KitProcess;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A course changes the class path, so each command here runs in a process of its own. */
+@Tag("exhaustive")
+class CourseTest {
+
+    private static final String CHECK = "course/checks/versions/SelfMergeChecks.java";
+    private static final String DROPPED =
+            "name: Gossip 101\nlabs: {versions: {passMark: 50, points: {merge: 35, restart: 0}}}";
+
+    @TempDir
+    private Path folder;
+
+    /** With the check of the template's own example. */
+    @BeforeEach
+    void writeCourse() throws IOException {
+        KitRun.of("course", "new", folder.resolve("course")).ending(0);
+        write(CHECK, Files.readString(folder.resolve("course/checks/README.md")).split("```(java)?\n")[1]);
+    }
+
+    private void write(String file, String text) {
+        OutputFolder.writeFile(folder.resolve(file), text);
+    }
+
+    private void edit(String file, String from, String to) throws IOException {
+        String text = Files.readString(folder.resolve(file));
+        assertThat(text).contains(from);
+        write(file, text.replace(from, to));
+    }
+
+    private String kit(int status, String line) throws Exception {
+        return run(status, KitProcess.command(List.of(), List.of((line + " --course course").split(" "))));
+    }
+
+    private String run(int status, List<String> command) throws Exception {
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isEqualTo(status);
+        return output;
+    }
+
+    /** A mistake that only the hidden check finds: the sixtieth merge of a register with itself throws. */
+    private static String withMistake(String reference) {
+        String changed = reference.replaceFirst(
+                "public void merge\\(RegisterState (\\w+)\\) \\{",
+                "$0 if (state().equals($1) && ++same == 60) { throw new IllegalStateException(); }");
+        assertThat(changed).isNotEqualTo(reference);
+        return changed.replaceFirst("}\\s*$", "private int same; }\n");
+    }
+
+    @Test
+    void aHiddenCheckCountsAndOtherPointsRegradeWithoutRunningAnything() throws Exception {
+        new Subjects()
+                .find("solution:versions")
+                .files()
+                .forEach((name, text) ->
+                        write("class/ada/" + name, name.equals("VersionedRegister.java") ? withMistake(text) : text));
+        String batch = "batch class --no-mutants --jobs 1 --isolation none";
+
+        assertThat(kit(0, batch)).contains("graded now: 1");
+        assertThat(folder.resolve("class-grades/reports/ada/report.txt"))
+                .content()
+                .contains("merge.hidden-1", "restart")
+                .doesNotContain("sixty", "100.0 of 100");
+        write("course/course.yaml", DROPPED);
+
+        assertThat(kit(0, batch)).contains("graded now: 0");
+        assertThat(folder.resolve("class-grades/reports/ada/report.txt"))
+                .content()
+                .contains("Gossip 101", " / 35", "pass mark 50")
+                .doesNotContain("restart");
+        kit(0, batch + " --out anew");
+        assertThat(folder.resolve("anew/grades.csv"))
+                .hasSameTextualContentAs(folder.resolve("class-grades/grades.csv"));
+    }
+
+    @Test
+    @Tag("weekly")
+    void anOwnMutantIsWrittenIntoTheCourseAndTheHiddenCheckKillsIt() throws Exception {
+        String open = "mutants --lab versions --new tired";
+        kit(0, open);
+        String draft = "course/mutants/drafts/tired/";
+        write(
+                draft + "VersionedRegister.java",
+                withMistake(Files.readString(folder.resolve(draft + "VersionedRegister.java"))));
+        write(
+                draft + "header.txt",
+                "id: tired\ntitle: t\nrule: V1\norigin: kit\ndeclared: merge\nbelief: b\nwrong: w\n");
+        kit(0, open);
+
+        assertThat(kit(0, "mutants --only tired")).contains("merge.sixty-merges-with-itself-keep-a-value: tired");
+        edit("course/mutants/versions/tired.diff", "declared: merge", "declared: merges");
+        assertThat(kit(2, "labs")).contains("tired.diff, line 5: there is no task \"merges\"; did you mean merge?");
+    }
+
+    @Test
+    void aHandoutGradesByItsCourseAndHasNoHiddenCheck() throws Exception {
+        write("course/course.yaml", DROPPED);
+        Path handout = folder.resolve("handout");
+
+        kit(0, "handout handout --lab versions");
+
+        List<String> grade = Stream.concat(
+                        ThisJava.command().stream(),
+                        Stream.of(
+                                "-D" + KitFolder.HOME + "=" + handout, "-jar", "handout/grading/jars/kit.jar", "grade"))
+                .toList();
+        assertThat(run(1, grade))
+                .contains("Gossip 101", " / 35", "pass mark 50")
+                .doesNotContain("restart", "hidden");
+        for (Path file : CodeSources.filesIn(handout).values()) {
+            assertThat(Files.readString(file, StandardCharsets.ISO_8859_1).contains("SelfMerge"))
+                    .as("%s", file)
+                    .isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @Tag("weekly")
+    @CsvSource(delimiter = '|', textBlock = """
+            @Checks("merge")      | @Checks("marge")  | line 14: there is no task "marge"; did you mean merge?
+            @Checks("merge")      | // later          | line 15: these checks would not run
+            @Check(rules = "V1")  | // later          | line 19: name the rules that it checks
+            @Example              | // later          | line 19: a check needs
+            rules = "V1"          | rules = "V9"      | line 19: the card has no rule V9
+            sixtyMergesWithItselfKeepAValue | statesMayComeInAnyOrder | two checks have the id
+            """)
+    void aCheckThatWouldNotCountStopsEveryCommand(String from, String to, String message) throws Exception {
+        edit(CHECK, from, to);
+
+        assertThat(kit(2, "labs")).hasLineCount(1).contains("SelfMergeChecks.java", message);
+    }
+}
