@@ -46,10 +46,10 @@ public class CoolChecks {
         ann.learnsKnown(BOB, CAKE);
         ann.learnsKnown(CAT, CAKE);
         Actions hot = ann.pushTick(List.of(BOB));
-        demand("C1", hot.tell(CAKE), "a Push of cake after 2 Knowns", hot);
+        demand("C1.hot-until-cool-after", hot.tell(CAKE), "a Push of cake after 2 Knowns (coolAfter: 3)", hot);
         ann.learnsKnown(DAN, CAKE);
         Actions cold = ann.pushTick(List.of(BOB));
-        demand("C1", !cold.tell(CAKE), "no Push of cake after 3 Knowns", cold);
+        demand("C1.cold-at-cool-after", !cold.tell(CAKE), "no Push of cake after 3 Knowns (coolAfter: 3)", cold);
     }
 
     @Example
@@ -62,8 +62,8 @@ public class CoolChecks {
             ann.learnsKnown(PEERS.get(times % PEERS.size()), CAKE);
         }
         Actions actions = ann.pushTick(List.of(BOB));
-        demand("C1", !actions.tell(CAKE), "no Push of cake after so many Knowns", actions);
-        demandEqual("C2", "held()", Set.of("cake"), ann.held());
+        demand("C1.cold-at-cool-after", !actions.tell(CAKE), "no Push of cake after these Knowns (coolAfter: 3)", actions);
+        demandEqual("C2.cold-is-still-held", "held()", Set.of("cake"), ann.held());
     }
 
     /** Classic mistake A. A class that only counts too far stops long before the end. */
@@ -72,7 +72,7 @@ public class CoolChecks {
         ann.publish(CAKE);
         Actions last = tellUntilCold(ann);
         demandNoSymptom(
-                "C1",
+                "C1.cold-at-cool-after",
                 last.tell(CAKE),
                 "no Push of cake after " + ROUNDS + " ticks whose Pushes were all answered by Known",
                 last);
@@ -99,9 +99,9 @@ public class CoolChecks {
         tellUntilCold(ann);
         Actions again = ann.hears(DAN, CAKE);
         demandNoSymptom(
-                "C2",
+                "C2.cold-is-still-held",
                 remembersHot && !again.delivered().isEmpty(),
-                "no second delivery of cake, which has only cooled",
+                "no second Deliver of cake, which is cold but still held",
                 again);
     }
 
@@ -111,14 +111,14 @@ public class CoolChecks {
         demandColdIsNotForgotten();
         Member ann = Member.start(ONE_PUSH.withCoolAfter(1));
         ann.hears(BOB, CAKE);
-        demandEqual("C1", "hot() before anybody has answered", Set.of("cake"), ann.hot());
+        demandEqual("C1.only-a-known-cools", "hot() before any Known", Set.of("cake"), ann.hot());
         ann.learnsKnown(CAT, CAKE);
         boolean forgotten = ann.held().isEmpty();
         Actions actions = ann.hears(DAN, CAKE);
         demand(
-                "C2",
+                "C2.cold-is-still-held",
                 !forgotten || actions.delivered().isEmpty(),
-                "no second delivery of cake, which has only cooled",
+                "no second Deliver of cake, which is cold but still held",
                 actions);
     }
 
@@ -128,9 +128,11 @@ public class CoolChecks {
         Member ann = Member.start(ONE_PUSH.withCoolAfter(1));
         ann.hears(BOB, CAKE, SOUP);
         ann.learnsKnown(CAT, CAKE);
-        demandEqual("C1", "hot()", Set.of("soup"), ann.hot());
-        demandEqual("C2", "held()", Set.of("cake", "soup"), ann.held());
-        demandSent("C2", ann.hears(DAN, CAKE), DAN, new Known(Set.of("cake")));
+        Set<String> hot = ann.hot();
+        String clause = hot.contains("cake") ? "C1.cold-at-cool-after" : "C1.only-a-known-cools";
+        demandEqual(clause, "hot() after one Known of cake (coolAfter: 1)", Set.of("soup"), hot);
+        demandEqual("C2.cold-is-still-held", "held()", Set.of("cake", "soup"), ann.held());
+        ann.demandSent(ann.hears(DAN, CAKE), DAN, new Known(Set.of("cake")));
     }
 
     @Property(tries = 50)

@@ -49,30 +49,31 @@ public class ExpireChecks {
     void eachRumourIsToldUntilItsOwnEnd() {
         Member ann = Member.start(ONE_PUSH);
         ann.publish(BUS);
-        demandTold(ann, "before the bus leaves", BUS);
+        demandTold(ann, "before bus expires at 3500 ms", BUS);
         ann.tick(List.of(CAT));
         ann.tick(List.of(CAT));
-        demandTold(ann, "when the bus has left");
+        demandTold(ann, "after bus expired at 3500 ms");
     }
 
     private static void demandTold(Member ann, String when, Rumour... expected) {
         List<Rumour> told = ann.pushTick(List.of(CAT)).messages(Push.class).stream()
                 .flatMap(push -> push.rumours().stream())
                 .toList();
-        demandEqual("E2", "rumours that are told " + when, Set.of(expected), new HashSet<>(told));
+        String clause = told.isEmpty() ? "E2.kept-until-over" : "E2.not-sent-when-over";
+        demandEqual(clause, "pushed rumours " + when, Set.of(expected), new HashSet<>(told));
     }
 
     @Example
     @Check(rules = "E1")
     void aLateCopyIsNoNews() {
         Member ann = Member.start(ONE_PUSH);
-        demandDelivered("E1", ann.hears(BOB, BUS), BUS);
+        ann.demandDelivered(ann.hears(BOB, BUS), BUS);
         for (int tick = 1; tick <= 4; tick++) {
             ann.tick(List.of(CAT));
         }
-        demandDelivered("E1", ann.hears(CAT, BUS));
-        demandDelivered("E1", ann.publish(rumour("yesterday", Duration.ofSeconds(-1))));
-        demandEqual("E1", "held()", Set.of(), ann.held());
+        ann.demandDelivered(ann.hears(CAT, BUS));
+        ann.demandDelivered(ann.publish(rumour("yesterday", Duration.ofSeconds(-1))));
+        demandEqual("E1.not-held-when-over", "held()", Set.of(), ann.held());
     }
 
     @Example
@@ -83,8 +84,13 @@ public class ExpireChecks {
         for (int tick = 1; tick <= 4; tick++) {
             ann.tick(List.of());
         }
-        demandEqual("E2", "held()", Set.of("soup"), ann.held());
-        demandEqual("E2", "hot()", Set.of("soup"), ann.hot());
+        demandOnlySoup("held()", ann.held());
+        demandOnlySoup("hot()", ann.hot());
+    }
+
+    private static void demandOnlySoup(String view, Set<String> ids) {
+        String clause = ids.contains("soup") ? "E2.forgotten-when-over" : "E2.kept-until-over";
+        demandEqual(clause, view + " after bus expired at 3500 ms", Set.of("soup"), ids);
     }
 
     /** Each round has the same calls, so a member that keeps nothing of what is over is as large after each. */
@@ -95,7 +101,7 @@ public class ExpireChecks {
         OptionalLong few = heldAfter(ann, 0, FEW_ROUNDS);
         OptionalLong many = heldAfter(ann, FEW_ROUNDS * ROUND_TICKS + TICKS_TO_TIDY_UP, 9 * FEW_ROUNDS);
         int more = 9 * FEW_ROUNDS * RUMOURS_OF_A_ROUND;
-        HeldObjects.demandBounded("E2", "ann", few, many, 9 * FEW_ROUNDS, more + " more rumours came and ended");
+        HeldObjects.demandBounded("E2.memory-is-freed", "ann", few, many, 9 * FEW_ROUNDS, more + " more rumours came and ended");
     }
 
     /** In each round rumours come in every way, some cool, all end, and others still speak of them. */
@@ -106,7 +112,7 @@ public class ExpireChecks {
                     .mapToObj(number ->
                             rumour("news" + second + "." + number, Duration.ofMillis(second * 1_000L + 1_500)))
                     .toArray(Rumour[]::new);
-            demandDelivered("E2", ann.publish(news[0]), news[0]);
+            ann.demandDelivered(ann.publish(news[0]), news[0]);
             ann.hears(BOB, news[0], news[1], news[2]);
             ann.learnsKnown(CAT, news[0], news[1]);
             ann.learnsKnown(BOB, news[0]);
@@ -116,7 +122,7 @@ public class ExpireChecks {
             ann.learnsKnown(BOB, news[2], news[3]);
         }
         IntStream.range(0, TICKS_TO_TIDY_UP).forEach(tick -> ann.tick(List.of(BOB, CAT)));
-        demandEqual("E2", "held()", Set.of(), ann.held());
+        demandEqual("E2.forgotten-when-over", "held()", Set.of(), ann.held());
         return ann.heldObjects();
     }
 

@@ -34,24 +34,24 @@ public class HearChecks {
     @Check(rules = {"H1", "H2"})
     void newsIsDeliveredOnce() {
         Member ann = Member.start();
-        demandDelivered("H1", ann.hears(BOB, CAKE), CAKE);
-        demandDelivered("H2", ann.hears(CAT, CAKE));
+        ann.demandDelivered(ann.hears(BOB, CAKE), CAKE);
+        ann.demandDelivered(ann.hears(CAT, CAKE));
     }
 
     @Example
     @Check(rules = {"H1", "H2"})
     void ownNewsIsDeliveredToo() {
         Member ann = Member.start();
-        demandDelivered("H1", ann.publish(CAKE), CAKE);
-        demandDelivered("H2", ann.hears(BOB, CAKE));
+        ann.demandDelivered(ann.publish(CAKE), CAKE);
+        ann.demandDelivered(ann.hears(BOB, CAKE));
     }
 
     @Example
     @Check(rules = {"H1", "H2"})
     void ofManyRumoursTheNewOnesAreDelivered() {
         Member ann = Member.start();
-        demandDelivered("H1", ann.hears(BOB, CAKE, SOUP), CAKE, SOUP);
-        demandDelivered("H2", ann.hears(CAT, SOUP, RAIN, CAKE), RAIN);
+        ann.demandDelivered(ann.hears(BOB, CAKE, SOUP), CAKE, SOUP);
+        ann.demandDelivered(ann.hears(CAT, SOUP, RAIN, CAKE), RAIN);
     }
 
     @Example
@@ -59,22 +59,24 @@ public class HearChecks {
     void aRumourArrivesAsItWasTold() {
         Member ann = Member.start();
         Rumour told = new Rumour("", START.plusSeconds(60), "the lift works again");
-        demandEqual("H1", "texts that are delivered", List.of(told.text()), texts(ann.hears(BOB, told)));
-        demandEqual("H1", "texts that are delivered", List.of(CAKE.text()), texts(ann.publish(CAKE)));
+        demandText(ann, ann.hears(BOB, told), told);
+        demandText(ann, ann.publish(CAKE), CAKE);
     }
 
-    private static List<String> texts(Actions actions) {
-        return actions.delivered().stream().map(Rumour::text).toList();
+    private static void demandText(Member ann, Actions actions, Rumour rumour) {
+        List<String> texts = actions.delivered().stream().map(Rumour::text).toList();
+        ann.demand(
+                actions, any -> demandEqual("H1.delivered-as-it-came", "delivered texts", List.of(rumour.text()), texts), "H1");
     }
 
     @Example
     @Check(rules = "V1")
     void theViewsNameWhatWasHeard() {
         Member ann = Member.start();
-        demandEqual("V1", "held() of a new member", Set.of(), ann.held());
+        demandEqual("V1.only-what-is-held", "held() of a new member", Set.of(), ann.held());
         ann.hears(BOB, CAKE);
-        demandEqual("V1", "held()", Set.of("cake"), ann.held());
-        demandEqual("V1", "hot()", Set.of("cake"), ann.hot());
+        demandEqual("V1.held-names-all", "held()", Set.of("cake"), ann.held());
+        demandEqual("V1.hot-names-the-hot", "hot()", Set.of("cake"), ann.hot());
     }
 
     @Property(tries = 25)

@@ -32,7 +32,7 @@ public class KnownChecks {
     void onlyWhatWasHeldBeforeIsKnown() {
         Member ann = Member.start();
         ann.hears(BOB, CAKE);
-        demandSent("K1", ann.hears(CAT, CAKE, SOUP), CAT, new Known(Set.of("cake")));
+        ann.demandSent(ann.hears(CAT, CAKE, SOUP), CAT, new Known(Set.of("cake")));
     }
 
     @Example
@@ -40,8 +40,8 @@ public class KnownChecks {
     void newsGetsNoAnswerAndOwnNewsIsKnown() {
         Member ann = Member.start();
         ann.publish(CAKE);
-        demandNo("K1", Known.class, ann.hears(BOB, SOUP));
-        demandSent("K1", ann.hears(BOB, CAKE, SOUP), BOB, new Known(Set.of("cake", "soup")));
+        ann.demand(ann.hears(BOB, SOUP), found -> demandNo("K1.news-is-not-known", Known.class, found), "K1");
+        ann.demandSent(ann.hears(BOB, CAKE, SOUP), BOB, new Known(Set.of("cake", "soup")));
     }
 
     @Property(tries = 25)

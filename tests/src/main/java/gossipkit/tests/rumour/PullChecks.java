@@ -50,9 +50,9 @@ public class PullChecks {
     void whoAsksGetsWhatIsMissing() {
         Member ann = Member.start();
         ann.publish(CAKE);
-        demandSent("Q2", ann.isAsked(BOB), BOB, new Push(List.of(CAKE)));
+        ann.demandSent(ann.isAsked(BOB), BOB, new Push(List.of(CAKE)));
         Actions actions = ann.isAsked(BOB, CAKE);
-        demand("Q2", !actions.tell(CAKE), "no cake for bob, who has it", actions);
+        demand("Q2.not-what-the-pull-names", !actions.tell(CAKE), "no Push of cake, which the Pull names", actions);
     }
 
     @Example
@@ -61,9 +61,9 @@ public class PullChecks {
         demandPullIsRead();
         Member ann = Member.start(PULL_ONLY);
         ann.publish(CAKE);
-        demandSent("Q1", ann.tick(List.of(BOB)), BOB, new Pull(Set.of("cake")));
+        ann.demandSent(ann.tick(List.of(BOB)), BOB, new Pull(Set.of("cake")));
         Actions actions = ann.isAsked(BOB, CAKE);
-        demand("Q2", !actions.tell(CAKE), "no cake for bob, who has it", actions);
+        demand("Q2.not-what-the-pull-names", !actions.tell(CAKE), "no Push of cake, which the Pull names", actions);
     }
 
     /** Classic mistake D. A class that sends only what the Pull names makes another mistake. */
@@ -72,7 +72,7 @@ public class PullChecks {
         ann.hears(CAT, CAKE);
         ann.hears(CAT, SOUP);
         Actions answer = ann.isAsked(BOB, CAKE);
-        demandNoSymptom("Q2", answer.tell(CAKE) && answer.tell(SOUP), "only soup for bob, who has the cake", answer);
+        demandNoSymptom("Q2.not-what-the-pull-names", answer.tell(CAKE) && answer.tell(SOUP), "Push[soup] to bob", answer);
     }
 
     @Example
@@ -81,19 +81,19 @@ public class PullChecks {
         Member ann = Member.start(RumourSettings.defaults().withCoolAfter(1));
         ann.hears(CAT, CAKE);
         ann.learnsKnown(CAT, CAKE);
-        demandSent("Q2", ann.isAsked(BOB), BOB, new Push(List.of(CAKE)));
-        demandEqual("Q2", "hot() after that", Set.of(), ann.hot());
-        demandNo("Q2", Push.class, ann.isAsked(BOB, CAKE));
+        ann.demandSent(ann.isAsked(BOB), BOB, new Push(List.of(CAKE)));
+        demandEqual("Q2.cold-stays-cold", "hot() after the Pull", Set.of(), ann.hot());
+        ann.demand(ann.isAsked(BOB, CAKE), found -> demandNo("Q2.no-empty-push", Push.class, found), "Q2");
     }
 
     @Example
     @Check(rules = "Q1")
     void aPullNamesAllThatIsHeld() {
         Member ann = Member.start(PULL_ONLY.withCoolAfter(1));
-        demandSent("Q1", ann.tick(List.of(BOB)), BOB, new Pull(Set.of()));
+        ann.demandSent(ann.tick(List.of(BOB)), BOB, new Pull(Set.of()));
         ann.hears(CAT, CAKE, SOUP);
         ann.learnsKnown(CAT, CAKE);
-        demandSent("Q1", ann.tick(List.of(BOB)), BOB, new Pull(Set.of("cake", "soup")));
+        ann.demandSent(ann.tick(List.of(BOB)), BOB, new Pull(Set.of("cake", "soup")));
     }
 
     @Example
@@ -105,10 +105,12 @@ public class PullChecks {
         ann.learnsKnown(CAT, CAKE);
         ann.isAsked(DAN);
         List<Address> asked = new ArrayList<>();
+        Actions last = null;
         for (int draw = 0; draw < DRAWS; draw++) {
-            asked.addAll(ann.tick(PEERS).receivers(Pull.class));
+            last = ann.tick(PEERS);
+            asked.addAll(last.receivers(Pull.class));
         }
-        demandFair("Q1", asked, DRAWS, 1);
+        ann.demand(last, any -> demandFair("Q1.fair-draw", asked, DRAWS, 1), "Q1");
     }
 
     @Example
@@ -118,11 +120,8 @@ public class PullChecks {
         ann.hears(CAT, rumours(12).toArray(Rumour[]::new));
         Actions actions = ann.isAsked(BOB);
         List<Push> pushes = actions.messages(Push.class);
-        demand(
-                "Q2",
-                pushes.size() == 1 && new HashSet<>(pushes.get(0).rumours()).size() == 10,
-                "one Push with 10 of 12 rumours",
-                actions);
+        boolean full = pushes.size() == 1 && new HashSet<>(pushes.get(0).rumours()).size() == 10;
+        ann.demand(actions, found -> demand("Q2.one-push", full, "one Push with 10 of 12 rumours", found), "Q2");
     }
 
     @Property(tries = 40)

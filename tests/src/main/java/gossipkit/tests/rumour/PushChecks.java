@@ -1,5 +1,6 @@
 package gossipkit.tests.rumour;
 
+import static gossipkit.tests.rumour.harness.Demands.demandNo;
 import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandNoSymptom;
@@ -46,8 +47,7 @@ public class PushChecks {
         ann.publish(CAKE);
         Actions actions = ann.pushTick(PEERS);
         Set<Address> told = new HashSet<>(actions.receivers(Push.class));
-        demand("P1", told.size() == 3, "a Push to 3 different peers", actions);
-        demand("P1", PEERS.containsAll(told), "Pushes to peers only", actions);
+        ann.demandOfPushes(actions, told.size() == 3 && PEERS.containsAll(told), "a Push to 3 different peers");
     }
 
     @Example
@@ -55,15 +55,15 @@ public class PushChecks {
     void noTickTellsMoreThanFanout() {
         Load load = Load.of(PUSH_ONLY, tick -> tick.sends(Push.class).size());
         demandNoSymptom(
-                "P1",
+                "P1.at-most-fanout",
                 load.growth() > Load.GROWTH_MAX,
                 "3 Pushes in a tick, however many peers there are",
-                load.amongFew() + " with " + Load.FEW + " peers, and " + load.amongMany() + " with " + Load.MANY);
+                load.amongFew() + " with " + Load.FEW + " peers, and " + load.amongMany() + " with " + Load.MANY + " peers");
         Member ann = Member.start(PUSH_ONLY);
         ann.publish(CAKE);
         Actions actions = ann.pushTick(PEERS);
-        demand("H3", actions.tell(CAKE), "a Push of cake in the next tick", actions);
-        demand("P1", actions.sends(Push.class).size() <= 3, "at most 3 Pushes", actions);
+        ann.demandOfPushes(actions, actions.tell(CAKE), "a Push of cake");
+        ann.demandOfPushes(actions, actions.sends(Push.class).size() <= 3, "at most 3 Pushes");
     }
 
     @Example
@@ -71,12 +71,13 @@ public class PushChecks {
     void fewPeersAreToldOnceEach() {
         Member ann = Member.start(PUSH_ONLY);
         ann.publish(CAKE);
-        demandEqual("P1", "who is told, if only bob is there", List.of(BOB), receivers(ann, List.of(BOB)));
-        demandEqual("P1", "who is told, if nobody is there", List.of(), receivers(ann, List.of()));
+        demandAllTold(ann, List.of(BOB));
+        demandAllTold(ann, List.of());
     }
 
-    private static List<Address> receivers(Member ann, List<Address> peers) {
-        return ann.pushTick(peers).receivers(Push.class);
+    private static void demandAllTold(Member ann, List<Address> peers) {
+        Actions actions = ann.pushTick(peers);
+        ann.demandOfPushes(actions, actions.receivers(Push.class).equals(peers), "one Push to each peer");
     }
 
     @Example
@@ -87,10 +88,12 @@ public class PushChecks {
         ann.hears(BOB, CAKE);
         ann.hears(CAT, CAKE);
         List<Address> told = new ArrayList<>();
+        Actions last = null;
         for (int draw = 0; draw < DRAWS; draw++) {
-            told.addAll(ann.pushTick(PEERS).receivers(Push.class));
+            last = ann.pushTick(PEERS);
+            told.addAll(last.receivers(Push.class));
         }
-        demandFair("P1", told, DRAWS, 2);
+        ann.demand(last, any -> demandFair("P1.fair-draw", told, DRAWS, 2), "P1");
     }
 
     @Example
@@ -100,25 +103,23 @@ public class PushChecks {
         ann.hears(BOB, CAKE, SOUP, RAIN);
         Actions actions = ann.pushTick(PEERS);
         List<Push> pushes = actions.messages(Push.class);
-        demand(
-                "P2",
+        ann.demandOfPushes(
+                actions,
                 !pushes.isEmpty()
                         && pushes.stream().allMatch(push -> new HashSet<>(push.rumours()).size() == 2)
                         && pushes.stream().allMatch(push -> push.rumours().size() == 2),
-                "2 of 3 hot rumours in each Push",
-                actions);
-        demandEqual("P2", "hot() after that", Set.of("cake", "rain", "soup"), ann.hot());
+                "2 of 3 hot rumours in each Push");
+        demandEqual("P2.the-rest-stays-hot", "hot() after the tick", Set.of("cake", "rain", "soup"), ann.hot());
     }
 
     @Example
     @Check(rules = {"H3", "P1"})
     void newsWaitsForTheNextTick() {
         Member ann = Member.start(ONE_PUSH);
-        demandEqual("H3", "Pushes at once", List.of(), ann.publish(CAKE).sends(Push.class));
-        demandEqual("H3", "Pushes at once", List.of(), ann.hears(BOB, SOUP).sends(Push.class));
+        demandNo("H3.publish-sends-nothing", Push.class, ann.publish(CAKE));
+        demandNo("H3.a-push-is-not-passed-on", Push.class, ann.hears(BOB, SOUP));
         Actions actions = ann.pushTick(List.of(BOB));
-        demandEqual(
-                "P1", "Pushes in the next tick", 1, actions.sends(Push.class).size());
+        ann.demandOfPushes(actions, actions.sends(Push.class).size() == 1, "one Push to bob");
     }
 
     @Property(tries = 50)

@@ -50,8 +50,12 @@ public class ReplayChecks {
     @Check(rules = "D1", falseAlarm = 1e-13)
     void theSameSeedGivesTheSameRun() {
         List<Actions> run = run(1);
-        demandEqual("D1", "20 ticks with the same seed", run, run(1));
-        demand("D1", !run.equals(run(2)), "other peers in 20 ticks with another seed", "the same peers in each tick");
+        List<Actions> again = run(1);
+        for (int tick = 0; tick < TICKS; tick++) {
+            String what = "in tick " + (tick + 1) + " the same as in a first run with this seed";
+            demandEqual("D1.same-seed-same-actions", what, run.get(tick), again.get(tick));
+        }
+        demand("D1.the-seed-matters", !run.equals(run(2)), "other peers in 20 ticks with another seed", "the same peers in each tick");
     }
 
     private static List<Actions> run(long seed) {
@@ -109,13 +113,13 @@ public class ReplayChecks {
         ann.receive(BOB, new Known(Set.of()));
         ann.receive(CAT, new Pull(Set.of("never heard of")));
         Rumour forEver = new Rumour("", Instant.MAX, "");
-        demandDelivered("R1", ann.publish(forEver), forEver);
-        demandDelivered("R1", ann.publish(new Rumour("long ago", Instant.MIN, "")));
+        ann.demandDelivered(ann.publish(forEver), forEver);
+        ann.demandDelivered(ann.publish(new Rumour("long ago", Instant.MIN, "")));
         ann.tick(List.of());
         ann.tick(PEERS);
         ann.learnsKnown(BOB, forEver);
         ann.tick(PEERS);
-        demandEqual("R1", "held()", Set.of(""), ann.held());
+        demandEqual("V1.held-names-all", "held()", Set.of(""), ann.held());
     }
 
     @Example
@@ -128,7 +132,7 @@ public class ReplayChecks {
         demandRefused(ann, "tick(null)", member -> member.tick(null));
         demandRefused(ann, "handleMessage(bob, null)", member -> member.handleMessage(BOB, null));
         demandRefused(ann, "handleMessage(null, Push[soup])", member -> member.handleMessage(null, push));
-        demandEqual("R1", "held() after that", Set.of("cake"), ann.held());
+        demandEqual("R1", "held() after the calls with null", Set.of("cake"), ann.held());
     }
 
     private static void demandRefused(Member ann, String what, Function<Rumours, List<?>> call) {

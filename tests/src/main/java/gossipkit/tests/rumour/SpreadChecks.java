@@ -65,14 +65,14 @@ public class SpreadChecks {
         }
         group.runFor(7);
         long pushes = group.pushesInTicks(2);
-        demand("C1", pushes == 0, "no Push in the last 2 ticks, since everybody knows", pushes);
+        demand("C1.the-group-falls-quiet", pushes == 0, "no Push in the last 2 ticks, because all members hold all rumours", pushes + " Pushes");
     }
 
     private static void demandOneDelivery(Group group, int member, Rumour rumour) {
         long times = group.deliveries(member, rumour);
         if (times != 1) {
             throw new RuleBroken(
-                    times == 0 ? "Q1" : "H2",
+                    times == 0 ? "Q1.everybody-hears" : "H2.once-in-a-group",
                     "node" + member + " to deliver " + rumour + " once",
                     times + " times",
                     rumour.id());
@@ -91,7 +91,7 @@ public class SpreadChecks {
         Group group = new Group(Group.calm(SOME, 1).withLoss(LOSS), RumourSettings.defaults());
         group.publish(1, CAKE).runFor(125);
         for (int member = 1; member <= SOME; member++) {
-            demandHolds("Q1", group, member);
+            demandHolds("Q1.everybody-hears", group, member);
         }
     }
 
@@ -103,9 +103,9 @@ public class SpreadChecks {
     void whoComesLateHearsByAsking() {
         Group group = new Group(Group.calm(SOME, 2), RumourSettings.defaults());
         group.publish(1, CAKE).runFor(40);
-        demandHolds("C2", group, 1);
+        demandHolds("C2.cold-is-still-held", group, 1);
         group.act(running -> running.restart(SOME)).runFor(5);
-        demandHolds("Q2", group, SOME);
+        demandHolds("Q2.a-newcomer-catches-up", group, SOME);
     }
 
     private static void demandHolds(String rule, Group group, int member) {

@@ -12,7 +12,8 @@ simulation: gossipkit.tests.rumour.simulation.RumourSimulation
 # In percent of the points. Nobody passes with one of the classic mistakes.
 passMark: 70
 
-# 100 points. Each check has three hints, from a question to nearly the answer.
+# 100 points. Each clause has three hints, from a question to nearly the answer. So has each essential check, for a
+# learner who has not begun its task.
 exercise:
   class: RumourProtocol
   implements: gossipkit.rumour.Rumours
@@ -48,6 +49,468 @@ exercise:
     D1: the same settings, random numbers, times and calls give equal actions
     R1: no call throws for well-formed arguments; null throws NullPointerException and changes nothing
     R2: what a call returns does not change later, and changing it does not change the member
+  clauses:
+    H1.news-is-delivered:
+      says: each new rumour is delivered, whether it is published here or comes in a Push
+      hints:
+        - The last call brought a new rumour, and returned no Deliver for it. How does that method decide what is new,
+          and does it look at every rumour?
+        - Look at the test for "new" and at the list that you return. A rumour is new if its whole id is not held and it
+          is not over.
+        - Test each rumour before you store it. Add a Deliver for each new one, in publish and for a Push, and return
+          that list.
+    H1.delivered-as-it-came:
+      says: a rumour is delivered with the text and the end that it came with
+      hints:
+        - Your Deliver has the right id, but another text or end. Where does your class make a Rumour of its own?
+        - Look at the argument of new Deliver(...).
+        - Put the rumour that you were given into the Deliver.
+    H1.sent-as-it-came:
+      says: a rumour is sent with the text and the end that it came with
+      hints:
+        - Your Push has the right id, but another text or end. What do you store of a rumour?
+        - Look for new Rumour(...) in your class. Nobody changes a rumour on its way.
+        - Store the Rumour itself, and put the same one into each Push.
+    H1.only-what-came:
+      says: a call delivers each of its new rumours once, and nothing else
+      hints:
+        - The last call returned a Deliver too many. Where do you add Delivers, and does the list still hold those of an
+          earlier call?
+        - Look for two places that add a Deliver, and for a loop over all that you hold.
+        - Make a new list in each call. Add one Deliver for each new rumour of this call.
+    H2.no-second-delivery:
+      says: a rumour that is held is not delivered again
+      hints:
+        - This rumour came before, and your class took it for new again. Did the first call store it where this call
+          looks for it?
+        - Look at what publish and a Push store, and at the test before Deliver. Both must use the id.
+        - Keep all rumours in one map by id, also your own. Deliver only if the id is not in the map.
+    H2.cold-is-not-new:
+      says: a cold rumour is not delivered again
+      hints:
+        - This rumour is cold, and your class took it for new. Does your test for "new" ask the hot rumours, or does
+          cooling remove the rumour altogether?
+        - A rumour is new only if it is not held. Cold rumours are held too (C2).
+        - When a rumour cools, remove it from the hot ones only. Test for "new" in the map of all held rumours.
+    H2.a-tick-delivers-nothing:
+      says: tick delivers nothing
+      hints:
+        - Your tick returned a Deliver. Does it return actions that an earlier call has made?
+        - Only publish and a Push bring news, and they deliver it at once.
+        - Make a new list of actions in each call, and add only Sends in tick.
+    H2.once-in-a-group:
+      says: in a group, each member delivers a rumour once
+      hints:
+        - Find the second delivery in the diagram. Why did the member take this copy for new?
+        - A rumour stays held when it cools (C2), and what you publish is held too (H1).
+        - Store each delivered rumour by its id, and remove it only when it is over.
+    H3.publish-sends-nothing:
+      says: publish sends no message; the next tick does that
+      hints:
+        - Your publish returned a Send. Which method should pass news on?
+        - Look at what publish returns. Only a Deliver belongs there.
+        - In publish, store the rumour as hot and deliver it. Leave the Push to tick.
+    H3.a-push-is-not-passed-on:
+      says: a Push is not passed on at once; the only answer to it is a Known
+      hints:
+        - Your class answered a Push with a Push or a Pull. Which method should pass news on?
+        - Look at the Sends that you return for a Push. Only a Known belongs there (K1).
+        - Store the new rumours as hot. The next tick sends them.
+    H3.a-known-gets-no-answer:
+      says: a Known gets no answer
+      hints:
+        - Your class returned an action for a Known. What is there to do besides counting?
+        - Look at what you return for a Known.
+        - Count, and return an empty list.
+    H3.messages-come-to-an-end:
+      says: members do not answer each other for ever
+      hints:
+        - The members of this group never stop sending. Which message gets an answer that causes the next one?
+        - A Pull gets at most one Push, a Push at most one Known, and a Known nothing.
+        - Send no empty answer, and pass news on only in tick.
+    V1.held-names-all:
+      says: held() has the id of each rumour that came and is not over
+      hints:
+        - After the last call, held() is not the set of the ids that came. Does the call store each new rumour, and does
+          anything remove or replace one?
+        - Look at what held() returns, at the key under which you store a rumour, and at each place that removes one.
+        - Store each new rumour under its whole id, in publish and for a Push. Remove it only when it is over. held()
+          returns the ids.
+    V1.hot-names-the-hot:
+      says: hot() has the ids of the hot rumours, and a new rumour is hot
+      hints:
+        - Compare hot() with the rumours that came. Does each new rumour become hot, and does hot() return those?
+        - Look at what publish and a Push store for a new rumour, and at the collection that hot() reads.
+        - Put the id of each new rumour among the hot ones, and return a copy of them from hot().
+    V1.only-what-is-held:
+      says: held() and hot() name only rumours that are held
+      hints:
+        - A view has an id that this member should not hold. Where does your class add ids, besides for a new rumour?
+        - Look for static fields, and at what you store for the ids in a Known or a Pull.
+        - Add an id only when a new rumour comes. Ignore other ids in a Known or a Pull.
+    K1.one-known:
+      says: a Push is answered by one Known
+      hints:
+        - Your class sent several answers to one Push. Is the Send inside the loop over the rumours?
+        - One Known names all rumours of the Push that you held.
+        - Collect the ids in the loop, and send one Known after it.
+    K1.only-ids-of-the-push:
+      says: a Known names only rumours of the Push that it answers
+      hints:
+        - Your Known has an id that was not in this Push. From which collection do you take the ids?
+        - Look for all held ids in your Known, or for a set that an earlier call has filled.
+        - Start with an empty set, and add the ids of this Push that you held before.
+    K1.news-is-not-known:
+      says: a Known does not name a rumour that was new in this Push
+      hints:
+        - Your Known names a rumour that was new. Do you test what you hold before you store the news, or after?
+        - Look at the order of storing and testing, and at the condition under which an id goes into the Known.
+        - First collect the ids of the Push that you hold. Only then store its new rumours.
+    K1.names-what-was-held:
+      says: the answer to a Push is a Known with each of its rumours that was held before
+      hints:
+        - This Push had a rumour that you held, and no Known names it. When does your class send a Known, and which ids
+          does it collect?
+        - Look for a condition or an early return that skips the Known. It is due also if the Push has news too, and for
+          your own rumours.
+        - Go through all rumours of the Push, and collect each id that you held. If there is any, send a Known.
+    K1.names-cold-rumours:
+      says: a Known names cold rumours too
+      hints:
+        - Your answer leaves out a rumour that is cold. Do you look it up among the hot rumours, or among all that you
+          hold?
+        - K1 speaks of all held rumours, and a cold rumour is still held (C2).
+        - Keep cold rumours in the map of held rumours, and use that map for the Known.
+    K1.no-empty-known:
+      says: if a Push has only news, it gets no answer
+      hints:
+        - Your class sent a Known without ids. Do you test whether there is anything to name?
+        - Look at the condition around the Send of the Known.
+        - Send the Known only if its set of ids is not empty.
+    K1.to-the-sender:
+      says: a Known goes to the sender of the Push
+      hints:
+        - Your Known goes to another address. Where do you take the receiver from?
+        - Look at the first argument of new Send(...).
+        - Send it to from, the first argument of handleMessage.
+    P1.hot-rumours-are-pushed:
+      says: while a rumour is hot, each push tick sends it
+      hints:
+        - A rumour should be hot, but this tick sent no Push. Does tick return early, or has the rumour left the hot
+          ones without a Known?
+        - Look at the conditions in tick, and at what a tick removes. Sending a rumour does not cool it.
+        - If any rumour is hot and there is a peer, send a Push, also if you sent the same in the tick before.
+    P1.only-peers-of-this-tick:
+      says: a tick sends only to the peers that it is given
+      hints:
+        - This tick sent to an address that is not in its list of peers. Where do you take the receivers from?
+        - Look for a field that keeps peers or senders of earlier calls.
+        - Draw only from the argument of this tick. If it is empty, send nothing.
+    P1.different-peers:
+      says: no peer gets two Pushes in one tick
+      hints:
+        - One peer got two Pushes in this tick. Can your draw choose the same peer twice?
+        - Look at what happens to a peer after you have drawn it, and at whether one Push holds all rumours.
+        - Draw from a copy of the list, and remove each drawn peer from the copy. Send one Push to each.
+    P1.at-most-fanout:
+      says: a push tick sends to at most fanout peers
+      hints:
+        - This tick sent more messages than fanout allows. What ends your loop over the peers?
+        - Compare the bound of that loop with settings.fanout(). Look for <= in place of <.
+        - Stop when you have min(settings.fanout(), peers.size()) receivers.
+    P1.enough-peers:
+      says: a push tick sends to fanout peers, or to all peers if there are fewer
+      hints:
+        - This tick sent to too few peers. What ends your loop over the peers, and does it skip one?
+        - Look at the bound of the loop. Does it use a list that shrinks while you draw, or lose a peer that is drawn
+          twice?
+        - Compute min(settings.fanout(), peers.size()) before the loop, and draw that many different peers.
+    P1.no-empty-push:
+      says: if no rumour is hot, a push tick sends nothing
+      hints:
+        - No rumour is hot, and this tick still sent a message. Do you test that before you draw peers?
+        - Look at the condition for sending. It must ask the hot rumours, after you have removed those that are over.
+        - Return an empty list from a push tick if no rumour is hot.
+    P1.silent-when-all-is-cold:
+      says: a push tick does not send cold rumours
+      hints:
+        - No rumour should be hot, and this tick still sent one. Does tick take its rumours from the hot ones, or from
+          all that you hold?
+        - If hot() is wrong too, look at how you count Knowns (C1). If it is right, look at what tick reads.
+        - Build the Push from the hot rumours only, and send nothing if there are none.
+    P1.fair-draw:
+      says: each peer is equally likely to get a Push
+      hints:
+        - Over many ticks, one peer got far too many Pushes or far too few. Can your draw reach each place in the list,
+          in each tick?
+        - Look at the bound of random.nextInt, and for a peer that you prefer or leave out.
+        - Remove the peer at random.nextInt(left.size()) from a copy of the whole list, once for each Push.
+    P2.only-hot-rumours:
+      says: the Push of a tick has only hot rumours
+      hints:
+        - This Push has a rumour that should be cold. Does tick take its rumours from the hot ones, or from all that you
+          hold?
+        - Look at the collection from which you build the Push, and for a Push that you keep from an earlier tick.
+        - Build the Push anew in each tick, from the hot rumours only.
+    P2.each-rumour-once:
+      says: the Push of a tick has each rumour once
+      hints:
+        - This Push has a rumour twice. Do you add a rumour to a list again when a second copy comes?
+        - Look at where you add to the hot rumours, and at the list from which you build the Push.
+        - Add a rumour only when it is new, and start each Push with an empty list.
+    P2.at-most-max-rumours:
+      says: the Push of a tick has at most maxRumours rumours
+      hints:
+        - This Push has more rumours than maxRumours. Where does tick limit their number?
+        - Compare your limit with settings.maxRumours(). Look for <= in place of <.
+        - Take at most settings.maxRumours() of the hot rumours.
+    P2.all-hot-rumours:
+      says: the Push of a tick has all hot rumours, or maxRumours of them
+      hints:
+        - This Push has room for a hot rumour that it leaves out. Which limit or condition drops it?
+        - Look at the setting that limits the Push, and at whether you limit before you leave out the cold rumours.
+        - First choose the hot rumours. Then take up to settings.maxRumours() of them.
+    P2.the-rest-stays-hot:
+      says: a tick does not cool a rumour, whether it sends it or not
+      hints:
+        - After this tick, hot() is not what it was before. What does your tick remove?
+        - maxRumours limits a Push, and not the number of hot rumours.
+        - Copy the rumours into the Push, and leave all of them hot.
+    C1.only-a-known-cools:
+      says: a rumour is hot as long as no Known has named it
+      hints:
+        - No Known has named this rumour, but it is not in hot(). Did it never become hot, or did the last call remove
+          it?
+        - Look at each place that adds to the hot rumours or removes from them. A Known counts only for the ids in it.
+        - Make each new rumour hot, with a count of its own that begins at 0. Only a Known with its id raises that
+          count.
+    C1.hot-until-cool-after:
+      says: a rumour stays hot until coolAfter Knowns have named it
+      hints:
+        - This rumour stopped too early. Where does your count of Knowns begin, what raises it, and how do you compare
+          it with coolAfter?
+        - Each rumour has its own count. It begins at 0, and only a Known that names the rumour adds 1.
+        - Add 1, and then cool the rumour if the count is at least settings.coolAfter().
+    C1.cold-at-cool-after:
+      says: when coolAfter Knowns have named a rumour, it is cold and no tick pushes it
+      hints:
+        - Enough Knowns have named this rumour, but it is still in hot() or still pushed. Is each Known counted, is the
+          comparison with coolAfter right, and do tick and hot() use the result?
+        - Look for > in place of >=, for a count that is not stored or is reset, and for a tick that sends all held
+          rumours. Knowns from the same peer count too.
+        - For each id in a Known, add 1. At settings.coolAfter(), remove the id from the hot ones. tick and hot() read
+          only those.
+    C1.the-group-falls-quiet:
+      says: when all members hold a rumour, they stop pushing it
+      hints:
+        - All members hold the rumours, and ticks still push them. Are these Pushes answered by Knowns, and do the
+          Knowns cool the rumour?
+        - Look at K1 for cold rumours, and for a Push or a Pull that makes a cold rumour hot again (C2).
+        - Answer each held rumour with a Known, count each Known, and never reset a count.
+    C2.cold-is-still-held:
+      says: a cold rumour is held until it is over
+      hints:
+        - Your class has forgotten a rumour that is not over. What do you remove when a rumour cools, and what does
+          held() read?
+        - Cooling changes hot(), but not held().
+        - Remove a cold rumour from the hot ones only. Keep it in the map of held rumours.
+    C2.cold-stays-cold:
+      says: a cold rumour never becomes hot again
+      hints:
+        - This rumour was cold, and is in hot() again after the last call. Where does that call add to the hot rumours,
+          or reset a count?
+        - Only a new rumour becomes hot. Look at what you do with a Push, a Known or a Pull for a rumour that is cold.
+        - Add to the hot rumours only if the id was not held. Ignore a Known for a rumour that is not hot.
+    Q1.a-pull-is-due:
+      says: one of any pullEvery ticks in a row sends a Pull
+      hints:
+        - A Pull was due, and this tick sent none. Does tick count every call, and can it return before it asks?
+        - Look at your counter, at its comparison with pullEvery, and for an early return when nothing is hot or held.
+        - Add 1 in every tick. If the count is a multiple of settings.pullEvery(), send a Pull, even an empty one.
+    Q1.not-too-often:
+      says: only one of pullEvery ticks in a row sends a Pull
+      hints:
+        - This Pull came too soon after the last one. What changes your tick counter, and how do you compare it with
+          pullEvery?
+        - Look for a counter that is not reset, that is reset to 1, or that other calls change.
+        - Add 1 in every tick and nowhere else. Ask only if the count is a multiple of settings.pullEvery().
+    Q1.one-pull-and-nothing-else:
+      says: a pull tick sends one Pull to one of its peers, and nothing else
+      hints:
+        - Look at all that this tick sent. How many peers do you ask, and does the tick go on to push?
+        - fanout is for Pushes only. A tick either asks or pushes.
+        - Draw one peer from the list, if there is any, and return only the Send with the Pull.
+    Q1.only-what-is-held:
+      says: a Pull names only rumours that are held
+      hints:
+        - Your Pull has an id that you should not hold. From which collection do you take its ids?
+        - Look at whether tick removes what is over before it builds the Pull (E2).
+        - Build the Pull from the ids that held() would return now.
+    Q1.names-all-that-is-held:
+      says: a Pull names all rumours that are held
+      hints:
+        - Your Pull leaves out a rumour that you should hold. From which collection do you take its ids, and do you
+          limit them?
+        - maxRumours limits a Push, but not a Pull.
+        - Build the Pull from all ids that held() would return now.
+    Q1.names-cold-rumours:
+      says: a Pull names cold rumours too
+      hints:
+        - Your Pull leaves out the cold rumours. Do you take its ids from the hot rumours, or from all that you hold?
+        - The peer sends you each rumour that the Pull does not name.
+        - Build the Pull from the ids of held(), not from those of hot().
+    Q1.fair-draw:
+      says: each peer is equally likely to get a Pull
+      hints:
+        - Over many ticks, one peer got far too many Pulls or far too few. How do you choose the peer to ask?
+        - Look at the bound of random.nextInt, and for a peer that you prefer or leave out.
+        - Ask peers.get(random.nextInt(peers.size())).
+    Q1.everybody-hears:
+      says: in a group, each member gets each rumour, by a Push or by asking
+      hints:
+        - One member never got the rumour. Does it send Pulls while it holds nothing, and do the others answer them?
+        - A member asks in one of pullEvery ticks, whatever happened before. The answer has cold rumours too (Q2).
+        - Ask a random peer even if you hold nothing, and never wait for an answer.
+    Q2.one-push:
+      says: a Pull is answered by one Push, and by nothing else
+      hints:
+        - Look at all that you returned for this Pull. Is the Send inside a loop?
+        - One Push holds the missing rumours. What does not fit waits for the next Pull.
+        - Collect the missing rumours first, and return one Send.
+    Q2.not-what-the-pull-names:
+      says: the answer to a Pull has no rumour that the Pull names
+      hints:
+        - Your answer has a rumour that the Pull names, so the sender has it already. Do you filter by pull.held(), and
+          in which direction?
+        - Look at the condition that chooses the rumours. It must compare whole ids.
+        - Keep a rumour only if pull.held() does not contain its id.
+    Q2.only-what-is-held:
+      says: the answer to a Pull has only rumours that are held
+      hints:
+        - Your answer has a rumour that you should not hold. From which collection do you take it?
+        - Look for a second collection that tick does not clean when a rumour is over (E2).
+        - Answer from the same map that held() reads.
+    Q2.at-most-max-rumours:
+      says: the answer to a Pull has at most maxRumours rumours
+      hints:
+        - Your answer has more rumours than maxRumours. Where do you limit the answer to a Pull?
+        - The limit holds for every Push, not only for those of a tick.
+        - Take at most settings.maxRumours() of the missing rumours.
+    Q2.as-full-as-possible:
+      says: the answer to a Pull has all missing rumours, or maxRumours of them
+      hints:
+        - You hold more than maxRumours rumours, and your answer has too few. Do you apply the limit before you leave
+          out what the Pull names?
+        - Look at the order of your filter and your limit, and at the setting that you use as the limit.
+        - First leave out what the Pull names. Then take up to settings.maxRumours() of the rest.
+    Q2.all-that-is-missing:
+      says: a Pull is answered with each held rumour that it does not name
+      hints:
+        - You hold a rumour that the Pull does not name, and did not send it. Which condition drops it?
+        - Look at the direction of your filter, and for an early return. An empty Pull asks for everything.
+        - Keep each held rumour whose id is not in pull.held(), and send them in one Push.
+    Q2.cold-rumours-too:
+      says: the answer to a Pull has cold rumours too
+      hints:
+        - Your answer leaves out the cold rumours. Do you answer from the hot rumours, or from all that you hold?
+        - A member that the Pushes have missed can get a cold rumour only by asking.
+        - Answer from the map of all held rumours.
+    Q2.no-empty-push:
+      says: if a Pull lacks nothing, it gets no answer
+      hints:
+        - Your class sent a Push without rumours. Do you test whether anything is missing?
+        - Look at the condition around the Send. It must come after the filter.
+        - Return an empty list if no rumour is missing.
+    Q2.each-rumour-once:
+      says: the answer to a Pull has each rumour once
+      hints:
+        - Your answer has a rumour twice. Do you store it twice, or read it from two collections?
+        - A hot rumour is held too. Do not join the hot rumours and the held ones.
+        - Go once through the map of held rumours.
+    Q2.to-the-sender:
+      says: the answer to a Pull goes to its sender
+      hints:
+        - Your answer goes to another address. Where do you take the receiver from?
+        - Look at the first argument of new Send(...).
+        - Send it to from, the first argument of handleMessage.
+    Q2.cold-stays-cold:
+      says: a cold rumour stays cold when a Pull asks for it
+      hints:
+        - The rumour should be cold, but hot() has it after the Pull. Does your answer to a Pull change the hot rumours?
+        - If it does not, look at whether the Known before has cooled the rumour (C1).
+        - Only read your collections when you answer a Pull.
+    Q2.a-newcomer-catches-up:
+      says: a member that starts late gets old rumours by asking
+      hints:
+        - The restarted member did not get the cold rumour. Does it send a Pull while it holds nothing, and is the Pull
+          answered?
+        - Look for an early return in tick (Q1), and at whether your answer has cold rumours.
+        - Send a Pull even if it is empty. Answer a Pull from all held rumours.
+    E1.not-delivered-when-over:
+      says: a rumour that is over when it comes is not delivered
+      hints:
+        - This rumour was over when it came, and your class delivered it. Does the method of the last call compare
+          expires with the clock?
+        - Look at both publish and the Push. Use the time of this call, not that of the last tick.
+        - Skip a rumour unless clock.instant().isBefore(rumour.expires()).
+    E1.not-held-when-over:
+      says: a rumour that is over is not held
+      hints:
+        - All rumours of this run are over, but held() has one. Do you store a rumour before you compare expires with
+          the clock?
+        - Look at publish and at the Push, and at whether tick removes what is over (E2).
+        - Test expires first. Neither store nor deliver a rumour that is over.
+    E2.not-sent-when-over:
+      says: a tick does not send a rumour that is over
+      hints:
+        - This tick names a rumour that is over. Does tick remove such rumours first, and from every collection?
+        - Look at the order in tick, for pull ticks too, and at how you compare expires with the clock.
+        - Begin tick by removing each rumour whose expires is not after clock.instant(), from the held and the hot ones.
+    E2.forgotten-when-over:
+      says: held() and hot() have no rumour that was over at the last tick, or when it came
+      hints:
+        - "A view has a rumour that it should not have. If the last call is a tick: does it remove what is over from
+          every collection, before any return? If not: does the call store a rumour without a look at the clock?"
+        - Look at early returns in tick, at a loop that stops at the first living rumour, and at how you compare
+          instants.
+        - Begin every tick by removing all rumours that are over, from the held and the hot ones. Store none that is
+          over.
+    E2.kept-until-over:
+      says: a rumour is held and pushed until it is over
+      hints:
+        - This rumour is not over yet, but your class has dropped it. How do you compare expires with the clock, and
+          what else removes rumours?
+        - Look at the direction of the comparison, and for seconds or an int that lose part of an instant.
+        - Remove a rumour only if !clock.instant().isBefore(rumour.expires()).
+    E2.memory-is-freed:
+      says: nothing is kept of a rumour that is over, not even its id
+      hints:
+        - All rumours of this run are over, but your object has grown. Which of your collections does tick not clean?
+        - Look at each field, and at who removes from it. Late copies and Knowns for unknown ids must add nothing.
+        - When a rumour is over, remove its id from every map, set and list.
+    D1.same-seed-same-actions:
+      says: the same seed and the same calls give the same actions
+      hints:
+        - Two members with the same seed acted differently. Which random numbers or which order do not come from the
+          constructor's arguments?
+        - Look for new Random(), Math.random(), Collections.shuffle without a generator, and static fields.
+        - Draw only with random.nextInt(size), from the generator that the constructor was given.
+    D1.the-seed-matters:
+      says: the choice of peers comes from the given random generator
+      hints:
+        - With another seed, your class chose the same peers. Does it use the generator that the constructor was given?
+        - Look for a generator with a fixed seed, and for a choice that is not random.
+        - Draw each peer with random.nextInt(size).
+    R1:
+      hints:
+        - Which method goes on after a null argument, or changes a field before it throws?
+        - Look at the first lines of publish, tick and handleMessage.
+        - Begin each of these methods with Objects.requireNonNull for each argument.
+    R2:
+      hints:
+        - Does held(), hot() or a call with actions return a collection that your class goes on using?
+        - keySet() and Collections.unmodifiableSet are views of your own collection, not copies.
+        - Return a copy, such as new TreeSet<>(ids), and make a new list of actions in each call.
   items:
 
     hear:
@@ -59,26 +522,6 @@ exercise:
           - The same news comes from two friends. How often do you want to be told?
           - "Look at what handlePush returns: H1 wants a Deliver for what is new, and H2 none for what you hold."
           - Keep the rumours that you hold in a map by id. Deliver a rumour only if its id is not in the map yet.
-        own-news-is-delivered-too:
-          - Your own application has news. How does it hear that it was published?
-          - Read H1 again, and compare publish with handlePush. What should be the same in both?
-          - publish does what a Push with this one rumour does. Let both call the same method.
-        of-many-rumours-the-new-ones-are-delivered:
-          - A Push may hold several rumours. What do you do with each of them?
-          - Look at the loop over the rumours of a Push. H1 and H2 speak of each rumour, not of the whole Push.
-          - Go through all rumours of the Push. Return one Deliver for each that you do not hold yet.
-        a-rumour-arrives-as-it-was-told:
-          - The application wants to read the news. What do you give it?
-          - Look at the rumour in your Deliver. H1 says that it is held, and delivered, as it came.
-          - Put the rumour itself into the Deliver, with its text and its end, and not a new one.
-        the-views-name-what-was-heard:
-          - What does a member hold that has heard nothing? And what after its first rumour?
-          - Look at held() and hot(). V1 says what they return, and H1 that news is hot.
-          - Both return ids. At first both are empty; after each new rumour, its id is in both.
-        any-news:
-          - "Look at the last call: which of its rumours were told before, by anybody?"
-          - Go through the calls, and write down what is held after each. Then apply H1 and H2 to the last one.
-          - A rumour is new if its id is not held yet. Then it is delivered, held and hot; else nothing happens.
 
     known:
       category: Basic
@@ -89,14 +532,6 @@ exercise:
           - Which of these rumours did you know before the message came?
           - "Look at the order in handlePush: do you remember the rumours first, and ask then what you hold? See K1."
           - First find the ids of the Push that you hold. Only then remember its news. Answer with those ids.
-        news-gets-no-answer-and-own-news-is-known:
-          - What is there to answer if all of it was news? And do you know what you have published yourself?
-          - K1 names two cases. Look at what you send if no rumour of the Push was held before.
-          - Send a Known only if it names something. What was published here is held like everything else.
-        any-pushes:
-          - "Look at the last Push: who sent it, and which of its rumours had been told before?"
-          - K1 wants one answer to the sender of this Push, with nothing in it but rumours of this Push.
-          - Send one Known to the address in from, with the ids of this Push that you held before.
 
     push:
       category: Core
@@ -107,31 +542,7 @@ exercise:
           - You have news, and five friends are there. How many of them do you tell in one tick?
           - Look at what tick returns after something was published. P1 says how many peers get a Push.
           - A tick returns a Send with the same Push for each of three different peers, drawn from the list.
-        no-tick-tells-more-than-fanout:
-          - If everybody tells everybody, how many messages does a group of a thousand send?
-          - Count the Pushes that one tick returns, and compare them with the settings (P1).
-          - Stop drawing peers when you have settings.fanout() of them.
-        few-peers-are-told-once-each:
-          - What does your loop do if it looks for three different peers, and there is only one?
-          - P1 says min(fanout, number of peers). Look at the condition that ends your loop.
-          - Draw from a copy of the list, and remove each peer that you have drawn. Stop when the copy is empty.
-        each-peer-is-as-likely-as-any-other:
-          - Does somebody in the list hear less often than the others?
-          - Look at how you choose the peers. P1 wants them drawn at random, each as likely as any other.
-          - random.nextInt(left.size()) is any place in the list, the first and the last too.
-        what-does-not-fit-stays-hot:
-          - Three rumours are hot, and a message has room for two. What happens to the third?
-          - P2 limits what a Push holds, and not what is hot. Look for a place where you remove what was sent.
-          - Put at most settings.maxRumours() hot rumours into the Push, and leave all of them hot.
-        news-waits-for-the-next-tick:
-          - Who passes news on, the call that brings it or the next tick?
-          - "Look at what publish and handlePush send: H3 leaves the telling to tick."
-          - publish and handlePush return no Push. The next tick tells all that is hot by then.
-        any-ticks:
-          - "Look at the last tick: what was hot, and who was there?"
-          - Count the peers and the hot rumours before the last tick. P1 says who gets a Push, and P2 what is in it.
-          - If nothing is hot, a tick sends nothing. Else it sends one Push to each of min(fanout, number of peers)
-            peers.
+        few-peers-are-told-once-each: In this check there are fewer peers than fanout.
 
     cool:
       category: Core
@@ -143,23 +554,6 @@ exercise:
           - C1 says when a rumour is cold. Look at what handleKnown counts, and at whether tick and hot() use that count.
           - Keep a number for each hot rumour. From coolAfter on, and not before, leave the rumour out of hot() and out
             of the Push that tick sends.
-        the-telling-ends:
-          - Everybody knows your news, and says so. When do you stop?
-          - C1 says after how many answers a rumour is cold. Does your tick send what is hot, or all that you hold?
-          - When the count of a rumour reaches coolAfter, it is no longer hot, and no tick sends it.
-        what-is-cold-does-not-come-back-as-news:
-          - You no longer tell this rumour. Do you still know it?
-          - Look at what you remove when a rumour cools. C2 says that it is still held.
-          - Cooling removes a rumour from the hot ones only. It stays in the map of those that you hold.
-        what-is-cold-is-still-held:
-          - Which of the two views does a cold rumour leave?
-          - Compare hot() and held() with C1 and C2. Does hot() still return all that you hold? A Known cools only the
-            rumours that it names.
-          - The id leaves hot() and stays in held(). Whoever tells a cold rumour is told that it was known.
-        any-answers:
-          - "Look at the last call: how often was this rumour known to others before it?"
-          - Count the Knowns that name the rumour, whoever sent them. C1 and C2 decide what is hot.
-          - Each Known counts, even from the same peer. A rumour that has cooled never becomes hot again.
 
     pull:
       category: Core
@@ -170,39 +564,6 @@ exercise:
           - Bob says what he has. What can you tell him?
           - Look at what handlePull returns. Q2 says which rumours belong into the answer.
           - Take all that you hold, leave out the ids in the Pull, and send the rest in one Push to the address in from.
-        who-asks-gets-nothing-twice:
-          - Why does a Pull tell you what the sender has?
-          - Compare the rumours in your answer with the ids in the Pull (Q2).
-          - Leave out every rumour whose id is in pull.held().
-        cold-news-is-given-to-who-asks:
-          - Somebody has missed old news, and asks for it. Do you give it, although you no longer tell it by yourself?
-          - Look at where your answer to a Pull comes from. Q2 says "all that is held", and not "all that is hot".
-          - Answer from the map of all that you hold. The rumour stays cold. If nothing is missing, send nothing.
-        a-pull-names-all-that-is-held:
-          - You ask somebody who cannot know what you have. What happens if you forget to mention something?
-          - Q1 wants a Pull with all that is held, even if that is nothing. Look at its ids, and for a return that
-            leaves tick before it asks.
-          - The Pull holds the same ids as held(). A member that holds nothing sends an empty Pull, so decide
-            whether to ask before you return for lack of news.
-        each-peer-is-asked-as-often-as-any-other:
-          - Whom do you ask? Always the same one?
-          - Look at how you choose the peer. Q1 wants it drawn like those in P1. If nobody is asked at all, look for an
-            early return in tick.
-          - Use the method that draws peers for a Push, and draw one.
-        an-answer-has-room-for-max-rumours:
-          - Somebody new asks, and you hold a thousand rumours. How large is your answer?
-          - Q2 limits the answer like P2 limits a Push. Look at what both have in common.
-          - Put at most settings.maxRumours() of the missing rumours into the answer. The next Pull gets others.
-        any-answer-is-as-full-as-it-can-be:
-          - You hold more than fits into one Push, and the Pull names some of it. Which rumours fill your answer?
-          - Q2 limits what is missing, not what you hold. Look at the order of your filter and your limit.
-          - First leave out what the Pull names. Then take at most settings.maxRumours() of the rest.
-        any-questions:
-          - "Look at the last call: what is held, hot or cold, and is it time to ask?"
-          - Count the ticks since the last Pull. Q1 says when the next one comes, and Q2 what a Pull gets. Does tick
-            return early when there is nothing to tell?
-          - Count every tick, also one without news, and ask when the count is a multiple of pullEvery. A tick that
-            asks tells nothing.
 
     expire:
       category: Edge
@@ -213,24 +574,7 @@ exercise:
           - The bus has left. Who still wants to hear of it?
           - Look at the beginning of tick. E2 says what comes before everything else.
           - At the beginning of each tick, remove every rumour whose expires is not after clock.instant().
-        a-late-copy-is-no-news:
-          - You have forgotten a rumour since it was over, and a late copy comes. How do you know that it is old?
-          - E1 speaks of what is over when it comes. Look at what you ask before you deliver something.
-          - Compare expires with the clock before you deliver or hold a rumour, in a Push and in publish.
-        a-tick-forgets-even-if-nobody-is-there:
-          - Nobody can be reached. Do your rumours still end?
-          - "Look at what tick does before it forgets: E2 says that this comes first."
-          - Forget what is over in the first lines of tick, before anything can return. Forget its id and its count too.
-        any-ends:
-          - Which rumours are over at the time of the last call? Where do you still keep one of them?
-          - Compare the time on the left with the end of each rumour. E1 is about what comes, E2 about ticks.
-          - Everything that you keep of a rumour goes in the first tick after its end, and no late copy brings it back.
-        nothing-is-kept-of-what-is-over:
-          - All rumours of this run are over. Why is your member larger after 120 of them than after 12?
-          - E2 says that nothing is kept of a rumour that is over, not even its id. Look at each of your fields, and at
-            who removes from it.
-          - Remove the id from every map, set and list when the rumour ends. Note nothing for a late copy, or for a
-            Known of an id that you do not hold.
+        a-tick-forgets-even-if-nobody-is-there: In this check, each tick gets an empty list of peers.
 
     replay:
       category: Safety
@@ -241,30 +585,8 @@ exercise:
           - A run has failed, and you want to see it again. Where do your random numbers come from?
           - Look for anything random that does not come from the constructor. D1 allows nothing else.
           - "Draw with random.nextInt(size) from the field random: no other source, and no order of a HashSet."
-        what-is-returned-does-not-change-later:
-          - Somebody keeps the set that held() has returned. What does it show after the next rumour?
-          - "Look at what held() and hot() return: is it your own collection, or a copy? See R2."
-          - "Return a copy: new TreeSet<>(…) or Set.copyOf(…). The same holds for lists of actions that you keep."
-        whoever-changes-what-is-returned-does-not-change-the-member:
-          - Somebody empties the set that held() has returned. What do you hold then?
-          - R2 says that nobody outside changes a member. Look for a view that shows your own map.
-          - The keySet() of a map is the map itself, seen from another side. Return a copy of it.
-        nothing-is-too-large-or-too-strange:
-          - What if a Known names something that you have never heard of, or if a number is as large as it can be?
-          - Look for sums that can be too large, and for ids that you look up without asking whether they are there
-            (R1).
-          - Do not add to an int that may be Integer.MAX_VALUE, or to Instant.MAX. Ignore ids that you do not know.
-        null-is-refused-and-changes-nothing:
-          - What did the starter do with null? Is it still there?
-          - Look at the first lines of publish, tick and handleMessage. R1 wants the exception before anything changes.
-          - Begin each of these methods with Objects.requireNonNull for each argument.
-        any-careless-caller:
-          - Your class passes this run with a careful caller. This caller also passes null, and keeps or empties the
-            collections that it gets. What does that change?
-          - For R1, look at what each method does before it has looked at all its arguments. For R2, look for a
-            collection that you return and also keep.
-          - Begin each public method with Objects.requireNonNull for each argument. Return a new collection, or an
-            unmodifiable copy, from each call.
+        nothing-is-too-large-or-too-strange: In this check all settings are Integer.MAX_VALUE, rumours end at
+          Instant.MAX and Instant.MIN, and messages are empty or name unknown ids.
 
     spread:
       category: Safety
@@ -275,25 +597,6 @@ exercise:
           - Your members talk to each other. Who has not heard the news, or who does not stop telling it?
           - Follow one member in the diagram. Whoever is missed by all Pushes has to ask (Q1), and Knowns end it (C1).
           - Grade the earlier tasks again. If they pass, look for something that only happens when members meet members.
-        nobody-is-missed-if-messages-are-lost:
-          - A message was lost. Does anybody still tell the rumour, or ask for it?
-          - Look at what your member waits for. No rule lets it wait for an answer, and Q1 goes on for ever.
-          - Ask in one of pullEvery ticks, whatever was answered before, and also if nothing is hot.
-        who-comes-late-hears-by-asking:
-          - The news is old, and nobody tells it any more. How does a newcomer hear of it?
-          - The newcomer asks with an empty Pull (Q1). Look at what the others answer (Q2), and what they still hold
-            (C2).
-          - All that is held goes into the answer to a Pull, hot or cold. And what is cold is still held.
-        any-group:
-          - Look at the last call in the diagram. What had this member heard until then?
-          - The failure names the rule that this call breaks, one of H1 to E2. Read that rule again, and apply it to
-            this call by hand.
-          - Messages come late, twice, or not at all, and a member may start again. Each call still follows the rules.
-        any-conversation:
-          - "Look at the last call of the run. What is unusual there: an id, an end, a setting, or how many there are?"
-          - The failure names the rule, one of H1 to E2. It holds for any id, any time and any number, however large.
-          - Tell rumours apart by their whole id, and peers by their whole address. Compare instants as they are, and
-            read each limit from the settings.
 
 # Whole runs judge them. Nobody passes who breaks one.
 guarantees:

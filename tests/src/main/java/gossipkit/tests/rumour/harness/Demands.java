@@ -24,7 +24,7 @@ public final class Demands {
      * @param rumours in any order
      */
     public static void demandDelivered(String rule, Actions actions, Rumour... rumours) {
-        demandEqual(rule, "deliveries", ids(Arrays.stream(rumours)), ids(actions.delivered().stream()));
+        demandEqual(rule, "a Deliver for each of", ids(Arrays.stream(rumours)), ids(actions.delivered().stream()));
     }
 
     private static List<String> ids(Stream<Rumour> rumours) {
@@ -69,8 +69,8 @@ public final class Demands {
             demand(
                     rule,
                     Math.abs(times - usual) < deviationMax * draws,
-                    Values.nameOf(peer) + " to be drawn about " + usual + " times in " + draws + " ticks",
-                    times + " times");
+                    Values.nameOf(peer) + " to be chosen about " + usual + " times in " + draws + " ticks",
+                    times == 1 ? "once" : times + " times");
         }
     }
 }

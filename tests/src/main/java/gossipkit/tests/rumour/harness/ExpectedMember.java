@@ -29,7 +29,6 @@ import java.util.stream.Collectors;
 final class ExpectedMember {
 
     private final RumourSettings settings;
-    private final Referee rules;
     private final Rhythm rhythm;
     private final Map<String, Rumour> held = new TreeMap<>();
     /** Of each hot rumour, how often others knew it. */
@@ -40,48 +39,39 @@ final class ExpectedMember {
     /** When each rumour that it has heard expires, for a report. */
     private final Map<String, Instant> ends = new HashMap<>();
 
+    private Referee rules;
+
     ExpectedMember(RumourSettings settings, Referee rules) {
         this.settings = settings;
         this.rules = rules;
         this.rhythm = new Rhythm(settings.pullEvery());
     }
 
+    /** From now on, that referee hears the findings. Earlier ticks say nothing about the next one. */
+    void reportTo(Referee referee) {
+        rules = referee;
+        rhythm.lose();
+    }
+
     void publishes(Rumour rumour, Instant now, Actions actions) {
-        rules.demand(actions.sends().isEmpty(), () -> "nothing to be sent before the next tick", actions, "H3");
+        rules.demand(actions.sends().isEmpty(), () -> "no Send from publish", actions, "H3.publish-sends-nothing");
         hears(List.of(rumour), now, actions);
     }
 
     void gets(Address from, Push push, Instant now, Actions actions) {
         rules.demand(
                 actions.sends().size() == actions.sends(Known.class).size(),
-                () -> "no news to be passed on before the next tick",
+                () -> "no Push and no Pull before the next tick",
                 actions,
-                "H3");
-        Set<String> known = new TreeSet<>(held.keySet());
-        known.retainAll(ids(push, rumour -> !isOver(rumour, now)));
+                "H3.a-push-is-not-passed-on");
+        Set<String> known = ids(push, rumour -> !isOver(rumour, now) && held.containsKey(rumour.id()));
+        Set<String> news = ids(push, rumour -> !isOver(rumour, now) && !held.containsKey(rumour.id()));
         hears(push.rumours(), now, actions);
-        rules.demand(
-                isAnswered(from, known, ids(push, rumour -> isOver(rumour, now)), actions),
-                () -> known.isEmpty()
-                        ? "no answer, since all of it is news"
-                        : "Known" + Contrast.text(known, actions.ids()) + " to " + nameOf(from),
-                actions,
-                "K1");
+        messages(actions).answerPush(from, push, known, news);
     }
 
-    /** @param free what an answer may or may not name */
-    private static boolean isAnswered(Address from, Set<String> known, Set<String> free, Actions actions) {
-        List<Known> answers = actions.messages(Known.class);
-        if (answers.isEmpty()) {
-            return known.isEmpty();
-        }
-        Set<String> named = answers.get(0).ids();
-        Set<String> allowed = new HashSet<>(known);
-        allowed.addAll(free);
-        return actions.receivers(Known.class).equals(List.of(from))
-                && !named.isEmpty()
-                && named.containsAll(known)
-                && allowed.containsAll(named);
+    private ExpectedMessages messages(Actions actions) {
+        return new ExpectedMessages(settings, rules, held, timesKnown.keySet(), actions);
     }
 
     private static Set<String> ids(Push push, Predicate<Rumour> which) {
@@ -94,25 +84,48 @@ final class ExpectedMember {
         for (Rumour rumour : rumours) {
             int times = delivered.getOrDefault(rumour, 0);
             ends.put(rumour.id(), held.getOrDefault(rumour.id(), rumour).expires());
+            String id = Contrast.element(rumour.id());
             if (isOver(rumour, now)) {
-                rules.demand(times == 0, () -> "no delivery of " + rumour + ", which is over", actions, "E1");
+                rules.demand(
+                        times == 0,
+                        () -> "no Deliver of " + id + ", which " + Values.expiry(rumour.expires(), now),
+                        actions,
+                        "E1.not-delivered-when-over");
             } else if (held.containsKey(rumour.id())) {
-                rules.demand(times == 0, () -> "no second delivery of " + rumour, actions, "H2");
+                String clause = timesKnown.containsKey(rumour.id()) ? "H2.no-second-delivery" : "H2.cold-is-not-new";
+                rules.demand(times == 0, () -> "no second Deliver of " + id, actions, clause);
             } else {
-                rules.demand(times == 1, () -> "one delivery of " + rumour + ", as it came", actions, "H1");
+                if (times != 1) {
+                    misdelivers(rumour, times, actions);
+                }
                 held.put(rumour.id(), rumour);
                 timesKnown.put(rumour.id(), 0);
             }
         }
         rules.demand(
                 new HashSet<>(rumours).containsAll(delivered.keySet()),
-                () -> "deliveries of nothing but " + rumours,
+                () -> "no Deliver of anything but " + rumours + ", unchanged",
                 actions,
-                "H1");
+                "H1.only-what-came");
+    }
+
+    private void misdelivers(Rumour rumour, int times, Actions actions) {
+        for (Rumour other : actions.delivered()) {
+            rules.demand(
+                    !other.id().equals(rumour.id()) || other.equals(rumour),
+                    () -> "a Deliver of " + Values.contrast(rumour, other),
+                    Values.contrast(other, rumour),
+                    "H1.delivered-as-it-came");
+        }
+        rules.demand(
+                false,
+                () -> "one Deliver of " + Contrast.element(rumour.id()) + ", which is new",
+                actions,
+                times == 0 ? "H1.news-is-delivered" : "H1.only-what-came");
     }
 
     void gets(Known known, Actions actions) {
-        rules.demand(actions.all().isEmpty(), () -> "nothing to come of a Known", actions, "H3");
+        rules.demand(actions.all().isEmpty(), () -> "no action for a Known", actions, "H3.a-known-gets-no-answer");
         for (String id : known.ids()) {
             if (timesKnown.containsKey(id) && timesKnown.merge(id, 1, Integer::sum) >= settings.coolAfter()) {
                 timesKnown.remove(id);
@@ -122,123 +135,46 @@ final class ExpectedMember {
     }
 
     void gets(Address from, Pull pull, Instant now, Actions actions) {
-        tellsTheTruth(actions);
-        Set<String> missing = new TreeSet<>(held.keySet());
-        missing.removeAll(pull.held());
-        Set<String> living = new TreeSet<>(missing);
-        living.removeIf(id -> isOver(held.get(id), now));
-        boolean answered = actions.all().size() == 1
-                && actions.receivers(Push.class).equals(List.of(from))
-                && isPart(actions.messages(Push.class).get(0), missing, living);
-        rules.demand(
-                answered || living.isEmpty() && actions.all().isEmpty(),
-                () -> living.isEmpty()
-                        ? "no answer, since nothing is missing"
-                        : "Push" + some(living, actions) + " to " + nameOf(from),
-                actions,
-                "Q2");
-    }
-
-    private void tellsTheTruth(Actions actions) {
-        for (Push push : actions.messages(Push.class)) {
-            for (Rumour told : push.rumours()) {
-                Rumour came = held.getOrDefault(told.id(), told);
-                rules.demand(told.equals(came), () -> told + " to be told on as it came", "another text or end", "H1");
-            }
-        }
-    }
-
-    /** Whether a Push has what it should, or as much of it as fits. */
-    private boolean isPart(Push push, Set<String> may, Set<String> must) {
-        Set<String> ids = ids(push, rumour -> true);
-        return !ids.isEmpty()
-                && ids.size() == push.rumours().size()
-                && may.containsAll(ids)
-                && ids.size() <= settings.maxRumours()
-                && (ids.size() == settings.maxRumours() || ids.containsAll(must));
-    }
-
-    private String some(Set<String> ids, Actions found) {
-        return ids.size() <= settings.maxRumours()
-                ? Contrast.text(ids, found.ids())
-                : " with " + settings.maxRumours() + " of " + Contrast.text(ids, ids.size());
+        messages(actions).answerPull(from, pull, rumour -> isOver(rumour, now));
     }
 
     void ticks(List<Address> peers, Instant now, Actions actions) {
         held.values().removeIf(rumour -> isOver(rumour, now));
         timesKnown.keySet().retainAll(held.keySet());
-        rules.demand(actions.delivered().isEmpty(), () -> "no delivery in a tick", actions, "H2");
+        rules.demand(actions.delivered().isEmpty(), () -> "no Deliver", actions, "H2.a-tick-delivers-nothing");
         if (peers.isEmpty()) {
             rhythm.lose();
             rules.demand(
-                    actions.sends().isEmpty(), () -> "nothing to be sent, since nobody is there", actions, "P1", "Q1");
+                    actions.sends().isEmpty(),
+                    () -> "no Send, because the list of peers is empty",
+                    actions,
+                    "P1.only-peers-of-this-tick",
+                    "Q1.one-pull-and-nothing-else");
             return;
         }
         boolean asks = !actions.sends(Pull.class).isEmpty();
         rules.demand(
                 rhythm.allows(asks),
-                () -> "one Pull in any " + settings.pullEvery() + " ticks in a row",
+                () -> (asks ? "no Pull yet" : "a Pull in this tick") + ", because pullEvery is " + settings.pullEvery(),
                 actions,
-                "Q1");
+                asks ? "Q1.not-too-often" : "Q1.a-pull-is-due");
         if (asks) {
-            asks(peers, actions);
+            messages(actions).ask(peers);
         } else {
-            tells(peers, actions);
+            messages(actions).tell(peers);
         }
-    }
-
-    private void asks(List<Address> peers, Actions actions) {
-        rules.demand(
-                actions.sends().size() == 1 && peers.containsAll(actions.receivers(Pull.class)),
-                () -> "one Pull to one peer, and nothing else",
-                actions,
-                "Q1");
-        Set<String> named = actions.messages(Pull.class).get(0).held();
-        rules.demand(
-                named.equals(held.keySet()),
-                () -> "Pull" + Contrast.text(held.keySet(), named),
-                actions,
-                held.keySet().containsAll(named) ? "Q1" : "E2",
-                "Q1");
-    }
-
-    private void tells(List<Address> peers, Actions actions) {
-        Set<String> named = actions.ids();
-        rules.demand(held.keySet().containsAll(named), () -> "no Push of what is over", actions, "E2");
-        List<Address> told = actions.receivers(Push.class);
-        int expected = timesKnown.isEmpty() ? 0 : Math.min(settings.fanout(), peers.size());
-        rules.demand(
-                actions.sends().size() == expected && areDifferentPeers(told, peers, expected),
-                () -> expected == 0
-                        ? "nothing to be sent, since nothing is hot"
-                        : "Pushes to different peers: " + expected,
-                actions,
-                "P1");
-        tellsTheTruth(actions);
-        for (Push push : actions.messages(Push.class)) {
-            rules.demand(
-                    isPart(push, timesKnown.keySet(), timesKnown.keySet()),
-                    () -> "Push" + some(timesKnown.keySet(), actions) + ", which is hot",
-                    actions,
-                    "P2");
-        }
-    }
-
-    private static boolean areDifferentPeers(List<Address> told, List<Address> peers, int count) {
-        Set<Address> different = new HashSet<>(told);
-        return different.size() == count && new HashSet<>(peers).containsAll(different);
     }
 
     /** Compares what the member says of itself after a call. */
     void shows(Set<String> heldNow, Set<String> hotNow, Instant now) {
         if (!held.keySet().equals(heldNow) || !timesKnown.keySet().equals(hotNow)) {
-            new ExpectedViews(rules, held, timesKnown, justCooled).compare(heldNow, hotNow, now);
+            new ExpectedViews(settings, rules, held, timesKnown, justCooled, ends).compare(heldNow, hotNow, now);
         }
         justCooled.clear();
     }
 
     Holdings holdings(String name, Set<String> heldNow, Set<String> hotNow, Instant now) {
-        return new ExpectedViews(rules, held, timesKnown, justCooled).holdings(name, ends, heldNow, hotNow, now);
+        return new ExpectedViews(settings, rules, held, timesKnown, justCooled, ends).holdings(name, heldNow, hotNow, now);
     }
 
     static boolean isOver(Rumour rumour, Instant now) {

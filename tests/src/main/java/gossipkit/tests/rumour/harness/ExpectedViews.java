@@ -1,5 +1,6 @@
 package gossipkit.tests.rumour.harness;
 
+import gossipkit.rumour.RumourSettings;
 import gossipkit.rumour.Rumour;
 import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
@@ -11,48 +12,71 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Says which rule a member breaks whose views differ from what it should hold.
+ * Says which clause a member breaks whose views differ from what it should hold.
  *
  * @param timesKnown has the hot ones as its keys
  * @param justCooled what the last call has cooled
+ * @param ends of all rumours that the member was given
  */
-record ExpectedViews(Referee rules, Map<String, Rumour> held, Map<String, Integer> timesKnown, Set<String> justCooled) {
+record ExpectedViews(RumourSettings settings, Referee rules, Map<String, Rumour> held, Map<String, Integer> timesKnown, Set<String> justCooled, Map<String, Instant> ends) {
 
     void compare(Set<String> heldNow, Set<String> hotNow, Instant now) {
+        String heldText = Contrast.text(heldNow, held.keySet());
+        String hotText = Contrast.text(hotNow, timesKnown.keySet());
         for (Rumour rumour : held.values()) {
             String id = rumour.id();
             boolean hot = timesKnown.containsKey(id);
+            String name = Contrast.element(id);
             if (!ExpectedMember.isOver(rumour, now)) {
                 rules.demand(
                         heldNow.contains(id),
-                        () -> Contrast.element(id) + " to be held",
-                        heldNow,
-                        hot ? "V1" : "C2",
-                        "V1",
-                        "E2");
+                        () -> name + " in held()",
+                        heldText,
+                        hot ? "V1.held-names-all" : "C2.cold-is-still-held",
+                        "V1.held-names-all",
+                        "E2.kept-until-over");
+                int times = timesKnown.getOrDefault(id, 0);
                 rules.demand(
-                        !hot || hotNow.contains(id), () -> Contrast.element(id) + " to be hot", hotNow, "C1", "V1");
+                        !hot || hotNow.contains(id),
+                        () -> name + " in hot()" + knowns(times),
+                        hotText,
+                        times == 0 ? "C1.only-a-known-cools" : "C1.hot-until-cool-after",
+                        "V1.hot-names-the-hot");
             }
+            boolean cooled = justCooled.contains(id);
             rules.demand(
                     hot || !hotNow.contains(id),
-                    () -> Contrast.element(id) + " to be cold",
-                    "hot",
-                    justCooled.contains(id) ? "C1" : "C2",
-                    "V1");
+                    () -> "no " + name + " in hot()" + (cooled ? knowns(settings.coolAfter()) : ", because it is cold"),
+                    hotText,
+                    cooled ? "C1.cold-at-cool-after" : "C2.cold-stays-cold",
+                    "V1.hot-names-the-hot");
         }
-        for (Set<String> view : List.of(heldNow, hotNow)) {
-            for (String id : view) {
-                rules.demand(held.containsKey(id), () -> "no " + Contrast.element(id) + " in a view", view, "E2", "V1");
+        demandOnlyHeld("held()", heldNow, now);
+        demandOnlyHeld("hot()", hotNow, now);
+    }
+
+    private String knowns(int times) {
+        return " (Knowns that named it: " + times + ", coolAfter: " + settings.coolAfter() + ")";
+    }
+
+    private void demandOnlyHeld(String view, Set<String> ids, Instant now) {
+        for (String id : ids) {
+            if (!held.containsKey(id)) {
+                Instant end = ends.get(id);
+                String why = end == null ? ": no such rumour came" : ": it " + Values.expiry(end, now);
+                rules.demand(
+                        false,
+                        () -> "no " + Contrast.element(id) + " in " + view + why,
+                        Contrast.text(ids, held.keySet()),
+                        end == null ? "V1.only-what-is-held" : "E2.forgotten-when-over",
+                        "E2.forgotten-when-over",
+                        "V1.only-what-is-held");
             }
         }
     }
 
-    /**
-     * Those views beside what they should be. A rumour that is over may be there until the next tick, or gone.
-     *
-     * @param ends of the rumours that the member was given
-     */
-    Holdings holdings(String name, Map<String, Instant> ends, Set<String> heldNow, Set<String> hotNow, Instant now) {
+    /** Those views beside what they should be. A rumour that is over may be there until the next tick, or gone. */
+    Holdings holdings(String name, Set<String> heldNow, Set<String> hotNow, Instant now) {
         Map<String, String> found = new HashMap<>();
         heldNow.forEach(id -> found.put(id, "cold"));
         hotNow.forEach(id -> found.put(id, heldNow.contains(id) ? "hot" : "hot, but not in held()"));

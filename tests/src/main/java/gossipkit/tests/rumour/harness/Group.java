@@ -33,7 +33,7 @@ public final class Group {
                         WatchedMember.protocol(settings, network.members(), rules),
                         network.withEventBudget(EVENTS_MAX),
                         Roles.honest())
-                .blameEndlessRunOn("H3", "a run of at most " + EVENTS_MAX + " events");
+                .blameEndlessRunOn("H3.messages-come-to-an-end", "a run of at most " + EVENTS_MAX + " events");
         this.cluster = group.cluster();
         if (rules.length > 0) {
             group.watch(Group::judge);
@@ -51,7 +51,7 @@ public final class Group {
             member.judge(step.member(), new Actions(step.actions()));
         } catch (RuleBroken broken) {
             Holdings.offer(() -> member.holdings(step.member()));
-            throw new RuleBroken(broken.rule(), broken.expected(), broken.found() + ", at " + step.member());
+            throw new RuleBroken(broken.clause(), broken.expected(), broken.found() + ", at " + step.member());
         }
     }
 

@@ -1,5 +1,7 @@
 package gossipkit.tests.rumour.harness;
 
+import java.util.function.Consumer;
+import gossipkit.tests.RuleBroken;
 import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourMessage;
@@ -135,6 +137,39 @@ public final class Member {
     /** What a call returns, as it is: for checks that look at it again later. */
     public <T> T ask(String text, Function<Rumours, T> call) {
         return lone.ask(text, call);
+    }
+
+    /**
+     * A scene makes a demand of the last call. If it fails, the model names the clause, since it tells more ways to fail
+     * apart than a scene does.
+     *
+     * @param rules those that the demand is about
+     */
+    public void demand(Actions actions, Consumer<Actions> demand, String... rules) {
+        try {
+            demand.accept(actions);
+        } catch (RuleBroken broken) {
+            protocol.explain(actions, rules);
+            throw broken;
+        }
+    }
+
+    /** The last call should have delivered those rumours, each once, and no others. */
+    public void demandDelivered(Actions actions, Rumour... rumours) {
+        demand(actions, found -> Demands.demandDelivered("H1.only-what-came", found, rumours), "H1", "H2", "E1");
+    }
+
+    /** The last call should have sent that message, and no other of its kind. */
+    public void demandSent(Actions actions, Address to, RumourMessage message) {
+        String clause = message instanceof Known
+                ? "K1.one-known"
+                : message instanceof Push ? "Q2.one-push" : "Q1.one-pull-and-nothing-else";
+        demand(actions, found -> Demands.demandSent(clause, found, to, message), clause.substring(0, 2));
+    }
+
+    /** That condition should hold for what the last call, a push tick, returned. */
+    public void demandOfPushes(Actions actions, boolean holds, String expected) {
+        demand(actions, found -> gossipkit.tests.Demands.demand("P1.enough-peers", holds, expected, found), "P1", "P2");
     }
 
     private Actions judge(ActionList returned) {

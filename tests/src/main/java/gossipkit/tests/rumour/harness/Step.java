@@ -1,5 +1,7 @@
 package gossipkit.tests.rumour.harness;
 
+import java.util.Optional;
+import gossipkit.tests.Simplifiable;
 import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
 import gossipkit.tests.Awkward;
@@ -23,13 +25,13 @@ import net.jqwik.api.RandomDistribution;
  * @param first the number of the first rumour that it is about
  * @param last the number of the last one; if that is lower, only the first
  */
-public record Step(Kind kind, int peer, int first, int last) {
+public record Step(Kind kind, int peer, int first, int last) implements Simplifiable<Step> {
 
     /** Every rule can be broken in a few steps, and a short run is easier to read. */
     private static final int LENGTH_MAX = 12;
 
     /** So many rumours, and so many peers, occur in an awkward conversation. */
-    private static final int FEW = 6;
+    static final int FEW = 6;
 
     /** What can happen. */
     public enum Kind {
@@ -82,15 +84,15 @@ public record Step(Kind kind, int peer, int first, int last) {
     public static Arbitrary<List<Step>> growing() {
         Arbitrary<List<Step>> tame =
                 withEnds(Kind.PUSH, Kind.PUBLISH, Kind.TICK, Kind.LONELY_TICK, Kind.KNOWN, Kind.PULL, Kind.WAIT);
-        return Scripts.growing("rumour", tame, Step::awkward, Step::large);
+        return Scripts.growing("rumour", tame, Step::awkwardOnes, Step::large);
     }
 
     /** Only the awkward ones of those. */
     public static Arbitrary<List<Step>> mixed() {
-        return Scripts.of("rumour mixed", Step::awkward, UnaryOperator.identity());
+        return Scripts.of("rumour mixed", Step::awkwardOnes);
     }
 
-    private static List<Step> awkward(Draw draw) {
+    private static List<Step> awkwardOnes(Draw draw) {
         int first = draw.number() % (Samples.AWKWARD - FEW + 1);
         if (draw.number() % 5 == 4) {
             return cooling(draw, first);
@@ -198,29 +200,53 @@ public record Step(Kind kind, int peer, int first, int last) {
                 .withSizeDistribution(RandomDistribution.uniform());
     }
 
+    @Override
+    public List<Step> simpler() {
+        return new TamerSteps(this).simpler();
+    }
+
+    @Override
+    public List<UnaryOperator<Step>> tamings() {
+        return new TamerSteps(this).tamings();
+    }
+
+    @Override
+    public Optional<String> awkward() {
+        return new TamerSteps(this).awkward();
+    }
+
     Address from() {
         return Samples.PEERS.get(peer);
     }
 
     List<Address> reachable() {
-        return kind == Kind.TICK_SOME ? selected(Samples.PEERS) : Samples.PEERS.subList(0, peer + 1);
+        return kind == Kind.TICK_SOME
+                ? selected().stream().map(Samples.PEERS::get).toList()
+                : Samples.PEERS.subList(0, peer + 1);
     }
 
     Rumour[] rumours() {
-        boolean some = kind == Kind.PUSH_SOME || kind == Kind.KNOWN_SOME || kind == Kind.PULL_SOME;
-        return (some ? selected(Samples.RUMOURS) : Samples.RUMOURS.subList(first, Math.max(first, last) + 1))
-                .toArray(Rumour[]::new);
+        return rumourNumbers().stream().map(Samples.RUMOURS::get).toArray(Rumour[]::new);
     }
 
-    /** In an order that depends on the peer. */
-    private <T> List<T> selected(List<T> all) {
-        List<T> some = new ArrayList<>();
+    List<Integer> rumourNumbers() {
+        return switch (kind) {
+            case PUBLISH, KNOWNS -> List.of(first);
+            case PUSH, KNOWN, PULL -> IntStream.rangeClosed(first, Math.max(first, last)).boxed().toList();
+            case PUSH_SOME, KNOWN_SOME, PULL_SOME -> selected();
+            default -> List.of();
+        };
+    }
+
+    /** The numbers that the bits select, in an order that depends on the peer. */
+    List<Integer> selected() {
+        List<Integer> some = new ArrayList<>();
         for (int bit = 0; bit < FEW; bit++) {
             if ((last >> bit & 1) == 1) {
-                some.add(all.get(first + bit));
+                some.add(first + bit);
             }
         }
         Collections.rotate(some, peer);
-        return List.copyOf(some);
+        return some;
     }
 }

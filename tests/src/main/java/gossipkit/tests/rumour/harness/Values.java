@@ -1,5 +1,7 @@
 package gossipkit.tests.rumour.harness;
 
+import java.math.BigDecimal;
+import gossipkit.tests.Contrast;
 import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourSettings;
@@ -57,8 +59,16 @@ public final class Values {
     /** {@code expires at 3000 ms}, with the time of the diagram. */
     static String expiry(Instant end, Instant now) {
         Duration sinceStart = Duration.between(START, end);
-        String time = sinceStart.abs().toDays() > DAYS_TOLD_MAX ? end.toString() : sinceStart.toMillis() + " ms";
+        String time = sinceStart.abs().toDays() > DAYS_TOLD_MAX ? end.toString() : millis(sinceStart);
         return (end.isAfter(now) ? "expires at " : "expired at ") + time;
+    }
+
+    /** A rumour with a part in which it differs from another one of the same id. */
+    static String contrast(Rumour rumour, Rumour other) {
+        return Contrast.element(rumour.id())
+                + (rumour.expires().equals(other.expires())
+                        ? " with the text " + Contrast.element(rumour.text())
+                        : " that expires at " + rumour.expires());
     }
 
     /** So many rumours that last a day. */
@@ -66,5 +76,10 @@ public final class Values {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(number -> rumour("news" + number, Duration.ofDays(1)))
                 .toList();
+    }
+
+    /** With a fraction if there is one: some rumours end a nanosecond from a tick. */
+    private static String millis(Duration time) {
+        return BigDecimal.valueOf(time.toNanos(), 6).stripTrailingZeros().toPlainString() + " ms";
     }
 }

@@ -78,9 +78,20 @@ final class WatchedMember implements Rumours {
 
     /** What it holds beside what it should. A new model hears all calls: the judging one may have stopped, or be idle. */
     Holdings holdings(String name) {
+        return modelAfter(calls.size()).holdings(name, member.held(), member.hot(), clock.instant());
+    }
+
+    /** Throws if the last call, which returned those actions, broke one of those rules. */
+    void explain(Actions actions, String... rules) {
+        ExpectedMember model = modelAfter(calls.size() - 1);
+        model.reportTo(Referee.ofRules(rules));
+        calls.get(calls.size() - 1).accept(model, actions);
+    }
+
+    private ExpectedMember modelAfter(int count) {
         ExpectedMember model = new ExpectedMember(settings, Referee.ofRules());
-        calls.forEach(call -> call.accept(model, new Actions(List.of())));
-        return model.holdings(name, member.held(), member.hot(), clock.instant());
+        calls.subList(0, count).forEach(call -> call.accept(model, new Actions(List.of())));
+        return model;
     }
 
     /** A call that throws has not happened. */
