@@ -1,5 +1,7 @@
 package gossipkit.tests.broadcast;
 
+import gossipkit.broadcast.BroadcastMessage.IHave;
+import gossipkit.broadcast.BroadcastMessage.Gossip;
 import static gossipkit.tests.broadcast.harness.Messages.PRUNE;
 import static gossipkit.tests.broadcast.harness.Messages.gossip;
 import static gossipkit.tests.broadcast.harness.Messages.iHave;
@@ -35,13 +37,24 @@ public class AnnouncementsChecks {
         return member;
     }
 
+    /** @param ifSilent the clause that is broken if nothing is sent in that time */
+    private static void demandAnnounced(Member member, Duration time, String ifSilent, Gossip... messages) {
+        Actions found = member.pass(time);
+        Actions expected = Actions.NONE.send(iHave(messages), 3);
+        boolean surplus = found.receivers(IHave.class).stream().anyMatch(peer -> !peer.equals(Member.address(3)))
+                || found.messages(IHave.class).stream().anyMatch(sent -> !iHave(messages).ids().containsAll(sent.ids()));
+        String ifWrong = found.sent(IHave.class).size() < found.all().size()
+                ? "A1.no-payload"
+                : surplus ? "A1.only-waiting-ids" : "A1.all-ids-together";
+        member.demandActions(found.all().isEmpty() ? ifSilent : ifWrong, expected, found);
+    }
+
     @Example
     @Check(rules = {"B3", "A1"})
     void aLazyPeerGetsTheIdInTimeAndNoPayload() {
         Member member = member();
-        Actions atOnce = member.hear(2, gossip(1));
-        member.demandActions("B3", Actions.NONE.deliver(gossip(1)).send(gossip(1), 4), atOnce);
-        member.demandActions("A1", Actions.NONE.send(iHave(gossip(1)), 3), member.pass(DELAY));
+        member.demandSpread(2, gossip(1), 4);
+        demandAnnounced(member, DELAY, "B3.announced-to-lazy-peers", gossip(1));
     }
 
     @Example
@@ -49,14 +62,13 @@ public class AnnouncementsChecks {
     void idsTravelTogetherAndOnce() {
         Member member = member();
         member.hear(2, gossip(1));
-        member.demandActions("A1", Actions.NONE, member.pass(PART));
+        member.demandActions("A1.on-time", Actions.NONE, member.pass(PART));
         member.hear(2, gossip(2));
-        Actions found = member.pass(DELAY.minus(PART));
-        member.demandActions("A1", Actions.NONE.send(iHave(gossip(1), gossip(2)), 3), found);
+        demandAnnounced(member, DELAY.minus(PART), "A1.on-time", gossip(1), gossip(2));
         member.hear(2, gossip(3));
-        member.demandActions("A1", Actions.NONE, member.pass(DELAY.minus(PART)));
-        member.demandActions("A1", Actions.NONE.send(iHave(gossip(3)), 3), member.pass(PART));
-        member.demandActions("A1", Actions.NONE, member.pass(DELAY.multipliedBy(2)));
+        member.demandActions("A1.on-time", Actions.NONE, member.pass(DELAY.minus(PART)));
+        demandAnnounced(member, PART, "A1.announced-every-time", gossip(3));
+        member.demandActions("A1.only-waiting-ids", Actions.NONE, member.pass(DELAY.multipliedBy(2)));
     }
 
     @Example
@@ -74,8 +86,8 @@ public class AnnouncementsChecks {
         Member member = member();
         member.hear(2, gossip(1));
         member.demandRefused("handleTimer(null)", protocol -> protocol.handleTimer(null));
-        member.demandActions("R1", Actions.NONE, member.timer("a name that nobody gave"));
-        member.demandActions("A1", Actions.NONE.send(iHave(gossip(1)), 3), member.pass(DELAY));
+        member.demandActions("R1.unknown-timer", Actions.NONE, member.timer("a name that nobody gave"));
+        demandAnnounced(member, DELAY, "B3.announced-to-lazy-peers", gossip(1));
     }
 
     @Property(tries = Scripts.TRIES)

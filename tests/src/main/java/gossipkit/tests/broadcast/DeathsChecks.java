@@ -30,7 +30,7 @@ public class DeathsChecks {
     @Example
     @Check(rules = "F1")
     void theLivingHearWhatADeadMemberDoesNotPassOn() {
-        BroadcastCluster cluster = new BroadcastCluster("F1", Graph.ring(6));
+        BroadcastCluster cluster = new BroadcastCluster("F4.comes-to-rest", Graph.ring(6));
         cluster.broadcastAlone(1);
         cluster.crash(2);
         cluster.broadcastAlone(1);
@@ -40,7 +40,7 @@ public class DeathsChecks {
     @Example
     @Check(rules = {"F3", "F4"})
     void theTreeIsMended() {
-        BroadcastCluster cluster = new BroadcastCluster("F4", Graph.ring(6));
+        BroadcastCluster cluster = new BroadcastCluster("F4.comes-to-rest", Graph.ring(6));
         cluster.broadcastAlone(1);
         cluster.crash(2);
         cluster.notice();
@@ -53,7 +53,7 @@ public class DeathsChecks {
     @Example
     @Check(rules = "F3")
     void aLinkThatComesUpDuringABroadcastFindsItsPlace() {
-        BroadcastCluster cluster = new BroadcastCluster("F3", Graph.line(3), HASTY);
+        BroadcastCluster cluster = new BroadcastCluster("F4.comes-to-rest", Graph.line(3), HASTY);
         cluster.link(1, 3);
         cluster.broadcastAlone(2);
         cluster.broadcastAlone(1);
@@ -64,7 +64,7 @@ public class DeathsChecks {
     @Check(rules = {"F1", "F3", "F4"})
     void whateverHappensTheLivingHearAndATreeIsLeft(
             @ForAll("graphs") Graph graph, @ForAll("incidents") List<Incident> incidents) {
-        BroadcastCluster cluster = new BroadcastCluster("F1", graph, BRISK);
+        BroadcastCluster cluster = new BroadcastCluster("F4.comes-to-rest", graph, BRISK);
         incidents.forEach(cluster::suffer);
         cluster.rest();
         cluster.demandHeard("F1");

@@ -46,7 +46,7 @@ public class DeliveryChecks {
     @Example
     @Check(rules = {"B2", "B3"})
     void inALineOfThreeAllHearWhatEachOneSays() {
-        BroadcastCluster cluster = new BroadcastCluster("B3", Graph.line(3));
+        BroadcastCluster cluster = new BroadcastCluster("B3.comes-to-rest", Graph.line(3));
         for (int speaker = 1; speaker <= 3; speaker++) {
             cluster.broadcastAlone(speaker);
             cluster.demandHeard("B3");
@@ -57,9 +57,7 @@ public class DeliveryChecks {
     @Check(rules = "B3")
     void aNewMessageGoesToAllButItsSender() {
         Member member = new Member(2, 3, 4);
-        Gossip news = gossip(1);
-        Actions found = member.hear(2, news);
-        member.demandActions("B3", Actions.NONE.deliver(news).send(news, 3, 4), found);
+        member.demandSpread(2, gossip(1), 3, 4);
     }
 
     @Example
@@ -67,16 +65,17 @@ public class DeliveryChecks {
     void theSpeakerHearsItselfAndAnEmptyPayloadIsAMessage() {
         Member member = new Member(2, 3);
         Gossip said = said(member, Bytes.of());
-        demandEqual("B1", "origin", Member.address(Member.SELF), said.id().origin());
+        demandEqual("B1.own-address", "the origin of the id", Member.address(Member.SELF), said.id().origin());
     }
 
     /** Says something, and looks at all that the call returned. */
     private static Gossip said(Member member, Bytes payload) {
         Actions found = member.broadcast(payload);
         List<Deliver> delivered = found.delivered();
-        demand("B3", delivered.size() == 1, "one message delivered to the speaker's own application", delivered.size());
+        String clause = delivered.isEmpty() ? "B3.delivered" : "B3.nothing-else";
+        demand(clause, delivered.size() == 1, "one Deliver of the new message", member.words().of(found));
         Gossip said = new Gossip(delivered.get(0).id(), payload);
-        member.demandActions("B3", Actions.NONE.deliver(said).send(said, 2, 3), found);
+        member.demandSpread(Member.SELF, said, found, 2, 3);
         return said;
     }
 
@@ -90,7 +89,9 @@ public class DeliveryChecks {
         for (MessageId id : List.of(first, otherNumber, otherOrigin)) {
             Gossip news = new Gossip(id, HELLO);
             Actions found = member.hear(2, news);
-            member.demandActions("B2", Actions.NONE.deliver(news).send(news, 3), found);
+            boolean isNew = id.equals(first) || !found.delivered().isEmpty();
+            demand("B2.unknown-id-is-new", isNew, "a Deliver of " + id + ", which is not " + first, member.words().of(found));
+            member.demandSpread(2, news, found, 3);
         }
     }
 
@@ -100,7 +101,7 @@ public class DeliveryChecks {
         Member member = new Member(2, 3);
         MessageId first = said(member, HELLO).id();
         MessageId second = said(member, HELLO).id();
-        demand("B1", !first.equals(second), "another id for the second message", "the same");
+        demand("B1.new-number", !first.equals(second), "another id for the second message", "the same");
     }
 
     @Example
@@ -111,7 +112,7 @@ public class DeliveryChecks {
         MessageId before = said(member, HELLO).id();
         member.restart(2, 3);
         MessageId after = said(member, AGAIN).id();
-        demand("B1", !before.equals(after), "an id that the old process has not used", "the id of its first message");
+        demand("B1.new-after-restart", !before.equals(after), "an id that the old process has not used", "the id of its first message");
     }
 
     /** Classic mistake D. A class that gives all its messages one id makes another mistake. */
@@ -121,7 +122,7 @@ public class DeliveryChecks {
         boolean counts = !first.equals(idIn(member.broadcast(AGAIN)));
         member.restart(2);
         demandNoSymptom(
-                "B1",
+                "B1.new-after-restart",
                 counts && first.isPresent() && first.equals(idIn(member.broadcast(LATER))),
                 "an id that the old process has not used",
                 "the id of its first message");
@@ -143,9 +144,11 @@ public class DeliveryChecks {
         for (int life = 0; life < LIVES; life++) {
             for (int i = 0; i < MESSAGES_OF_A_LIFE; i++) {
                 List<Deliver> delivered = member.broadcast(HELLO).delivered();
-                boolean isNew =
-                        delivered.size() == 1 && used.add(delivered.get(0).id());
-                demand("B1", isNew, "a new id for each message", delivered.isEmpty() ? "no message" : "one twice");
+                
+                demand("B3.delivered", !delivered.isEmpty(), "a Deliver of the new message", "none");
+                demand("B3.nothing-else", delivered.size() == 1, "one Deliver", delivered.size());
+                MessageId id = delivered.get(0).id();
+                demand("B1.new-number", used.add(id), "a new id for each message", id + " for the second time");
             }
             member.restart();
         }
@@ -162,7 +165,7 @@ public class DeliveryChecks {
             member.broadcast(AGAIN);
             runs.add(member.returned());
         }
-        demand("D1", !runs.get(0).get(runs.get(0).size() - 1).isEmpty(), "actions", "none");
+        demand("B3.delivered", !runs.get(0).get(runs.get(0).size() - 1).isEmpty(), "a Deliver of the new message", "no action");
         demandEqual("D1", "actions of a second member with the same random numbers", runs.get(0), runs.get(1));
     }
 
@@ -175,8 +178,7 @@ public class DeliveryChecks {
         member.demandRefused("handleMessage(null, Prune)", protocol -> protocol.handleMessage(null, PRUNE));
         member.demandRefused("handleMessage(null, Gossip)", protocol -> protocol.handleMessage(null, gossip(1)));
         member.demandRefused("handleMessage(node2, null)", protocol -> protocol.handleMessage(Member.address(2), null));
-        Actions found = member.hear(2, gossip(1));
-        member.demandActions("B3", Actions.NONE.deliver(gossip(1)).send(gossip(1), 3), found);
+        member.demandSpread(2, gossip(1), 3);
     }
 
     @Property(tries = 10)
@@ -184,7 +186,7 @@ public class DeliveryChecks {
     void inAnyTreeAllHearWhatAnybodySays(
             @ForAll("parents") List<Integer> parents, @ForAll("speakers") List<Integer> speakers) {
         Graph tree = new Graph(parents, List.of(), List.of());
-        BroadcastCluster cluster = new BroadcastCluster("B3", tree);
+        BroadcastCluster cluster = new BroadcastCluster("B3.comes-to-rest", tree);
         speakers.stream().filter(speaker -> speaker <= tree.members()).forEach(cluster::broadcast);
         cluster.rest();
         cluster.demandHeard("B3");

@@ -35,10 +35,10 @@ public class MemoryChecks {
     void aForgottenMessageIsNewAgainAndARememberedOneIsNot() {
         Member member = new Member(TWO, 2);
         member.hear(2, gossip(1));
-        member.demandActions("M1", Actions.NONE.send(PRUNE, 2), member.hear(2, gossip(1)));
+        member.demandPruned(2, gossip(1));
         member.hear(2, gossip(2));
         member.hear(2, gossip(3));
-        member.demandActions("M1", Actions.NONE.deliver(gossip(1)), member.hear(2, gossip(1)));
+        member.demandActions("M1.oldest-is-forgotten", Actions.NONE.deliver(gossip(1)), member.hear(2, gossip(1)));
     }
 
     @Example
@@ -48,9 +48,9 @@ public class MemoryChecks {
         member.hear(2, gossip(1));
         member.hear(2, gossip(2));
         member.hear(2, gossip(1));
-        member.demandActions("M1", Actions.NONE.send(gossip(1), 2), member.hear(2, graft(gossip(1))));
+        member.demandActions("M1.newest-are-remembered", Actions.NONE.send(gossip(1), 2), member.hear(2, graft(gossip(1))));
         member.hear(2, gossip(3));
-        member.demandActions("M1", Actions.NONE, member.hear(2, graft(gossip(1))));
+        member.demandActions("M1.oldest-is-forgotten", Actions.NONE, member.hear(2, graft(gossip(1))));
     }
 
     @Example
@@ -60,11 +60,11 @@ public class MemoryChecks {
         member.hear(2, gossip(1));
         member.broadcast(Bytes.of());
         Actions second = member.broadcast(Bytes.of());
-        member.demandActions("M1", Actions.NONE, member.hear(2, graft(gossip(1))));
-        demand("M1", second.delivered().size() == 1, "its own message delivered", "nothing");
+        member.demandActions("M1.oldest-is-forgotten", Actions.NONE, member.hear(2, graft(gossip(1))));
+        demand("B3.delivered", second.delivered().size() == 1, "one Deliver of the new message", member.words().of(second));
         Deliver own = second.delivered().get(0);
         Gossip said = new Gossip(own.id(), own.payload());
-        member.demandActions("M1", Actions.NONE.send(said, 2), member.hear(2, graft(said)));
+        member.demandActions("M1.newest-are-remembered", Actions.NONE.send(said, 2), member.hear(2, graft(said)));
     }
 
     @Property(tries = Scripts.TRIES)

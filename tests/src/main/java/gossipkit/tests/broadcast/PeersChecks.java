@@ -1,5 +1,6 @@
 package gossipkit.tests.broadcast;
 
+import gossipkit.broadcast.BroadcastMessage;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.broadcast.harness.Messages.PRUNE;
 import static gossipkit.tests.broadcast.harness.Messages.gossip;
@@ -37,7 +38,7 @@ public class PeersChecks {
     void peersComeUpEagerAndGo() {
         Member member = new Member(2, 3);
         member.down(3);
-        member.demandPeers("P1", Set.of(2), Set.of());
+        member.demandPeers("P1.down-is-no-peer", Set.of(2), Set.of());
     }
 
     @Example
@@ -47,7 +48,7 @@ public class PeersChecks {
         member.hear(3, PRUNE);
         member.up(3);
         member.up(Member.SELF);
-        member.demandPeers("P1", Set.of(2), Set.of(3));
+        member.demandPeers("P1.known-peer-stays", Set.of(2), Set.of(3));
     }
 
     @Example
@@ -55,10 +56,9 @@ public class PeersChecks {
     void aNewcomerHearsWhatIsSaidFromNowOn() {
         Member member = new Member(2, 3);
         member.hear(2, gossip(1));
-        member.demandActions("P1", Actions.NONE, member.up(4));
-        member.demandActions("P1", Actions.NONE, member.pass(SETTINGS.announceDelay()));
-        Actions found = member.hear(2, gossip(2));
-        member.demandActions("P1", Actions.NONE.deliver(gossip(2)).send(gossip(2), 3, 4), found);
+        member.demandActions("P1.nothing-is-sent", Actions.NONE, member.up(4));
+        member.demandActions("P1.nothing-is-sent", Actions.NONE, member.pass(SETTINGS.announceDelay()));
+        member.demandSpread(2, gossip(2), 3, 4);
     }
 
     @Example
@@ -67,12 +67,12 @@ public class PeersChecks {
         Member member = new Member(2, 3);
         member.down(3);
         Actions found = member.hear(3, gossip(1));
-        member.demandActions("P2", Actions.NONE.deliver(gossip(1)).send(gossip(1), 2), found);
-        member.demandPeers("P2", Set.of(2), Set.of());
-        member.demandActions("P2", Actions.NONE.send(PRUNE, 3), member.hear(3, gossip(1)));
-        member.demandActions("P2", Actions.NONE.send(gossip(1), 3), member.hear(3, graft(gossip(1))));
+        member.demandActions("P2.handled-like-any-other", Actions.NONE.deliver(gossip(1)).send(gossip(1), 2), found);
+        member.demandPeers("P2.makes-no-peer", Set.of(2), Set.of());
+        member.demandActions("P2.handled-like-any-other", Actions.NONE.send(PRUNE, 3), member.hear(3, gossip(1)));
+        member.demandActions("P2.handled-like-any-other", Actions.NONE.send(gossip(1), 3), member.hear(3, graft(gossip(1))));
         member.hear(3, PRUNE);
-        member.demandPeers("P2", Set.of(2), Set.of());
+        member.demandPeers("P2.makes-no-peer", Set.of(2), Set.of());
     }
 
     @Example
@@ -84,7 +84,8 @@ public class PeersChecks {
         member.hear(2, iHave(gossip(1)));
         member.down(3);
         Duration longEnough = SETTINGS.graftTimeout().plus(SETTINGS.retryTimeout());
-        member.demandActions("P3", Actions.NONE.send(graft(gossip(1)), 2), member.pass(longEnough));
+        Actions found = member.pass(longEnough);
+        member.demandActions(isSentTo(3, found) ? "P3.not-asked" : "P3.others-stay", Actions.NONE.send(graft(gossip(1)), 2), found);
     }
 
     @Example
@@ -95,7 +96,12 @@ public class PeersChecks {
         member.hear(4, PRUNE);
         member.hear(2, gossip(1));
         member.down(3);
-        member.demandActions("P3", Actions.NONE.send(iHave(gossip(1)), 4), member.pass(SETTINGS.announceDelay()));
+        Actions found = member.pass(SETTINGS.announceDelay());
+        member.demandActions(isSentTo(3, found) ? "P3.not-announced" : "P3.others-stay", Actions.NONE.send(iHave(gossip(1)), 4), found);
+    }
+
+    private static boolean isSentTo(int peer, Actions actions) {
+        return actions.receivers(BroadcastMessage.class).contains(Member.address(peer));
     }
 
     @Example
@@ -133,8 +139,8 @@ public class PeersChecks {
     void nullIsRefusedAndStrangersMayGo() {
         Member member = new Member(2, 3);
         member.demandRefused("peerDown(null)", protocol -> protocol.peerDown(null));
-        member.demandActions("P1", Actions.NONE, member.down(4));
-        member.demandPeers("P1", Set.of(2, 3), Set.of());
+        member.demandActions("P1.nothing-is-sent", Actions.NONE, member.down(4));
+        member.demandPeers("P1.down-is-no-peer", Set.of(2, 3), Set.of());
     }
 
     @Property(tries = Scripts.TRIES)

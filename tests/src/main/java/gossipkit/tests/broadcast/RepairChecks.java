@@ -48,10 +48,9 @@ public class RepairChecks {
     void whatDoesNotComeIsAskedForAndDelivered() {
         Member member = new Member(2, 3);
         member.hear(2, iHave(gossip(1)));
-        member.demandActions("G1", Actions.NONE, member.pass(FIRST_WAIT.minus(MOMENT)));
-        member.demandActions("G2", Actions.NONE.send(graft(gossip(1)), 2), member.pass(MOMENT));
-        Actions found = member.hear(2, gossip(1));
-        member.demandActions("G2", Actions.NONE.deliver(gossip(1)).send(gossip(1), 3), found);
+        member.demandActions("G1.first-wait", Actions.NONE, member.pass(FIRST_WAIT.minus(MOMENT)));
+        member.demandActions("G2.a-holder-is-asked", Actions.NONE.send(graft(gossip(1)), 2), member.pass(MOMENT));
+        member.demandSpread(2, gossip(1), 3);
     }
 
     @Example
@@ -62,13 +61,13 @@ public class RepairChecks {
         demandPatience(withLazyPeer);
         Member member = new Member(2, 3);
         demandPatience(member);
-        member.demandActions("G2", Actions.NONE.send(graft(gossip(1)), 3), member.pass(FIRST_WAIT));
+        member.demandActions("G2.a-holder-is-asked", Actions.NONE.send(graft(gossip(1)), 3), member.pass(FIRST_WAIT));
     }
 
     /** Classic mistake B. */
     private static void demandPatience(Member member) {
         Actions atOnce = member.hear(3, iHave(gossip(1)));
-        demandNoSymptom("G1", !atOnce.sent(Graft.class).isEmpty(), "no Graft yet", "a Graft at once");
+        demandNoSymptom("G1.no-answer", !atOnce.sent(Graft.class).isEmpty(), "no Graft yet", "a Graft at once");
     }
 
     private static Set<Address> asked(Actions found) {
@@ -83,14 +82,14 @@ public class RepairChecks {
         asked.addAll(asked(member.hear(2, iHave(gossip(1)))));
         asked.addAll(asked(member.hear(3, iHave(gossip(1)))));
         asked.addAll(asked(member.pass(FIRST_WAIT.multipliedBy(4))));
-        demand("G1", !asked.isEmpty(), "a Graft when the first wait is over", "none");
+        demand("G2.a-holder-is-asked", !asked.isEmpty(), "a Graft 500 ms (graftTimeout) after the first IHave", "none");
         if (asked.size() != 2) {
             String expected = "a Graft to node2 and one to node3";
             asked.addAll(asked(member.pass(LONG_WAIT)));
-            demandNoSymptom("G2", asked.size() == 1, expected, "only one of them is ever asked");
+            demandNoSymptom("G2.next-holder-is-asked", asked.size() == 1, expected, "only one of them is ever asked");
             throw new RuleBroken(
-                    "G2",
-                    expected + ", one retryTimeout apart",
+                    "G2.next-holder-is-asked",
+                    expected + ", 200 ms (retryTimeout) apart",
                     "Grafts to " + member.words().of(asked) + ", too late or too many");
         }
     }
@@ -101,17 +100,15 @@ public class RepairChecks {
         Member member = new Member(2, 3, 4);
         member.hear(2, iHave(gossip(1)));
         member.hear(3, iHave(gossip(1)));
-        demandEqual(
-                "G2",
-                "Grafts after the first wait",
-                1,
-                member.pass(FIRST_WAIT).all().size());
-        member.demandActions("G2", Actions.NONE, member.pass(NEXT_WAIT.minus(MOMENT)));
-        demandEqual(
-                "G2",
-                "Grafts after the second wait",
-                1,
-                member.pass(MOMENT).all().size());
+        demandOneGraft(member, FIRST_WAIT, "G2.a-holder-is-asked", "500 ms (graftTimeout) after the first IHave");
+        member.demandActions("G2.one-holder-per-wait", Actions.NONE, member.pass(NEXT_WAIT.minus(MOMENT)));
+        demandOneGraft(member, MOMENT, "G2.next-holder-is-asked", "200 ms (retryTimeout) after the first Graft");
+    }
+
+    private static void demandOneGraft(Member member, Duration time, String ifSilent, String when) {
+        Actions found = member.pass(time);
+        String clause = found.all().isEmpty() ? ifSilent : "G2.one-holder-per-wait";
+        demand(clause, found.all().size() == 1, "one Graft " + when, member.words().of(found));
     }
 
     @Example
@@ -120,9 +117,9 @@ public class RepairChecks {
         Member member = new Member(2, 3);
         member.hear(2, PRUNE);
         member.hear(2, iHave(gossip(1)));
-        member.demandPeers("G2", Set.of(3), Set.of(2));
+        member.demandPeers("G1.links-stay", Set.of(3), Set.of(2));
         member.pass(FIRST_WAIT);
-        member.demandPeers("G2", Set.of(2, 3), Set.of());
+        member.demandPeers("G2.holder-becomes-eager", Set.of(2, 3), Set.of());
     }
 
     @Example
@@ -132,7 +129,8 @@ public class RepairChecks {
         member.hear(2, iHave(gossip(1), gossip(2)));
         member.hear(3, gossip(1));
         Actions found = member.pass(FIRST_WAIT);
-        member.demandActions("G2", Actions.NONE.send(graft(gossip(2)), 2), found);
+        boolean needless = found.messages(Graft.class).contains(graft(gossip(1)));
+        member.demandActions(needless ? "G2.not-after-it-came" : "G2.a-holder-is-asked", Actions.NONE.send(graft(gossip(2)), 2), found);
     }
 
     @Example
@@ -152,8 +150,8 @@ public class RepairChecks {
         member.hear(2, gossip(1));
         member.hear(3, PRUNE);
         Actions found = member.hear(3, graft(gossip(1)));
-        member.demandActions("G4", Actions.NONE.send(gossip(1), 3), found);
-        member.demandPeers("G4", Set.of(2, 3), Set.of());
+        member.demandActions("G4.answered-with-the-message", Actions.NONE.send(gossip(1), 3), found);
+        member.demandPeers("G4.sender-becomes-eager", Set.of(2, 3), Set.of());
     }
 
     @Example
@@ -161,8 +159,8 @@ public class RepairChecks {
     void aGraftForAnUnknownMessageMakesItsSenderEagerToo() {
         Member member = new Member(2, 3);
         member.hear(3, PRUNE);
-        member.demandActions("G4", Actions.NONE, member.hear(3, graft(gossip(1))));
-        member.demandPeers("G4", Set.of(2, 3), Set.of());
+        member.demandActions("G4.only-if-remembered", Actions.NONE, member.hear(3, graft(gossip(1))));
+        member.demandPeers("G4.sender-becomes-eager", Set.of(2, 3), Set.of());
     }
 
     @Property(tries = Scripts.TRIES)

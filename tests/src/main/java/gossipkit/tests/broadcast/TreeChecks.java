@@ -35,10 +35,10 @@ public class TreeChecks {
     @Example
     @Check(rules = {"F2", "F3", "F4"})
     void amongFourTheFirstBroadcastCostsNinePayloadsAndTheSecondThree() {
-        BroadcastCluster cluster = new BroadcastCluster("F4", Graph.complete(4));
+        BroadcastCluster cluster = new BroadcastCluster("F4.comes-to-rest", Graph.complete(4));
         demandEqual("F2", "Gossips of the first broadcast", 9L, cluster.broadcastAlone(1));
         demandEqual("F4", "Gossips of the second broadcast", 3L, cluster.broadcastAlone(1));
-        cluster.demandHeard("F3");
+        cluster.demandHeard("F1");
     }
 
     @Example
@@ -46,15 +46,15 @@ public class TreeChecks {
     void whoSendsADuplicateIsTold() {
         Member member = new Member(2, 3);
         Actions first = member.hear(2, gossip(1));
-        demand("B2", first.delivered().size() == 1, "m1 delivered", "nothing");
+        demand("B3.delivered", first.delivered().size() == 1, "one Deliver of m1", member.words().of(first));
         Actions second = member.hear(3, gossip(1));
         boolean isLazy = member.protocol().lazyPeers().contains(Member.address(3));
         boolean isTold = second.receivers(Prune.class).contains(Member.address(3));
         demandNoSymptom(
-                "B4",
+                "B4.sender-gets-prune",
                 !isTold && (isLazy || hasStoppedSending(member, first)),
                 "Prune to node3, which is lazy now",
-                "node3 is not told");
+                "no Prune to node3");
     }
 
     /** Shows that node3 is lazy even if lazyPeers() is wrong. */
@@ -68,9 +68,8 @@ public class TreeChecks {
     void aDuplicateMakesALinkLazyAndIsNotPassedOn() {
         Member member = new Member(2, 3, 4);
         member.hear(2, gossip(1));
-        Actions found = member.hear(3, gossip(1));
-        member.demandActions("B4", Actions.NONE.send(PRUNE, 3), found);
-        member.demandPeers("B4", Set.of(2, 4), Set.of(3));
+        member.demandPruned(3, gossip(1));
+        member.demandPeers("B4.sender-becomes-lazy", Set.of(2, 4), Set.of(3));
     }
 
     @Example
@@ -79,8 +78,7 @@ public class TreeChecks {
         Member member = new Member(2, 3);
         member.hear(2, gossip(1));
         member.hear(3, PRUNE);
-        Actions found = member.hear(3, gossip(1));
-        member.demandActions("B4", Actions.NONE.send(PRUNE, 3), found);
+        member.demandPruned(3, gossip(1));
     }
 
     @Example
@@ -88,8 +86,8 @@ public class TreeChecks {
     void aPruneMakesItsSenderLazy() {
         Member member = new Member(2, 3);
         Actions found = member.hear(2, PRUNE);
-        member.demandActions("B5", Actions.NONE, found);
-        member.demandPeers("B5", Set.of(3), Set.of(2));
+        member.demandActions("B5.no-answer", Actions.NONE, found);
+        member.demandPeers("B5.sender-becomes-lazy", Set.of(3), Set.of(2));
     }
 
     @Example
@@ -98,24 +96,24 @@ public class TreeChecks {
         Member member = new Member(2, 3);
         member.hear(2, PRUNE);
         member.hear(2, gossip(1));
-        member.demandPeers("B2", Set.of(2, 3), Set.of());
+        member.demandPeers("B2.sender-becomes-eager", Set.of(2, 3), Set.of());
     }
 
     @Property(tries = 12)
     @Check(rules = "F2")
     void theFirstBroadcastCostsWhatAFloodCosts(@ForAll("graphs") Graph graph) {
-        new BroadcastCluster("F2", graph).demandFlood("F2", 1);
+        new BroadcastCluster("F4.comes-to-rest", graph).demandFlood("F2", 1);
     }
 
     @Property(tries = 12)
     @Check(rules = {"F3", "F4"})
     void anyClusterBecomesATree(@ForAll("graphs") Graph graph, @ForAll("speakers") List<Integer> speakers) {
-        BroadcastCluster cluster = new BroadcastCluster("F4", graph);
+        BroadcastCluster cluster = new BroadcastCluster("F4.comes-to-rest", graph);
         cluster.broadcastAlone(1);
         cluster.demandTree("F3", cluster.partOf(1));
         speakers.stream().filter(speaker -> speaker <= graph.members()).forEach(speaker -> {
             cluster.demandLeanBroadcast("F4", speaker);
-            cluster.demandHeard("F3");
+            cluster.demandHeard("F1");
         });
         cluster.demandTree("F3", cluster.partOf(1));
     }

@@ -14,7 +14,8 @@ over:
 # In percent of the points. Nobody passes with one of the classic mistakes.
 passMark: 70
 
-# 100 points. Each check has three hints, from a question to nearly the answer.
+# 100 points. Each clause has three hints, from a question to nearly the answer. So has each essential check, for a
+# learner who has not begun its task.
 exercise:
   class: BroadcastTree
   implements: gossipkit.broadcast.BroadcastProtocol
@@ -59,6 +60,440 @@ exercise:
     F2: with n members and E links, the first broadcast costs 2E-(n-1) Gossips, 2(E-n+1) Prunes and no IHave
     F3: once a broadcast has run alone, the eager links are a tree of all members, and both ends of each link agree
     F4: in such a tree, a broadcast costs n-1 Gossips, at most 2(E-n+1) announced ids, no Graft and no Prune
+  clauses:
+    P1.new-peer-is-eager:
+      says: peerUp makes a new peer eager
+      hints:
+        - The two sets of peers are wrong after peerUp of a new peer. Into which set does peerUp put it, and does an old
+          entry prevent that?
+        - Look at peerUp, at what peerDown has left behind, and at what eagerPeers() and lazyPeers() return.
+        - Add the peer to the eager set, unless it is a peer already or this member itself.
+    P1.known-peer-stays:
+      says: peerUp changes nothing for a peer that is up already, or for the member itself
+      hints:
+        - peerUp came for a known peer or for the member's own address, and the sets of peers are wrong after it. Does
+          peerUp test for both cases?
+        - A lazy peer must stay lazy, and a member is never its own peer. Compare addresses with equals.
+        - Add the peer to the eager set only if it is not in the lazy set and is not self.
+    P1.down-is-no-peer:
+      says: peerDown removes that peer, whether it is eager or lazy, and no other
+      hints:
+        - The two sets of peers are wrong after peerDown. Does it remove the peer from both sets?
+        - Look at peerDown for an eager peer, for a lazy peer, and for an address that is no peer.
+        - Call remove(peer) on the eager set and on the lazy set.
+    P1.nothing-is-sent:
+      says: peerUp and peerDown cause no message
+      hints:
+        - A peer came up or went down, and your class sent or delivered something. What do these two methods return, and
+          what do they queue?
+        - A new peer gets only the messages that come after it.
+        - Return an empty list from peerUp and peerDown, and let no old id wait for a new peer.
+    P2.handled-like-any-other:
+      says: a message from an address that is no peer is handled like any other
+      hints:
+        - The sender of a message was no peer, and your class treated the message differently. Does handleMessage test
+          whether the sender is a peer?
+        - Look for an early return or a condition around the answer. Such a sender also counts as a holder, and gets
+          Prune and Gossip.
+        - Handle every message in the same way. Only the move between eager and lazy depends on being a peer.
+    P2.makes-no-peer:
+      says: only peerUp makes an address a peer
+      hints:
+        - An address that is no peer sent a message or was asked, and now the sets of peers are wrong. Do you add it to
+          one set without testing that it was in the other?
+        - Look at each place that makes a peer eager or lazy.
+        - "Move only real peers: if (lazy.remove(peer)) eager.add(peer), and the same in the other direction."
+    P3.not-asked:
+      says: a peer that has gone down is not asked for what it announced before
+      hints:
+        - Your class sent Graft to a peer that went down after its IHave. Does peerDown remove it from the holders of
+          every missing message?
+        - Look at the holders that you keep. A peer may be in there for several messages, or twice for one.
+        - In peerDown, remove each entry of this peer from the holders of all messages.
+    P3.not-announced:
+      says: ids that wait for a peer are dropped when it goes down
+      hints:
+        - Your class announced an id that began to wait before the peer went down. Does peerDown drop the ids that wait
+          for it?
+        - Look at the collection from which you build the IHaves.
+        - In peerDown, remove all ids that wait for this peer.
+    P3.others-stay:
+      says: peerDown drops only what belongs to that peer
+      hints:
+        - One peer went down, and another peer did not get its IHave or Graft. Does peerDown remove too much, or stop a
+          wait?
+        - Look at what peerDown does with waiting ids, holders and timers. If it is right, look at A1 and G2.
+        - Remove only the entries of this peer, and let the timers run on.
+    B1.own-address:
+      says: the id of a broadcast has the member's own address
+      hints:
+        - The id of your broadcast has another origin. Which address do you give to new MessageId(...)?
+        - Look at where broadcast makes the id.
+        - Use the address that the constructor was given.
+    B1.new-number:
+      says: each broadcast gets a number that no other one has
+      hints:
+        - Two broadcasts got the same id. Where does the number come from, and how many different values can it have?
+        - Look for a number that follows from the payload or from the size of a collection, and for a small range such
+          as nextInt.
+        - Use all 64 bits of random.nextLong().
+    B1.new-after-restart:
+      says: a restarted member does not use the numbers of its earlier process
+      hints:
+        - After a restart, your first broadcast has the same id as before the restart. Does the number come from a
+          counter that begins again?
+        - The new process remembers nothing, but it gets other random numbers.
+        - Draw the number with random.nextLong(), from the generator that the constructor was given.
+    B2.unknown-id-is-new:
+      says: a Gossip is new if its whole id is not remembered
+      hints:
+        - This message is new, and your class took it for a duplicate. Under which key do you remember messages, and do
+          you store it before you test?
+        - Two ids are equal only if origin and number both are. An id that was only announced is not remembered.
+        - Use the whole MessageId as the key. Test first, and store the message afterwards.
+    B2.sender-becomes-eager:
+      says: the sender of a new Gossip becomes eager, and no other link changes
+      hints:
+        - The sets of peers are wrong after a new Gossip. Do you move its sender from the lazy set to the eager set?
+        - Look at the branch for a new message. A peer must be in exactly one of the two sets.
+        - Remove the sender from the lazy set, and add it to the eager set.
+    B3.delivered:
+      says: a new message is delivered, also a member's own broadcast
+      hints:
+        - The last call brought a new message, and returned no Deliver. Does that method add one, and does it take the
+          message for new?
+        - Look at both broadcast and the Gossip branch. An empty payload is a message too, and the whole id decides what
+          is new.
+        - Let both call one method that remembers the message, adds a Deliver, and sends it on.
+    B3.unchanged:
+      says: a message is delivered and sent on with the id and the payload that it came with
+      hints:
+        - Your Deliver or Gossip has another id or payload than the message. Where do you build a new one?
+        - Look for a second new MessageId(...), and at the arguments of Deliver and Gossip.
+        - Make an id only once, in broadcast. Pass on a received Gossip as it is.
+    B3.not-back-to-the-sender:
+      says: a new message is not sent back to the peer that it came from
+      hints:
+        - Your class sent the Gossip back to its sender. Does the loop over the eager peers skip from?
+        - The sender is from, which need not be the origin in the id. Compare addresses with equals.
+        - Skip the peer if peer.equals(from).
+    B3.to-every-eager-peer:
+      says: a new message is sent to every eager peer except its sender
+      hints:
+        - An eager peer did not get the new message. Which peers does your loop skip, and is this peer in your eager
+          set?
+        - "Only from is skipped: not the origin of the message, and not a peer that has announced it."
+        - Add a Send with the Gossip for each eager peer that does not equal from.
+    B3.only-to-eager-peers:
+      says: a new message is sent only to eager peers, once to each
+      hints:
+        - A Gossip went to a peer that should not be eager, or twice to one peer. Over which set does your loop go, and
+          has the peer left that set?
+        - A lazy peer gets only the id, later. Look also at whether making a peer lazy removes it from the eager set.
+        - Send the Gossip to the eager set only, and keep each peer in one set.
+    B3.nothing-else:
+      says: a new message causes one Deliver, the Gossips, and nothing else at once
+      hints:
+        - The last call returned an action too many. Where do you add it, and does the list still hold actions of an
+          earlier call?
+        - Look for a Deliver inside the loop over the peers, and for a list that is a field.
+        - Make a new list in each call, with one Deliver and one Gossip for each eager peer except the sender.
+    B3.links-stay:
+      says: broadcast makes no peer eager or lazy
+      hints:
+        - The sets of peers are wrong after broadcast. Does it treat the member itself like the sender of a Gossip, or
+          change a set in its loop?
+        - Look at the code that broadcast shares with the Gossip branch, and at what eagerPeers() and lazyPeers()
+          return.
+        - Make the sender eager only for a received Gossip, and only read the sets when you send.
+    B3.announced-to-lazy-peers:
+      says: a new message is announced to each lazy peer, one announceDelay later
+      hints:
+        - A lazy peer got no IHave in time. Does the id wait for this peer, do you return a ScheduleTimer of
+          announceDelay, and does handleTimer know its name?
+        - Look for a ScheduleTimer in the diagram, and at its delay. Announce both your own messages and received ones.
+        - Note the id for each lazy peer, and start the timer with the first id. When it runs out, send each peer its
+          ids.
+    B3.all-deliver:
+      says: in a tree of peers, every member delivers each message
+      hints:
+        - A member never delivered the message. Did it get no Gossip, or get one and return no Deliver?
+        - Find the first call in the diagram that does too little. The member that broadcasts delivers too, and each
+          broadcast needs a new id (B1).
+        - For a new message, return a Deliver and a Gossip for each peer except the sender.
+    B3.nobody-twice:
+      says: in a tree of peers, no member delivers a message twice
+      hints:
+        - A member delivered the message twice. Did it come back from a peer, or does one call return two Delivers?
+        - Look at whether you remember each message, also your own, and whether you skip its sender.
+        - Deliver a message only if its id is not remembered, and then remember it.
+    B3.comes-to-rest:
+      says: in a tree of peers, a broadcast comes to an end
+      hints:
+        - The members never stop sending. Which message is answered by one that causes the next?
+        - A new message does not go back to its sender, and a remembered one is not sent on.
+        - Remember each message, and skip from when you send it on.
+    B4.not-new-again:
+      says: a Gossip whose id is remembered is neither delivered nor sent on
+      hints:
+        - This message came before, and your class delivered it or sent it on again. Did the first call remember it, and
+          does the duplicate branch return?
+        - Look at what you store for your own and for received messages, and at the test for a duplicate.
+        - Remember each new message under its MessageId. For a remembered id, return only a Prune.
+    B4.sender-gets-prune:
+      says: the sender of a duplicate gets Prune, also if it is lazy already
+      hints:
+        - A duplicate came, and its sender got no Prune. What does your duplicate branch return, to whom, and under
+          which condition?
+        - The other end of the link stays eager until it is told. B4 has no exception.
+        - Return new Send(from, new Prune()) for every duplicate.
+    B4.only-one-prune:
+      says: a duplicate causes one Prune to its sender, and nothing else
+      hints:
+        - Your class answered a duplicate with more than one Prune to its sender. What else does that branch return?
+        - Only the link that brought the duplicate is not needed.
+        - Return only new Send(from, new Prune()).
+    B4.sender-becomes-lazy:
+      says: the sender of a duplicate becomes lazy, and no other link changes
+      hints:
+        - The sets of peers are wrong after a duplicate. Do you move its sender from the eager set to the lazy set?
+        - Sending Prune changes only the other end of the link. A peer must be in exactly one of your two sets.
+        - Remove the sender from the eager set, and add it to the lazy set.
+    B5.sender-becomes-lazy:
+      says: the sender of a Prune becomes lazy, and no other link changes
+      hints:
+        - The sets of peers are wrong after a Prune. Do you both remove its sender from the eager set and add it to the
+          lazy set?
+        - Look at the Prune branch, and at what eagerPeers() and lazyPeers() return. A lazy peer stays lazy.
+        - If eager.remove(from) is true, add from to the lazy set.
+    B5.no-answer:
+      says: a Prune gets no answer
+      hints:
+        - Your class answered a Prune. Does it share the code for a duplicate, which sends Prune?
+        - The sender has made its end of the link lazy already.
+        - Make the sender lazy, and return an empty list.
+    A1.on-time:
+      says: ids are announced one announceDelay after the first of them began to wait
+      hints:
+        - The IHave came too early or too late. When do you start the timer, and with which delay?
+        - No call sends an IHave at once. Only the first waiting id starts a timer, and later ids neither start nor
+          delay one.
+        - If no id was waiting, return a ScheduleTimer of settings.announceDelay(). Send IHaves only when it runs out.
+    A1.only-waiting-ids:
+      says: an IHave has only ids that wait for that peer, and each id is announced once
+      hints:
+        - This IHave has an id that does not wait for this peer. Do you clear the waiting ids when you send them, and do
+          you keep them for each peer?
+        - An id waits only for the peers that were lazy when the message was new, and not for its sender.
+        - Keep a set of ids for each peer. When the timer runs out, send each set and clear it.
+    A1.all-ids-together:
+      says: each peer gets one IHave with all ids that wait for it
+      hints:
+        - Not all waiting ids came in one IHave. Does a new id replace the earlier ones, or get an IHave of its own?
+        - Look at how you add an id for a peer, and for a limit on the ids of an IHave.
+        - Add each id to the set of the peer. Send the whole set in one IHave.
+    A1.announced-every-time:
+      says: each id that waits is announced, also after an earlier IHave
+      hints:
+        - An earlier IHave was sent, but this one is missing. Does a new id start the timer again after it has run out,
+          and does every lazy peer get its ids?
+        - Look for a flag or a map entry that says "the timer is running" and is never reset.
+        - When the timer runs out, send to all peers and clear all that waits. The next id starts a new timer.
+    A1.no-payload:
+      says: a timer sends only IHave or Graft
+      hints:
+        - A timer ran out, and your class sent another kind of message or delivered one. What does handleTimer build?
+        - A lazy peer gets ids only. It asks with Graft if it needs the payload.
+        - Return IHaves for the announce timer, and a Graft for the timer of a missing message.
+    A1.links-stay:
+      says: announcing makes no peer eager or lazy
+      hints:
+        - The sets of peers changed while time passed, and no message was missing. What does handleTimer change?
+        - An IHave leaves the link lazy.
+        - For the announce timer, change only the waiting ids.
+    A2:
+      hints:
+        - The peer was lazy when the message came, is eager now, and got no IHave for it. Do you send to the peers that
+          are lazy now, or drop waiting ids when a peer becomes eager?
+        - This peer never got the payload, so it still needs the id.
+        - Keep the waiting ids for each peer, and send them whichever set the peer is in by then.
+    G1.no-answer:
+      says: an IHave only starts a wait; nothing is sent at once
+      hints:
+        - Your class answered an IHave at once. Should the Graft come from handleMessage, or from handleTimer?
+        - The tree may still bring the message. G1 allows a timer, and nothing else.
+        - Note the holder, and return a ScheduleTimer of settings.graftTimeout(). Send Graft when it runs out.
+    G1.first-wait:
+      says: the first Graft comes one graftTimeout after the IHave that began the wait
+      hints:
+        - The first Graft came at the wrong time. Which delay does your timer for an IHave have, and can an older timer
+          end this wait?
+        - Look at the setting that you use, and at the timer's name. A second IHave starts no second wait.
+        - Start one timer of settings.graftTimeout() for each missing message, with a name that no other running wait
+          has.
+    G1.only-missing-messages:
+      says: an IHave starts no wait for a message that is remembered
+      hints:
+        - The message had come before the IHave, and your class still asked for it. Do you test whether an announced id
+          is remembered?
+        - Look at the loop over the ids of an IHave.
+        - Skip each id that you remember.
+    G1.links-stay:
+      says: an IHave makes no peer eager or lazy
+      hints:
+        - The sets of peers are wrong after an IHave. Does the IHave branch move its sender?
+        - The holder becomes eager only when you send it Graft (G2). If the branch moves nobody, look at the Prune
+          before (B5).
+        - For an IHave, only note the holder and start the wait.
+    G2.a-holder-is-asked:
+      says: if an announced message has not come after graftTimeout, a holder gets Graft
+      hints:
+        - The wait for an announced message is over, and the Graft for it did not come as expected. Does each id of an
+          IHave start a timer of graftTimeout, and does handleTimer find that message?
+        - "Look at the timers in the diagram: their delay, and whether two messages share a name or a wait."
+        - Keep the holders for each id. When its timer runs out and it is still missing, send one holder Graft.
+    G2.next-holder-is-asked:
+      says: if the message has not come retryTimeout after a Graft, the next holder gets one
+      hints:
+        - After the first Graft, the next holder was not asked in time. Do you keep all holders, and start a timer of
+          retryTimeout after each Graft?
+        - Look at what a second IHave for the same id stores, and at the delay of the timer that follows a Graft.
+        - After a Graft, remove only that holder and return a ScheduleTimer of settings.retryTimeout().
+    G2.one-holder-per-wait:
+      says: each wait ends with one Graft, and the next comes one retryTimeout later
+      hints:
+        - The Grafts for this message are not one retryTimeout apart. Do you ask all holders at once, start a timer for
+          each IHave, or use another delay?
+        - Only one wait runs for a message. After a Graft it lasts retryTimeout.
+        - Start a timer only if none runs for this id. Ask one holder, and then wait settings.retryTimeout().
+    G2.only-holders-once:
+      says: Graft goes only to a peer that has announced the message and was not asked yet
+      hints:
+        - This Graft went to a peer that has not announced the message, or that was asked already. Do you remove a
+          holder when you ask it?
+        - Look at how you choose the receiver, and at whether each id has its own holders.
+        - Take one holder out of the holders of this id, and send it Graft.
+    G2.not-after-it-came:
+      says: when a message comes, nobody is asked for it any more
+      hints:
+        - The message came during the wait, and your class still sent Graft. Does a new message end the wait for its id?
+        - A timer cannot be cancelled, so handleTimer must find out that the message has come.
+        - Remove the holders of a message when it comes. If a timer finds none, do nothing.
+    G2.holder-becomes-eager:
+      says: the holder that gets Graft becomes eager, and no other link changes
+      hints:
+        - The sets of peers are wrong after a wait. Do you move the receiver of your Graft from the lazy set to the
+          eager set?
+        - Look at handleTimer. This link takes the place of the broken one.
+        - When you send Graft, remove its receiver from the lazy set and add it to the eager set.
+    G3:
+      hints:
+        - The message was given up, then announced again, and the new Graft did not come in time. What do you still keep
+          of it after its last wait?
+        - An old entry with no holders can look like a wait that is still running.
+        - When a wait runs out and no holder is left, remove the whole entry of that id.
+    G4.answered-with-the-message:
+      says: a Graft for a remembered message is answered with that Gossip
+      hints:
+        - Your class should remember this message, and did not answer the Graft with exactly its Gossip. Do you store
+          the payload, and send it to from?
+        - Look at the Graft branch, and at what you store for your own messages. It does not matter whether the sender
+          is eager.
+        - Look up the id, and return new Send(from, new Gossip(id, payload)).
+    G4.only-if-remembered:
+      says: a Graft for a message that is not remembered gets no answer
+      hints:
+        - Your class answered a Graft for a message that it does not have. What happens when the look-up finds nothing?
+        - Look at the Graft branch for an unknown id.
+        - Make the sender eager, and return an empty list.
+    G4.sender-becomes-eager:
+      says: the sender of a Graft becomes eager, whether or not the message is remembered
+      hints:
+        - The sets of peers are wrong after a Graft. Do you move its sender from the lazy set to the eager set, before
+          any return?
+        - The sender wants the next messages too, even if you do not have this one.
+        - First make the sender eager. Then look up the message.
+    M1.newest-are-remembered:
+      says: the newest maxRemembered messages are remembered, with their payloads
+      hints:
+        - This message is among the newest maxRemembered, and your class acts as if it did not have it. When do you
+          forget a message, and which one?
+        - Look for >= in place of >, for an order other than that of arrival, and at whether your own messages are
+          stored.
+        - Keep a LinkedHashMap in insertion order. After adding, remove the first entry only if size() > maxRemembered.
+    M1.oldest-is-forgotten:
+      says: when more than maxRemembered messages have come, the oldest is forgotten
+      hints:
+        - This message should be forgotten and count as unknown, but your class does not treat it so. When do you forget
+          a message, which one, and from which collections?
+        - Your own messages count too. A duplicate or a Graft does not make a message younger.
+        - Keep a LinkedHashMap in insertion order. After adding, remove the first entry if size() > maxRemembered.
+    R1:
+      hints:
+        - Which method goes on after a null argument, or changes a field before it throws?
+        - Look at the first lines of the method that got null.
+        - Begin each public method with Objects.requireNonNull for each argument.
+    R1.unknown-timer:
+      says: a timer name that the class has never set does nothing
+      hints:
+        - Your class acted on a timer name that it never set. Does handleTimer compare the whole name?
+        - Look for an else branch that takes every other name for one of your timers, and for startsWith.
+        - Compare the name with those that you have set. If it is none of them, return an empty list.
+    R2:
+      hints:
+        - Does eagerPeers(), lazyPeers() or a call with actions return a collection that your class goes on using?
+        - Collections.unmodifiableSet is a view of your own set, not a copy.
+        - Return a copy, such as new LinkedHashSet<>(eager), and make a new list of actions in each call.
+    D1:
+      hints:
+        - Two members with the same arguments and calls acted differently. Which number, name or order does not come
+          from these?
+        - Look for a random generator of your own, a static counter, and the hashCode of an object.
+        - Draw numbers only from the generator that the constructor was given, and keep peers in a LinkedHashSet.
+    F1.all-deliver:
+      says: all living members that are connected deliver a message
+      hints:
+        - A member never delivered the message. Did it get an IHave, did it send Graft, and was the Graft answered?
+        - Each member announces each new message to its lazy peers (B3, A1), and asks one holder after another (G2).
+        - "Find the first missing message in the diagram: a Gossip, an IHave, a Graft, or the answer to it."
+    F1.nobody-twice:
+      says: no member delivers a message twice
+      hints:
+        - A member delivered the message twice. Why did it take the second copy for new?
+        - Look at whether you remember each message, also your own and one that answers a Graft (B3, B4).
+        - Deliver a message only if its id is not remembered, and then remember it.
+    F2:
+      hints:
+        - The first broadcast costs other messages than expected. Does each new message go to all peers but its sender,
+          and does each duplicate get one Prune?
+        - "Count by hand for three members that are all linked: 4 Gossips and 2 Prunes (B3, B4, B5)."
+        - Send a new message to all eager peers except from. Answer a duplicate with Prune, and a Prune with nothing.
+    F3.both-ends-agree:
+      says: after a broadcast, a link is eager at both ends or at neither
+      hints:
+        - Find the last message on this link. Which end did not move the other one between its two sets?
+        - A duplicate and its Prune make both ends lazy (B4, B5). A Graft makes both ends eager (G2, G4).
+        - Change your own end whenever you send or get Prune or Graft. Send a new message to every eager peer, even one
+          that announced it.
+    F3:
+      says: after a broadcast, the eager links are a tree of all members
+      hints:
+        - There are too many eager links, or they do not connect all members. Which message should have changed the link
+          that is wrong?
+        - A duplicate takes its link out of the tree (B4, B5). A new Gossip or a Graft puts its link in (B2, G2, G4).
+        - Make the sender of a duplicate or a Prune lazy. Make the sender of a new Gossip or a Graft eager.
+    F4:
+      hints:
+        - The tree has formed, but the last broadcast costs other messages than it should. Do Gossips still go over
+          links that were pruned, or are ids sent more than once?
+        - A duplicate and a Prune must take their sender out of the eager set (B4, B5). Each id is announced once (A1).
+        - Send payloads to eager peers only, and never back. Clear the waiting ids when you announce them.
+    F4.comes-to-rest:
+      says: a broadcast comes to an end
+      hints:
+        - The members never stop sending. Which message or timer causes the next one, again and again?
+        - A duplicate is not sent on (B4), a Prune gets no answer (B5), and each id is announced once (A1).
+        - Remember each message. Start a timer only while an id waits or a holder is left.
   items:
 
     delivery:
@@ -70,48 +505,9 @@ exercise:
           - The one in the middle hears a message. Who has not heard it yet?
           - B3 has three parts for whoever hears something new. Look for the one that is missing.
           - Return a Deliver, and a Send with the same Gossip for each peer except the one that it came from.
-        a-new-message-goes-to-all-but-its-sender:
-          - Who surely knows the message already?
-          - Compare the receivers of your Gossips with B3. Each peer is there once, except one.
-          - Skip the address that handleMessage was given as from. All other eager peers get the Gossip.
-        the-speaker-hears-itself-and-an-empty-payload-is-a-message:
-          - Does the application of the speaker hear what it has said?
-          - B1 ends with B3, so broadcast does all that a member does with a new message. An empty payload is one, too.
-          - broadcast returns a Deliver with the new id, and a Gossip for each peer.
-        a-message-is-known-by-its-whole-id:
-          - When are two messages the same one?
-          - Look at the key under which you remember messages. B2 speaks of the id, and of nothing else.
-          - Use the whole MessageId as the key. The payload, the number or the origin alone are not enough.
-        equal-payloads-are-two-messages:
-          - Somebody says "yes" twice. How many messages are that?
-          - "Look at where the number of a new message comes from: B1 wants one that no other message has."
-          - Draw the number from the random generator. A number that is computed from the payload comes twice.
-        a-restarted-member-takes-new-numbers:
-          - The process starts again and has forgotten everything. Have the others forgotten, too?
-          - "Look at the first number after a restart. B1 counts the messages of earlier processes, too."
-          - "random.nextLong() needs no memory: the new process draws other numbers than the old one."
-        none-of-three-thousand-numbers-comes-twice:
-          - How many different numbers can your method give? And how soon do two of them meet?
-          - "B1 allows no number twice. Look for a small range, such as nextInt(1000), or a cast to int."
-          - Use all 64 bits of random.nextLong(), without a bound.
-        equal-calls-give-equal-actions:
-          - Where does your class get anything that is not the same in a second object?
-          - "D1: look for hashCode of an object, the order of a HashSet, or a random generator of your own."
-          - Draw numbers only from the generator that the constructor was given, and keep peers in a LinkedHashSet.
-        null-is-refused-and-changes-nothing:
-          - What has your member changed already when it finds out that an argument is null?
-          - "R1 wants a NullPointerException before any change, for each argument."
-          - Call Objects.requireNonNull for each argument at the beginning of each method.
-        in-any-tree-all-hear-what-anybody-says:
-          - Follow one message through the picture. Who is the first that does not get it, or gets it twice?
-          - Look at what that member's neighbour returned when it heard the message, and compare it with B3.
-          - "A new message is delivered and sent to each peer except its sender: in a tree, all hear it once."
-        any-history-of-messages:
-          - Look at the last call. What is unusual about its message, or about what came before?
-          - B1 and B3 hold for any id, any payload and any number of peers. List who is eager, and compare with what the
-            call sends.
-          - Each new message gets one Deliver, and one Gossip for each eager peer except its sender. Compare ids and
-            addresses as a whole, with equals.
+        none-of-three-thousand-numbers-comes-twice: This check makes 3,000 broadcasts, and restarts the member after
+          each 100.
+        null-is-refused-and-changes-nothing: This check begins with calls with null, which must change nothing.
 
     tree:
       category: Core
@@ -122,40 +518,6 @@ exercise:
           - Four members are to hear a message. How many copies does that take at least?
           - The first broadcast shows which links bring copies that nobody needs. B4 says what to do with them.
           - "A Gossip that is remembered: its sender becomes lazy and is sent Prune. Lazy peers get no Gossip."
-        who-sends-a-duplicate-is-told:
-          - You have decided not to send to that peer any more. How does the peer learn that it need not send to you?
-          - A link has two ends. Read in B4 what the sender of a duplicate gets.
-          - Return new Send(from, new Prune()) when a Gossip is not new.
-        a-duplicate-makes-a-link-lazy-and-is-not-passed-on:
-          - The same message comes from a second peer. What is different from the first time?
-          - "Compare what you return, and both sets of peers, with B4: two things happen, and nothing else."
-          - Move the sender from the eager to the lazy peers, and return one Prune for it.
-        a-lazy-peer-that-sends-a-duplicate-is-told-too:
-          - It is lazy here, and sends payloads nevertheless. What does it believe about this link?
-          - Look for a condition around your Prune. B4 has none.
-          - Its end of the link is still eager. So send Prune for every duplicate, whoever sends it.
-        a-prune-makes-its-sender-lazy:
-          - A peer does not need your payloads. What do you send it from now on?
-          - B5 is one sentence. Does your method do more, or less?
-          - Move the sender from the eager to the lazy peers, and return an empty list.
-        who-brings-a-new-message-is-eager-again:
-          - A lazy peer was the first to bring a message. Was it right to cut that link out of the tree?
-          - Compare the eager peers before and after a new Gossip with B2.
-          - Before you pass on a new message, move its sender from the lazy to the eager peers.
-        the-first-broadcast-costs-what-a-flood-costs:
-          - How many copies go over a link that is not in the tree?
-          - "Count by hand for three members that are all linked, and compare with F2: each copy that is not new costs
-            one Prune."
-          - All links are eager at first, so each member passes a new message on to all but one. Each duplicate gets a
-            Prune.
-        any-cluster-becomes-a-tree:
-          - Which link is eager at one end only, or missing in the tree? Which message made it so?
-          - Follow that link through the picture, and apply B2, B4 and B5 at both ends. F3 follows from them.
-          - The first copy makes its link eager, each other copy makes its link lazy at both ends, by Prune.
-        any-history-of-links:
-          - "Look at the last call: is that message new here, and who sent it?"
-          - New makes eager (B2), not new makes lazy (B4), Prune makes lazy (B5). Which one was it?
-          - A peer is in one of the two sets at any time. Moving it means to remove it from the other set.
 
     announcements:
       category: Core
@@ -166,22 +528,6 @@ exercise:
           - How does a lazy peer find out that it has missed a message?
           - B3 names two kinds of peers. A1 says when the second kind hears of the message.
           - Note the id for each lazy peer, ask for a timer of announceDelay, and send an IHave when it runs out.
-        ids-travel-together-and-once:
-          - Two messages come within one announceDelay. How many IHaves does a peer get?
-          - "A1 counts the time from the first id that waits: look at what the second one does to your timer."
-          - Only the first id starts a timer. When it runs out, send all that waits in one IHave per peer, and forget it.
-        a-peer-that-has-become-eager-is-told-of-what-waits:
-          - The peer is eager now. Has it been sent the message that was waiting?
-          - Look at whom you ask when the timer runs out. A2 speaks of those who were lazy when the message was new.
-          - Keep the ids for each peer, not one list for whoever is lazy later.
-        unknown-timers-do-nothing:
-          - What does your handleTimer do with a name that it has never given?
-          - "R1: null is refused, any other name is allowed. Does an unknown one send what waits?"
-          - Compare the name with those that you gave. If it is none of them, return an empty list.
-        any-history-of-announcements:
-          - For whom did that id begin to wait, and when?
-          - Write down for each lazy peer which ids wait for it (B3), and take them off when the timer runs out (A1, A2).
-          - Each new message waits for each lazy peer except its sender. One announceDelay after the first, all are told.
 
     repair:
       category: Core
@@ -192,42 +538,6 @@ exercise:
           - A peer has a message that you do not have, and the tree does not bring it. Whom can you ask?
           - G1 begins a wait when a message is announced, and G2 says what happens when it runs out.
           - On IHave, note who has the message and ask for a timer of graftTimeout. When it runs out, send Graft.
-        the-tree-gets-time-to-bring-a-message:
-          - Announcements are often faster than a long way through the tree. What happens if you ask at once?
-          - Look at what handleMessage returns for an IHave. G1 allows a timer, and nothing else.
-          - Send no Graft in handleMessage. Send it in handleTimer, if the message has still not come.
-        if-one-holder-is-silent-the-next-is-asked:
-          - The one that you have asked may be dead. Who else has the message?
-          - Keep all who have announced the message, not only the first. G2 goes on after each Graft.
-          - After a Graft, ask for a timer of retryTimeout. If it runs out, ask the next holder.
-        holders-are-asked-one-by-one:
-          - If you ask two, how many payloads will come?
-          - "Count your Grafts for one message after each wait: G2 speaks of one holder."
-          - Ask one holder, remove it from the holders, and wait for retryTimeout before you ask the next.
-        who-is-asked-becomes-eager:
-          - The tree has not brought the message. Which link could mend it?
-          - Look at your eager peers after a Graft, and not before. G2 says who joins them.
-          - When you send Graft, move its receiver from the lazy to the eager peers.
-        nobody-is-asked-for-what-has-come:
-          - The message has come while you were waiting. What is there to ask for?
-          - "An IHave can name several messages, and each has a wait of its own: G2 ends only one of them here."
-          - When the timer runs out, look whether the message has come. Keep holders for each id.
-        a-message-that-was-given-up-is-asked-for-again:
-          - You have asked in vain, and nobody was left. Then somebody announces the message again. What now?
-          - Look at what you still hold of a message when its last wait runs out. G3 wants a new beginning.
-          - When a wait runs out without a holder, forget all about it, so that the next IHave starts a new one.
-        a-graft-is-answered-and-makes-its-sender-eager:
-          - Why does a peer ask you, and not the tree?
-          - G4 has two sentences. Have you done both?
-          - Move the sender to the eager peers, and send it the message as a Gossip, with its payload.
-        a-graft-for-an-unknown-message-makes-its-sender-eager-too:
-          - You do not have that message. Does the peer still want the next ones?
-          - The first sentence of G4 has no condition.
-          - Move the sender to the eager peers first. Then look whether you have the message.
-        any-history-of-repairs:
-          - "Which wait is running for that message, and who has announced it?"
-          - For each message, write down the holders and when its wait ends. Then apply G1 to G4 to the last step.
-          - "IHave: note the holder, and start a wait if none is running. Wait over: ask one holder, and wait again."
 
     peers:
       category: Safety
@@ -238,45 +548,6 @@ exercise:
           - In which of the two sets is a peer that has come up? And in which one when it has gone down?
           - "P1: look at what peerDown leaves behind in either set."
           - peerDown removes the peer from both sets. The next peerUp makes it eager.
-        who-is-up-already-stays-as-it-is-and-nobody-is-its-own-peer:
-          - The host tells you of a peer that you know. What has changed?
-          - P1 names two cases in which peerUp changes nothing.
-          - Add the peer to the eager ones only if it is not lazy, and if it is not this member itself.
-        a-newcomer-hears-what-is-said-from-now-on:
-          - Does a new peer get what was said before it came?
-          - "Look at what peerUp returns, and at what waits for the new peer. P1 sends nothing."
-          - peerUp returns an empty list. The next new message goes to the newcomer like to all eager peers.
-        a-late-message-makes-nobody-a-peer:
-          - A message was on its way when its sender went down. Is the sender a peer now?
-          - "Each message can make its sender eager or lazy. P2 has an exception for all of them."
-          - Move an address between the two sets only if it is in one of them. Answer it in any case.
-        the-dead-are-not-asked:
-          - A peer has announced a message and then died. Who is asked for the message?
-          - Look at the holders that you have noted. P3 says what peerDown does with them.
-          - In peerDown, remove the peer from the holders of all messages.
-        the-dead-are-told-nothing:
-          - Ids wait for a peer, and it goes down. What happens when the timer runs out?
-          - Look at what peerDown does with ids that wait. P3 names them.
-          - In peerDown, remove all that waits for this peer.
-        what-was-returned-stays-as-it-was:
-          - Somebody keeps the set that you returned. What does it show an hour later?
-          - R2 wants a copy. Do you return the set that you work with, or a view of it?
-          - Return a new set that holds the same addresses, such as Collections.unmodifiableSet(new LinkedHashSet<>(eager)).
-        null-is-refused-and-strangers-may-go:
-          - What does peerDown do with null, and with somebody who is no peer?
-          - R1 refuses null with a NullPointerException. By P1, a stranger that goes changes nothing.
-          - Call Objects.requireNonNull first. Removing an address that is not there is no mistake.
-        any-history-of-peers:
-          - "Look at the last step: is that address a peer at this moment?"
-          - Follow one address through the picture, from peerUp to peerDown. P1 to P3 say what is left of it.
-          - After peerDown nothing of the peer is left, and only peerUp brings it back.
-        any-careless-caller:
-          - Your class passes this run with a careful caller. This caller also passes null, and keeps or empties the
-            collections that it gets. What does that change?
-          - For R1, look at what each method does before it has looked at all its arguments. For R2, look for a
-            collection that you return and also keep.
-          - Begin each public method with Objects.requireNonNull for each argument. Return a new collection, or an
-            unmodifiable copy, from each call.
 
     memory:
       category: Edge
@@ -287,19 +558,8 @@ exercise:
           - How much memory does your member need after a year?
           - M1 says how many messages are remembered. Which one goes when one more comes?
           - Keep the messages in a LinkedHashMap, and remove the first one when there are more than maxRemembered.
-        nothing-renews-a-message:
-          - A duplicate comes. Is the message younger now?
-          - "M1 counts from when a message was new. Look for anything else that changes the order."
-          - A duplicate or a Graft leaves the order as it is. A LinkedHashMap in insertion order does the same.
-        ones-own-messages-count-too:
-          - Where does your member keep what it has said itself?
-          - By M1, own messages are remembered like all others, and count like them.
-          - Let broadcast and handleMessage add a new message in the same method.
-        any-history-with-little-memory:
-          - Which messages were new last, and how many of them are remembered in this run?
-          - Write down the messages in the order in which they were new, and cross out the oldest ones. M1 keeps
-            maxRemembered of them.
-          - "A forgotten message is new in every way: it is asked for, delivered, passed on, and remembered again."
+        nothing-renews-a-message: Here maxRemembered is 2, and a duplicate and a Graft come for the oldest message.
+        ones-own-messages-count-too: Here maxRemembered is 2, and the two newest messages are the member's own.
 
     deaths:
       category: Safety
@@ -310,18 +570,6 @@ exercise:
           - Who hangs on the dead member, and who else could tell them?
           - Follow the IHave over the lazy link, and the Graft that should answer it. F1 needs both.
           - "Each member that passes a message on announces it to its lazy peers, and whoever misses it asks for it."
-        the-tree-is-mended:
-          - A member has died, and its neighbours know it. Which link takes the place of the broken ones?
-          - Look at both ends of the link over which the Graft went. F3 wants both of them to be eager.
-          - The one who sends a Graft makes the other eager, and so does the one who gets it.
-        a-link-that-comes-up-during-a-broadcast-finds-its-place:
-          - One end holds this link for eager, and the other one for lazy. Which message would show them that?
-          - "By B3, every eager peer is sent a new message. Look for one that you leave out, and see F3."
-          - Send it also to an eager peer that has announced it. Its Prune then tells you that the link is lazy.
-        whatever-happens-the-living-hear-and-a-tree-is-left:
-          - Which member missed the message, or which link is wrong at the end? What happened there before?
-          - "F1 and F3 follow from the other rules: take each message on that link, and find the rule that it broke."
-          - Find the last line about this member that a rule does not explain. Often a Graft or a Prune is missing there.
 
 # Whole runs judge them. Nobody passes who breaks one.
 guarantees:

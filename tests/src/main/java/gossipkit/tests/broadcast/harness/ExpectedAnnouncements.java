@@ -21,6 +21,7 @@ final class ExpectedAnnouncements {
     private final long delayMillis;
     private final Map<Address, Map<MessageId, Waiting>> waiting = new HashMap<>();
     private final Set<Long> instants = new HashSet<>();
+    private boolean anySent;
 
     ExpectedAnnouncements(long delayMillis) {
         this.delayMillis = delayMillis;
@@ -43,6 +44,21 @@ final class ExpectedAnnouncements {
 
     void drop(Address peer) {
         waiting.remove(peer);
+    }
+
+    /** An IHave has gone to that peer. */
+    void sent(Address peer) {
+        anySent = true;
+        drop(peer);
+    }
+
+    boolean isAnySent() {
+        return anySent;
+    }
+
+    /** When an id that waits for that peer must be announced at the latest. */
+    long deadline(Address peer, MessageId id) {
+        return waitingFor(peer).get(id).since() + delayMillis;
     }
 
     boolean mayComeAt(long now) {

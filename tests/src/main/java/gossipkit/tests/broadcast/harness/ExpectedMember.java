@@ -1,5 +1,6 @@
 package gossipkit.tests.broadcast.harness;
 
+import gossipkit.tests.RuleBroken;
 import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastMessage.Prune;
 import gossipkit.broadcast.BroadcastSettings;
@@ -22,14 +23,19 @@ final class ExpectedMember {
     /**
      * What should happen in a call.
      *
-     * @param rule the rule that is broken if something else happens; it depends on what
+     * @param clause the clause that is broken if something else happens; it depends on what
      */
-    record Expected(Function<Actions, String> rule, Actions actions) {
+    record Expected(Function<Actions, String> clause, Actions actions) {
 
-        Expected(String rule, Actions actions) {
-            this(found -> rule, actions);
+        Expected(String clause, Actions actions) {
+            this(found -> clause, actions);
         }
     }
+
+    private static final String KEPT = "M1.newest-are-remembered";
+    private static final String DROPPED = "M1.oldest-is-forgotten";
+    private static final String AS_A_PEER = "P2.handled-like-any-other";
+    private static final String NO_PEER = "P2.makes-no-peer";
 
     private final BroadcastSettings settings;
     private final Set<Address> eager = new HashSet<>();
@@ -42,7 +48,7 @@ final class ExpectedMember {
     private final Set<MessageId> announcedLate = new HashSet<>();
     private final Map<MessageId, ExpectedSearch> searches = new TreeMap<>();
     private final ExpectedAnnouncements announcements;
-    private String peersRule = "P1";
+    private String peersClause = "P1.new-peer-is-eager";
 
     ExpectedMember(BroadcastSettings settings) {
         this.settings = settings;
@@ -50,11 +56,17 @@ final class ExpectedMember {
     }
 
     Expected up(Address peer) {
-        if (!lazy.contains(peer) && !peer.equals(Member.address(Member.SELF))) {
+        boolean isNew = !isPeer(peer) && !peer.equals(Member.address(Member.SELF));
+        if (isNew) {
             eager.add(peer);
         }
-        peersRule = "P1";
-        return new Expected("P1", Actions.NONE);
+        peersClause = isNew ? "P1.new-peer-is-eager" : "P1.known-peer-stays";
+        return new Expected("P1.nothing-is-sent", Actions.NONE);
+    }
+
+    /** Timers are about to run out. */
+    void waits() {
+        peersClause = searches.isEmpty() ? "A1.links-stay" : "G2.holder-becomes-eager";
     }
 
     Expected down(Address peer, long now) {
@@ -67,29 +79,35 @@ final class ExpectedMember {
                 .forEach(ids::add);
         announcements.drop(peer);
         searches.values().forEach(search -> search.drop(peer, now));
-        peersRule = "P1";
-        return new Expected("P3", Actions.NONE);
+        peersClause = "P1.down-is-no-peer";
+        return new Expected("P1.nothing-is-sent", Actions.NONE);
     }
 
     /** The application says something, under a name that the member has chosen. */
     Expected broadcast(Gossip message, long now) {
-        peersRule = "B3";
-        return new Expected("B3", spread(message, message.id().origin(), now));
+        peersClause = "B3.links-stay";
+        Address self = message.id().origin();
+        Actions due = spread(message, self, now);
+        return new Expected(found -> Clauses.ofNewMessage(self, due, found), due);
     }
 
     Expected gossip(Address from, Gossip message, long now) {
         if (remembered.containsKey(message.id())) {
-            makeLazy(from, "B4");
+            makeLazy(from, "B4.sender-becomes-lazy");
             announcements.isKnownTo(from, message.id());
             return new Expected(
-                    found -> ruleFor(from, found, isFull() && !found.delivered().isEmpty() ? "M1" : "B4"),
+                    found -> clauseFor(from, found, isFull() && !found.delivered().isEmpty() ? KEPT : Clauses.ofDuplicate(from, found)),
                     Actions.NONE.send(new Prune(), List.of(from)));
         }
-        makeEager(from, "B2");
-        String ifTakenForOld = forgotten.contains(message.id()) ? "M1" : "B2";
+        makeEager(from, "B2.sender-becomes-eager");
+        String ifTakenForOld = forgotten.contains(message.id()) ? DROPPED : "B2.unknown-id-is-new";
+        Actions due = spread(message, from, now);
         return new Expected(
-                found -> ruleFor(from, found, found.sent(Prune.class).isEmpty() ? "B3" : ifTakenForOld),
-                spread(message, from, now));
+                found -> clauseFor(
+                        from,
+                        found,
+                        found.sent(Prune.class).isEmpty() ? Clauses.ofNewMessage(from, due, found) : ifTakenForOld),
+                due);
     }
 
     private boolean isFull() {
@@ -97,8 +115,9 @@ final class ExpectedMember {
     }
 
     /** A class that does nothing for an address that is no peer breaks P2. */
-    private String ruleFor(Address from, Actions found, String rule) {
-        return isPeer(from) || !found.all().isEmpty() && (rule.equals("M1") || rule.equals("B3")) ? rule : "P2";
+    private String clauseFor(Address from, Actions found, String clause) {
+        boolean acts = !found.all().isEmpty() && List.of("M1", "B3").contains(RuleBroken.ruleOf(clause));
+        return isPeer(from) || acts ? clause : AS_A_PEER;
     }
 
     private Actions spread(Gossip message, Address from, long now) {
@@ -125,8 +144,8 @@ final class ExpectedMember {
     }
 
     Expected prune(Address from) {
-        makeLazy(from, "B5");
-        return new Expected(ruleFor(from, "B5"), Actions.NONE);
+        makeLazy(from, "B5.sender-becomes-lazy");
+        return new Expected(isPeer(from) ? "B5.no-answer" : AS_A_PEER, Actions.NONE);
     }
 
     Expected iHave(Address from, Set<MessageId> ids, long now) {
@@ -147,54 +166,54 @@ final class ExpectedMember {
                         .announce(from, now);
             }
         }
-        peersRule = ruleFor(from, "G1");
-        return new Expected("G1", Actions.NONE);
+        peersClause = clauseFor(from, "G1.links-stay");
+        return new Expected("G1.no-answer", Actions.NONE);
     }
 
     Expected graft(Address from, MessageId id) {
-        makeEager(from, "G4");
+        makeEager(from, "G4.sender-becomes-eager");
         Bytes payload = remembered.get(id);
         if (payload == null) {
-            return new Expected(forgotten.contains(id) ? "M1" : "G4", Actions.NONE);
+            return new Expected(forgotten.contains(id) ? DROPPED : "G4.only-if-remembered", Actions.NONE);
         }
         announcements.isKnownTo(from, id);
-        return new Expected(
-                ruleFor(from, isFull() ? "M1" : "G4"), Actions.NONE.send(new Gossip(id, payload), List.of(from)));
+        String clause = isFull() ? KEPT : "G4.answered-with-the-message";
+        return new Expected(isPeer(from) ? clause : AS_A_PEER, Actions.NONE.send(new Gossip(id, payload), List.of(from)));
     }
 
     /** It has asked that peer for a message (G2). */
     void asks(Address holder, ExpectedSearch search, long now) {
         search.ask(holder, now);
-        makeEager(holder, "G2");
+        makeEager(holder, "G2.holder-becomes-eager");
     }
 
-    private void makeEager(Address peer, String rule) {
+    private void makeEager(Address peer, String clause) {
         if (lazy.remove(peer)) {
             eager.add(peer);
         }
-        peersRule = ruleFor(peer, rule);
+        peersClause = clauseFor(peer, clause);
     }
 
-    private void makeLazy(Address peer, String rule) {
+    private void makeLazy(Address peer, String clause) {
         if (eager.remove(peer)) {
             lazy.add(peer);
         }
-        peersRule = ruleFor(peer, rule);
+        peersClause = clauseFor(peer, clause);
     }
 
     /** For an address that is no peer, it is P2 that demands the same as that rule. */
-    private String ruleFor(Address from, String rule) {
-        return isPeer(from) ? rule : "P2";
+    private String clauseFor(Address from, String clause) {
+        return isPeer(from) ? clause : NO_PEER;
     }
 
-    /** The rule by which a holder of that message has to be asked. */
-    String searchRule(MessageId id, ExpectedSearch search) {
+    /** The clause by which a holder of that message has to be asked. */
+    String searchClause(MessageId id, ExpectedSearch search) {
         if (forgotten.contains(id)) {
-            return "M1";
+            return DROPPED;
         } else if (announcedByStrangers.contains(id)) {
-            return "P2";
+            return AS_A_PEER;
         }
-        return search.isRepeated() ? "G3" : "G2";
+        return search.isRepeated() ? "G3" : search.isFirstWait() ? "G2.a-holder-is-asked" : "G2.next-holder-is-asked";
     }
 
     private boolean isPeer(Address address) {
@@ -202,12 +221,12 @@ final class ExpectedMember {
     }
 
     /**
-     * The rule that a wrong set of peers breaks: the one that decided last who is eager and who is lazy. But several
+     * The clause that a wrong set of peers breaks: the one that decided last who is eager and who is lazy. But several
      * holders may be asked between two looks, and a stranger among them need not be the last.
      */
-    String peersRule(Set<Address> found) {
+    String peersClause(Set<Address> found) {
         boolean hasStranger = found != null && !found.stream().allMatch(this::isPeer);
-        return hasStranger && peersRule.equals("G2") ? "P2" : peersRule;
+        return hasStranger && peersClause.startsWith("G2") ? NO_PEER : peersClause;
     }
 
     Set<Address> eager() {
@@ -223,12 +242,15 @@ final class ExpectedMember {
         return dropped.getOrDefault(peer, Set.of()).contains(id);
     }
 
-    /** The rule that forbids a Graft to somebody who is no holder of that message. */
-    String ruleAgainstAsking(Address peer, MessageId id) {
+    /** The clause that forbids a Graft to somebody who is no holder of that message. */
+    String clauseAgainstAsking(Address peer, MessageId id) {
         if (wasDropped(peer, id)) {
-            return "P3";
+            return "P3.not-asked";
         }
-        return !announcedLate.contains(id) || !remembers(id) ? "G2" : isFull() ? "M1" : "G1";
+        if (!remembers(id)) {
+            return "G2.only-holders-once";
+        }
+        return !announcedLate.contains(id) ? "G2.not-after-it-came" : isFull() ? KEPT : "G1.only-missing-messages";
     }
 
     boolean remembers(MessageId id) {

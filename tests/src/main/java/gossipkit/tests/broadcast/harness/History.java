@@ -73,11 +73,11 @@ public final class History {
                 settings, made -> addresses.isPresent() ? new OddAddresses(made, addresses.get()) : made, peers);
         this.words = member.words();
         this.expected = new ExpectedMember(settings);
-        this.waits = new Waits(
+        this.waits = new Waits(settings, 
                 expected,
                 words,
-                (rule, demanded, found) ->
-                        broken(rule.equals("B3") ? ANNOUNCEMENTS : taskOf(rule), rule, demanded, found));
+                (clause, demanded, found) ->
+                        broken(clause.startsWith("B3") ? ANNOUNCEMENTS : taskOf(clause), clause, demanded, found));
         IntStream.of(peers).mapToObj(Member::address).forEach(expected::up);
     }
 
@@ -100,7 +100,7 @@ public final class History {
         Member member = new Member(2);
         if (member.hear(2, Messages.gossip(1)).delivered().isEmpty()
                 && member.broadcast(Bytes.of()).delivered().isEmpty()) {
-            throw new RuleBroken("B3", "a new message to be delivered", "nothing");
+            throw new RuleBroken("B3.delivered", "a new message to be delivered", "nothing");
         }
     }
 
@@ -147,12 +147,15 @@ public final class History {
         Actions found = member.broadcast(payload);
         List<Deliver> delivered = found.delivered();
         if (delivered.size() != 1) {
-            broken("B3", "one message delivered", words.of(found));
+            broken(delivered.isEmpty() ? "B3.delivered" : "B3.nothing-else", "one Deliver of the new message", words.of(found));
             return;
         }
         ownLast = new Gossip(delivered.get(0).id(), payload);
-        if (!own.add(ownLast.id()) || !ownLast.id().origin().equals(Member.address(Member.SELF))) {
-            broken("B1", "a new id with the address of node1", ownLast.id().toString());
+        if (!ownLast.id().origin().equals(Member.address(Member.SELF))) {
+            broken("B1.own-address", "an id with the address of node1", ownLast.id().toString());
+        }
+        if (!own.add(ownLast.id())) {
+            broken("B1.new-number", "a new id", ownLast.id() + ", as in an earlier broadcast");
         }
         compare(expected.broadcast(ownLast, member.now()), found);
     }
@@ -166,16 +169,17 @@ public final class History {
                 .reduce("", (earlier, later) -> later);
         Actions found = member.timer(last + "?");
         if (!found.all().isEmpty()) {
-            broken("R1", "nothing to come of a timer that was never set", words.of(found));
+            broken("R1.unknown-timer", "no action for a timer name that the class has never set", words.of(found));
         }
     }
 
     private void pass(Duration howLong) {
         referee.begins(expected.searches().isEmpty() ? ANNOUNCEMENTS : ANNOUNCEMENTS + 1);
         passing = true;
+        expected.waits();
         for (Step<BroadcastProtocol> timer : member.timersIn(howLong)) {
             if (!timer.actions().isEmpty()) {
-                compare(new Expected("A1", Actions.NONE), Actions.of(List.of(timer)), timer.atMillis());
+                compare(new Expected("A1.no-payload", Actions.NONE), Actions.of(List.of(timer)), timer.atMillis());
             }
         }
         waits.demandNothingOverdue(lastPeer, member.now());
@@ -191,7 +195,7 @@ public final class History {
         Actions rest = found.only(action ->
                 !(action instanceof Send send && (send.message() instanceof IHave || send.message() instanceof Graft)));
         if (!rest.isSameAs(demanded.actions())) {
-            broken(demanded.rule().apply(rest), words.of(demanded.actions()), words.of(rest));
+            broken(demanded.clause().apply(rest), words.of(demanded.actions()), words.of(rest));
         }
         if (rest.all().size() < found.all().size()) {
             found.sent(IHave.class).forEach(send -> waits.compareAnnouncement(send, now));
@@ -201,21 +205,22 @@ public final class History {
 
     private void comparePeers(String what, Set<Address> demanded, Set<Address> found) {
         if (!demanded.equals(found)) {
-            broken(expected.peersRule(found), what + words.of(demanded), found == null ? "null" : words.of(found));
+            broken(expected.peersClause(found), what + words.of(demanded), found == null ? "null" : words.of(found));
         }
     }
 
-    private void broken(String rule, String demanded, String found) {
-        broken(taskOf(rule), rule, demanded, found);
+    private void broken(String clause, String demanded, String found) {
+        broken(taskOf(clause), clause, demanded, found);
     }
 
-    private static int taskOf(String rule) {
+    private static int taskOf(String clause) {
+        String rule = RuleBroken.ruleOf(clause);
         return (int) TASKS.stream().takeWhile(rules -> !rules.contains(rule)).count() + 1;
     }
 
-    private void broken(int task, String rule, String demanded, String found) {
+    private void broken(int task, String clause, String demanded, String found) {
         // The same mistake may show among peers, or with room for all messages. Then it breaks an earlier rule.
-        List<Input> control = Input.withoutOccasionFor(rule, inputs);
+        List<Input> control = Input.withoutOccasionFor(RuleBroken.ruleOf(clause), inputs);
         if (referee.endsRuns() && !control.equals(inputs)) {
             trial(given, control).run().accept(referee);
             Subject.began(words.run());
@@ -223,7 +228,7 @@ public final class History {
         Holdings.offer(this::holdings);
         String where =
                 addresses.map(odd -> " (node2..node4 are at " + odd + ")").orElse("");
-        referee.stop(task, new RuleBroken(rule, demanded + where, found));
+        referee.stop(task, new RuleBroken(clause, demanded + where, found));
     }
 
     private Holdings holdings() {

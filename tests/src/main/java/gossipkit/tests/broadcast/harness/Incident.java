@@ -1,5 +1,7 @@
 package gossipkit.tests.broadcast.harness;
 
+import gossipkit.tests.Lower;
+import gossipkit.tests.Simplifiable;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -13,7 +15,7 @@ import net.jqwik.api.Combinators;
  * @param other the other end, if a link comes up
  * @param millis how long it takes until the next incident
  */
-public record Incident(Kind kind, int one, int other, int millis) {
+public record Incident(Kind kind, int one, int other, int millis) implements Simplifiable<Incident> {
 
     private static final int LENGTH_MAX = 16;
     private static final int MILLIS_MAX = 60;
@@ -42,5 +44,10 @@ public record Incident(Kind kind, int one, int other, int millis) {
                 .list()
                 .ofMinSize(1)
                 .ofMaxSize(LENGTH_MAX);
+    }
+
+    @Override
+    public List<Incident> simpler() {
+        return Lower.than(millis, 0).stream().map(less -> new Incident(kind, one, other, less)).toList();
     }
 }

@@ -1,5 +1,7 @@
 package gossipkit.tests.broadcast.harness;
 
+import gossipkit.tests.Lower;
+import gossipkit.tests.Simplifiable;
 import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.tests.Awkward;
@@ -25,10 +27,10 @@ import net.jqwik.api.RandomDistribution;
  * @param message the number of the message that it is about; 0 for the last one of the member itself
  * @param millis how long it takes, if time passes
  */
-public record Input(Kind kind, int peer, int message, int millis) {
+public record Input(Kind kind, int peer, int message, int millis) implements Simplifiable<Input> {
 
-    private static final int PEER_MAX = 4;
-    private static final int MESSAGE_MAX = 3;
+    static final int PEER_MAX = 4;
+    static final int MESSAGE_MAX = 3;
     private static final int LENGTH_MAX = 30;
 
     /** What can happen. */
@@ -76,12 +78,12 @@ public record Input(Kind kind, int peer, int message, int millis) {
 
     /** As {@link Scripts#growing}: the tame histories have steps of those kinds, the others are the same for all checks. */
     public static Arbitrary<List<Input>> histories(Kind... kinds) {
-        return Scripts.growing("broadcast", tame(kinds), Input::awkward, Input::large);
+        return Scripts.growing("broadcast", tame(kinds), Input::awkwardOnes, Input::large);
     }
 
     /** Only awkward histories. */
     public static Arbitrary<List<Input>> mixed() {
-        return Scripts.of("broadcast mixed", Input::awkward, UnaryOperator.identity());
+        return Scripts.of("broadcast mixed", Input::awkwardOnes);
     }
 
     /** Those settings, unless steps choose others. */
@@ -117,6 +119,26 @@ public record Input(Kind kind, int peer, int message, int millis) {
         return control;
     }
 
+    @Override
+    public List<Input> simpler() {
+        return new TamerInputs(this).simpler();
+    }
+
+    @Override
+    public List<Input> parts() {
+        return new TamerInputs(this).parts();
+    }
+
+    @Override
+    public List<UnaryOperator<Input>> tamings() {
+        return new TamerInputs(this).tamings();
+    }
+
+    @Override
+    public Optional<String> awkward() {
+        return new TamerInputs(this).awkward();
+    }
+
     /** Those from the first to its own. */
     List<Gossip> messages() {
         return IntStream.rangeClosed(1, message).mapToObj(Messages::ofHistory).toList();
@@ -126,7 +148,7 @@ public record Input(Kind kind, int peer, int message, int millis) {
         return new Input(kind, 2, choice, 0);
     }
 
-    private static List<Input> awkward(Draw draw) {
+    private static List<Input> awkwardOnes(Draw draw) {
         int delays = draw.below(History.DELAYS.size());
         List<Input> inputs = new ArrayList<>();
         inputs.add(setting(Kind.DELAYS, delays));

@@ -1,5 +1,7 @@
 package gossipkit.tests.broadcast.harness;
 
+import gossipkit.broadcast.BroadcastMessage.Prune;
+import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastMessage;
 import gossipkit.broadcast.BroadcastProtocol;
 import gossipkit.broadcast.BroadcastSettings;
@@ -164,6 +166,24 @@ public final class Member {
         if (!expected.isSameAs(found)) {
             throw new RuleBroken(rule, words.of(expected), words.of(found));
         }
+    }
+
+    /** It should deliver a new message from that peer, and send it to those. */
+    public void demandSpread(int from, Gossip message, int... to) {
+        demandSpread(from, message, hear(from, message), to);
+    }
+
+    /** The same for a call that is made already. For a broadcast, the message is from the member itself. */
+    public void demandSpread(int from, Gossip message, Actions found, int... to) {
+        Actions expected = Actions.NONE.deliver(message).send(message, to);
+        boolean takenForOld = from != SELF && !found.sent(Prune.class).isEmpty();
+        demandActions(takenForOld ? "B2.unknown-id-is-new" : Clauses.ofNewMessage(address(from), expected, found), expected, found);
+    }
+
+    /** It should answer a duplicate from that peer with Prune, and with nothing else. */
+    public void demandPruned(int from, Gossip duplicate) {
+        Actions found = hear(from, duplicate);
+        demandActions(Clauses.ofDuplicate(address(from), found), Actions.NONE.send(Messages.PRUNE, from), found);
     }
 
     /** Its peers should be shared out like this. */

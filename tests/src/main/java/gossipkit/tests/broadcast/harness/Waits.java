@@ -1,5 +1,6 @@
 package gossipkit.tests.broadcast.harness;
 
+import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.broadcast.BroadcastAction.Send;
 import gossipkit.broadcast.BroadcastMessage.Graft;
 import gossipkit.broadcast.BroadcastMessage.IHave;
@@ -9,12 +10,12 @@ import java.util.List;
 import java.util.Set;
 
 /** Judges what a member sends when a wait is over: each IHave and each Graft, and those that do not come. */
-record Waits(ExpectedMember expected, BroadcastWords words, Findings findings) {
+record Waits(BroadcastSettings settings, ExpectedMember expected, BroadcastWords words, Findings findings) {
 
-    /** Is told of each broken rule. */
+    /** Is told of each broken clause. */
     @FunctionalInterface
     interface Findings {
-        void broken(String rule, String demanded, String found);
+        void broken(String clause, String demanded, String found);
     }
 
     void compareAnnouncement(Send send, long now) {
@@ -25,27 +26,28 @@ record Waits(ExpectedMember expected, BroadcastWords words, Findings findings) {
             if (!waiting.allowed(to).contains(id)) {
                 String found = text(send, now);
                 findings.broken(
-                        expected.wasDropped(to, id) ? "P3" : "A1", "no " + words.of(id) + " for " + name(to), found);
+                        expected.wasDropped(to, id) ? "P3.not-announced" : "A1.only-waiting-ids", "no " + words.of(id) + " in an IHave to " + name(to), found);
             }
         }
         waiting.lackingIn(ids, to).ifPresent(id -> {
             String found = text(send, now);
-            notAnnounced(to, words.of(id) + " in that IHave, too", found);
+            notAnnounced(to, "A1.all-ids-together", words.of(id) + " in this IHave too", found);
         });
         if (!waiting.mayComeAt(now)) {
-            findings.broken("A1", "an IHave one announceDelay after the first id began to wait", text(send, now));
+            String delay = settings.announceDelay().toMillis() + " ms (announceDelay)";
+            findings.broken("A1.on-time", "the IHave " + delay + " after the first id began to wait", text(send, now));
         }
-        waiting.drop(to);
+        waiting.sent(to);
     }
 
     void compareRequest(Send send, long now) {
         MessageId id = ((Graft) send.message()).id();
         ExpectedSearch search = expected.searches().get(id);
         if (search == null || !search.hasHolder(send.to())) {
-            String why = expected.remembers(id) ? "for a message that is here" : "to somebody who is no holder of it";
-            findings.broken(expected.ruleAgainstAsking(send.to(), id), "no Graft " + why, text(send, now));
+            String why = expected.remembers(id) ? "because this message has come" : "because " + name(send.to()) + " is not among its holders now";
+            findings.broken(expected.clauseAgainstAsking(send.to(), id), "no Graft " + words.of(id) + ", " + why, text(send, now));
         } else if (!search.mayAskAt(now)) {
-            findings.broken(search.isFirstWait() ? "G1" : "G2", "a Graft only when the wait is over", text(send, now));
+            findings.broken(search.isFirstWait() ? "G1.first-wait" : "G2.one-holder-per-wait", request(id, search), text(send, now));
         }
         if (search != null) {
             expected.asks(send.to(), search, now);
@@ -55,15 +57,25 @@ record Waits(ExpectedMember expected, BroadcastWords words, Findings findings) {
     void demandNothingOverdue(int lastPeer, long now) {
         for (int number = 2; number <= lastPeer; number++) {
             Address peer = Member.address(number);
-            expected.announcements()
-                    .overdue(peer, now)
-                    .ifPresent(id -> notAnnounced(peer, "IHave " + words.of(id) + " to " + name(peer), "no IHave"));
+            ExpectedAnnouncements waiting = expected.announcements();
+            waiting.overdue(peer, now).ifPresent(id -> notAnnounced(
+                    peer,
+                    waiting.isAnySent() ? "A1.announced-every-time" : "B3.announced-to-lazy-peers",
+                    "IHave " + words.of(id) + " to " + name(peer) + " by " + waiting.deadline(peer, id) + " ms",
+                    "no such IHave"));
         }
         expected.searches().forEach((id, search) -> {
             if (search.isOverdue(now)) {
-                findings.broken(expected.searchRule(id, search), "Graft " + words.of(id), "no Graft");
+                findings.broken(expected.searchClause(id, search), request(id, search), "no such Graft");
             }
         });
+    }
+
+    private String request(MessageId id, ExpectedSearch search) {
+        String when = search.isFirstWait()
+                ? settings.graftTimeout().toMillis() + " ms (graftTimeout) after the IHave"
+                : settings.retryTimeout().toMillis() + " ms (retryTimeout) after the Graft before";
+        return "Graft " + words.of(id) + " " + when;
     }
 
     private String text(Send send, long now) {
@@ -74,7 +86,7 @@ record Waits(ExpectedMember expected, BroadcastWords words, Findings findings) {
         return words.of(Set.of(peer));
     }
 
-    private void notAnnounced(Address peer, String demanded, String found) {
-        findings.broken(expected.eager().contains(peer) ? "A2" : "B3", demanded, found);
+    private void notAnnounced(Address peer, String ifLazy, String demanded, String found) {
+        findings.broken(expected.eager().contains(peer) ? "A2" : ifLazy, demanded, found);
     }
 }

@@ -1,0 +1,42 @@
+package gossipkit.tests.broadcast.harness;
+
+import gossipkit.broadcast.BroadcastAction.Deliver;
+import gossipkit.broadcast.BroadcastAction.Send;
+import gossipkit.broadcast.BroadcastMessage.Gossip;
+import gossipkit.broadcast.BroadcastMessage.IHave;
+import gossipkit.broadcast.BroadcastMessage.Prune;
+import gossipkit.net.Address;
+import java.util.List;
+
+/** Names the clause that a call breaks, once it is known that its actions are not the expected ones. */
+final class Clauses {
+
+    private Clauses() {}
+
+    /** @param from who has brought the new message; the member itself for a broadcast */
+    static String ofNewMessage(Address from, Actions expected, Actions found) {
+        Deliver due = expected.delivered().get(0);
+        Gossip message = new Gossip(due.id(), due.payload());
+        List<Address> receivers = found.receivers(Gossip.class);
+        if (found.delivered().size() != 1) {
+            return found.delivered().isEmpty() ? "B3.delivered" : "B3.nothing-else";
+        } else if (!found.delivered().contains(due)
+                || !found.messages(Gossip.class).stream().allMatch(message::equals)) {
+            return "B3.unchanged";
+        } else if (receivers.contains(from) && !from.equals(Member.address(Member.SELF))) {
+            return "B3.not-back-to-the-sender";
+        } else if (!receivers.containsAll(expected.receivers(Gossip.class))) {
+            return "B3.to-every-eager-peer";
+        } else if (receivers.size() > expected.sent(Gossip.class).size()) {
+            return "B3.only-to-eager-peers";
+        }
+        return found.sent(IHave.class).isEmpty() ? "B3.nothing-else" : "A1.on-time";
+    }
+
+    static String ofDuplicate(Address from, Actions found) {
+        if (!found.delivered().isEmpty() || !found.sent(Gossip.class).isEmpty()) {
+            return "B4.not-new-again";
+        }
+        return found.all().contains(new Send(from, new Prune())) ? "B4.only-one-prune" : "B4.sender-gets-prune";
+    }
+}
