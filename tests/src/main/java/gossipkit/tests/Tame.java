@@ -22,6 +22,11 @@ public final class Tame {
         return lower;
     }
 
+    /** The same for a count. */
+    public static List<Integer> fewer(int count, int least) {
+        return below(count, least).stream().map(Long::intValue).toList();
+    }
+
     /**
      * One change for each tame name that comes before that name; an awkward name comes after all.
      *

@@ -78,7 +78,7 @@ public class DescentChecks {
     private static void demandMadeOfChildren(String path, Bytes hash, Replicas replicas) {
         Map<String, Bytes> children = childrenOf(path, replicas);
         Bytes joined = Tree.sha256(children.values().toArray(Bytes[]::new));
-        demandEqual("T3", "hash of node '" + path + "', from those of its children", joined, hash);
+        demandEqual("T3", "as the hash of " + (path.isEmpty() ? "the root" : "node " + path) + ", the SHA-256 of its children's hashes", joined, hash);
         String towardsEve = Tree.bucketOf("eve", path.length() + 1);
         if (towardsEve.length() < CONFIG.depth()) {
             demandMadeOfChildren(path + "0", children.get(path + "0"), replicas);
@@ -94,7 +94,11 @@ public class DescentChecks {
                 && hashes.hashes().size() == 16) {
             return hashes.hashes();
         }
-        throw new RuleBroken("T3", "the hashes of the 16 children of '" + path + "'", answer.toString());
+        String node = path.isEmpty() ? "the root" : path;
+        throw new RuleBroken(
+                answer.isEmpty() ? "S2.all-that-differs" : "S2.all-16-children",
+                "Hashes of the 16 children of " + node,
+                answer.isEmpty() ? "no message" : answer.toString());
     }
 
     @Example
@@ -108,7 +112,7 @@ public class DescentChecks {
             Map<String, Bytes> after = new TreeMap<>(childrenOf(Tree.ROOT, replicas));
             after.entrySet().removeIf(hash -> hash.getValue().equals(before.get(hash.getKey())));
             Set<String> expected = Set.of(Tree.bucketOf(key, 1));
-            demandEqual("T1", "nodes with another hash since '" + key + "' is there", expected, after.keySet());
+            demandEqual("T1", "children of the root whose hash changes with the put of '" + key + "'", expected, after.keySet());
         }
     }
 

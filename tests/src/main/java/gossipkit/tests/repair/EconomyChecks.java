@@ -1,5 +1,6 @@
 package gossipkit.tests.repair;
 
+import gossipkit.tests.Contrast;
 import static gossipkit.tests.Demands.demandEqual;
 
 import gossipkit.net.Bytes;
@@ -49,8 +50,14 @@ public class EconomyChecks {
         Map<String, Entry> merge = replicas.entries("b");
         List<Letter> letters = replicas.syncUndisturbed("a", "b");
         replicas.demandRepaired("C1", "after one sync", merge, "a", "b");
-        demandEqual("C2", "messages of the sync", flat.depth() + 3, letters.size());
-        demandEqual("S4", "buckets that are sent", 1, buckets(letters));
+        demandCount(replicas, "C2", "messages in the sync", flat.depth() + 3, letters.size());
+        demandCount(replicas, "S3.only-what-differs", "buckets that are sent", 1, buckets(letters));
+    }
+
+    private static void demandCount(Replicas replicas, String clause, String what, int expected, int found) {
+        if (expected != found) {
+            throw replicas.explained(Contrast.broken(clause, what, expected, found));
+        }
     }
 
     private static Map<String, Entry> customers(int count) {
@@ -73,9 +80,9 @@ public class EconomyChecks {
         Replicas replicas = Replicas.begin(CONFIG);
         replicas.put("a", "ann", Entry.of(1, ONE));
         replicas.put("b", "ann", Entry.of(1, ONE));
-        demandEqual(
+        demandCount(replicas,
                 "C2",
-                "messages of the sync",
+                "messages in the sync",
                 1,
                 replicas.syncUndisturbed("a", "b").size());
     }
@@ -97,7 +104,7 @@ public class EconomyChecks {
         replicas.put("a", "zoe", Entry.of(1, ONE));
         Map<String, Entry> merge = replicas.entries("a");
         replicas.syncUndisturbed("a", "b");
-        replicas.demandRepaired("S4", "after one sync, since one bucket differs", merge, "a", "b");
+        replicas.demandRepaired("C1", "after one sync, since one bucket differs", merge, "a", "b");
     }
 
     @Property(tries = 10)
@@ -116,10 +123,10 @@ public class EconomyChecks {
         for (int i = 0; i < syncs; i++) {
             int messages = replicas.syncUndisturbed("a", "b").size();
             if (messages > depth + 3) {
-                throw new RuleBroken("C2", "at most " + (depth + 3) + " messages in a sync", messages + " messages");
+                throw replicas.explained(new RuleBroken("C2", "at most " + (depth + 3) + " messages in a sync", messages + " messages"));
             }
         }
-        replicas.demandRepaired("C1", "after that many syncs: " + syncs, merge, "a", "b");
+        replicas.demandRepaired("C1", "after " + (syncs == 1 ? "one sync" : syncs + " syncs"), merge, "a", "b");
     }
 
     @Property(tries = Scripts.TRIES)

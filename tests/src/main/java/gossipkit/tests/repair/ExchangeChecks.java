@@ -85,7 +85,7 @@ public class ExchangeChecks {
         boolean oneIsRepaired =
                 replicas.entries("a").equals(both) || replicas.entries("b").equals(both);
         try {
-            replicas.demandRepaired(oneIsRepaired ? "S5" : "C1", "after one sync", both, "a", "b");
+            replicas.demandRepaired("C1", "after one sync", both, "a", "b");
         } catch (RuleBroken broken) {
             throw oneIsRepaired ? broken.asSymptom() : broken;
         }
@@ -111,7 +111,7 @@ public class ExchangeChecks {
         replicas.put("a", "eve", Entry.of(1, ONE));
         replicas.tell("b", "a", new Entries(Map.of("leo", Entry.of(1, ONE))));
         Map<String, Entry> both = Map.of("eve", Entry.of(1, ONE), "leo", Entry.of(1, ONE));
-        demandEqual("S6", "entries() of a", both, replicas.entries("a"));
+        demandEqual("S6.merged", "entries() of a", both, replicas.entries("a"));
     }
 
     @Example

@@ -94,7 +94,7 @@ public class FaultsChecks {
         replicas.putAll("c", replicas.entries("a"));
         Bytes root = replicas.root("c");
         for (String repaired : List.of("a", "b")) {
-            demandEqual("T4", "the root of " + repaired + ", which holds the same as c", root, replicas.root(repaired));
+            demandEqual("T4.after-a-message", "the root of " + repaired + ", which holds the same as c", root, replicas.root(repaired));
         }
     }
 
@@ -106,12 +106,12 @@ public class FaultsChecks {
         List<Letter> letters = new ArrayList<>();
         for (String[] pair : new String[][] {{"a", "b"}, {"a", "c"}, {"b", "a"}, {"a", "b"}}) {
             List<Letter> sent = replicas.sync(pair[0], pair[1]);
-            demandEqual("S8", "messages that begin a sync of " + pair[0] + " with " + pair[1], 1, sent.size());
+            demandEqual("S1", "messages that begin a sync of " + pair[0] + " with " + pair[1], 1, sent.size());
             letters.addAll(sent);
         }
         for (Letter root : letters) {
             demandEqual(
-                    "S8", "answers to another root", 1, replicas.deliver(root).size());
+                    "S8", "number of answers of " + root.to() + " to a root that differs", 1, replicas.deliver(root).size());
         }
     }
 
@@ -142,7 +142,7 @@ public class FaultsChecks {
         demandRefused("handleMessage(b, null)", () -> a.handleMessage(peer, null));
         for (RepairMessage empty :
                 List.of(new Hashes(Map.of()), new Buckets(Set.of(), Map.of()), new Entries(Map.of()))) {
-            demandEqual("R1", "answer to an empty message", List.of(), a.handleMessage(peer, empty));
+            demandEqual("S7.silent-if-nothing-lacks", "answer to an empty " + empty.getClass().getSimpleName(), List.of(), a.handleMessage(peer, empty));
         }
         demandEqual("R1", "entries() as before", held, replicas.entries("a"));
     }

@@ -1,5 +1,7 @@
 package gossipkit.tests.repair;
 
+import gossipkit.tests.repair.harness.Words;
+import gossipkit.tests.repair.harness.Clauses;
 import static gossipkit.tests.Demands.demandEqual;
 
 import gossipkit.net.Bytes;
@@ -41,9 +43,9 @@ public class RootsChecks {
         replicas.put("a", "leo", Entry.of(1, TWO));
         replicas.put("b", "leo", Entry.of(1, TWO));
         replicas.put("b", "eve", Entry.of(1, ONE));
-        demandEqualRoots("T2", replicas);
+        demandEqual("T2.same-entries-same-hash", "the root of b to be that of a", replicas.root("a"), replicas.root("b"));
         replicas.put("b", "eve", Entry.of(2, TWO));
-        demandOtherRoots("T2", replicas);
+        demandOtherRoots(replicas);
     }
 
     @Example
@@ -52,10 +54,10 @@ public class RootsChecks {
         Replicas replicas = Replicas.begin(CONFIG);
         replicas.put("a", "ann", Entry.of(1, ONE));
         replicas.put("b", "bob", Entry.of(1, ONE));
-        demandOtherRoots("T4", replicas);
+        demandOtherRoots(replicas);
         replicas.put("c", "ann", Entry.of(2, TWO));
         try {
-            demandOtherRoots("T2", replicas, "a", "c");
+            demandOtherRoots(replicas, "a", "c");
         } catch (RuleBroken broken) {
             throw Collisions.seesKeys() ? broken.asSymptom() : broken;
         }
@@ -67,7 +69,7 @@ public class RootsChecks {
         Replicas replicas = Replicas.begin(CONFIG);
         replicas.put("a", "ann", Entry.of(1, ONE));
         replicas.put("b", "bob", Entry.of(2, TWO));
-        demandOtherRoots("T4", replicas);
+        demandOtherRoots(replicas);
         List<Pair> pairs = new ArrayList<>(Pairs.runningTogether());
         pairs.addAll(Pairs.withBytesInside());
         demandNoRunningTogether(pairs).forEach(RootsChecks::demandToldApart);
@@ -118,7 +120,7 @@ public class RootsChecks {
                 demandToldApart(pair);
             } catch (RuleBroken broken) {
                 if (Collisions.runsTogether(pair)) {
-                    throw broken.asSymptom();
+                    throw new RuleBroken("T2.fields-stay-apart", broken.expected(), broken.found()).asSymptom();
                 }
                 colliding.add(pair);
             }
@@ -130,24 +132,25 @@ public class RootsChecks {
         Replicas replicas = Replicas.begin(CONFIG);
         replicas.putAll("a", pair.one());
         replicas.putAll("b", pair.other());
-        demandOtherRoots("T2", replicas);
+        demandOtherRoots(replicas);
     }
 
-    private static void demandEqualRoots(String rule, Replicas replicas) {
-        demandEqual(rule, "root of b, as that of a", replicas.root("a"), replicas.root("b"));
+    private static void demandOtherRoots(Replicas replicas) {
+        demandOtherRoots(replicas, "a", "b");
     }
 
-    private static void demandOtherRoots(String rule, Replicas replicas) {
-        demandOtherRoots(rule, replicas, "a", "b");
-    }
-
-    private static void demandOtherRoots(String rule, Replicas replicas, String one, String other) {
+    private static void demandOtherRoots(Replicas replicas, String one, String other) {
         Bytes root = replicas.root(one);
         if (root.equals(replicas.root(other))) {
+            Map<String, Entry> mine = replicas.entries(one);
+            Map<String, Entry> theirs = replicas.entries(other);
+            if (mine.equals(theirs)) {
+                throw new RuleBroken("M1.the-winner-is-held", "other entries after other puts", "both hold " + Words.of(mine));
+            }
             throw new RuleBroken(
-                    rule,
-                    "two roots, since " + one + " and " + other + " do not hold the same",
-                    "one for both: " + root);
+                    Collisions.isStale(CONFIG, theirs, root) ? "T4.after-a-put" : Clauses.ofCollision(mine, theirs),
+                    "different roots for " + Words.of(mine) + " (" + one + ") and " + Words.of(theirs) + " (" + other + ")",
+                    "the same root: " + root);
         }
     }
 }

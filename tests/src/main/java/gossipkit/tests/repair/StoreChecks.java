@@ -1,5 +1,7 @@
 package gossipkit.tests.repair;
 
+import gossipkit.tests.repair.harness.Clauses;
+import gossipkit.tests.Contrast;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.Demands.demandRefused;
@@ -41,7 +43,7 @@ public class StoreChecks {
         replicas.put("a", "ann", Entry.of(1, ONE));
         replicas.put("a", "ann", Entry.of(3, TWO));
         replicas.put("a", "ann", Entry.of(2, ONE));
-        demandHeld("M1", replicas, Map.of("ann", Entry.of(3, TWO)));
+        demandHeld(replicas, Map.of("ann", Entry.of(3, TWO)));
     }
 
     @Example
@@ -49,11 +51,11 @@ public class StoreChecks {
     void aDeletionIsKept() {
         Replicas replicas = Replicas.begin(CONFIG);
         replicas.put("a", "ann", Entry.of(1, ONE));
-        demandHeld("M1", replicas, Map.of("ann", Entry.of(1, ONE)));
+        demandHeld(replicas, Map.of("ann", Entry.of(1, ONE)));
         replicas.put("a", "ann", Entry.deleted(2));
         Map<String, Entry> held = replicas.entries("a");
-        demandNoSymptom("M2", !held.containsKey("ann"), "entries(): {ann=deleted@2}", held);
-        demandHeld("M2", replicas, Map.of("ann", Entry.deleted(2)));
+        demandNoSymptom("M2.a-deletion-is-kept", !held.containsKey("ann"), "entries(): {ann=deleted@2}", held);
+        demandHeld(replicas, Map.of("ann", Entry.deleted(2)));
     }
 
     @Example
@@ -61,9 +63,9 @@ public class StoreChecks {
     void theDeletionOfAnUnknownKeyIsKept() {
         Replicas replicas = Replicas.begin(CONFIG);
         replicas.put("a", "ann", Entry.deleted(2));
-        demandHeld("M2", replicas, Map.of("ann", Entry.deleted(2)));
+        demandHeld(replicas, Map.of("ann", Entry.deleted(2)));
         replicas.put("a", "ann", Entry.of(1, ONE));
-        demandHeld("M2", replicas, Map.of("ann", Entry.deleted(2)));
+        demandHeld(replicas, Map.of("ann", Entry.deleted(2)));
     }
 
     @Example
@@ -120,6 +122,13 @@ public class StoreChecks {
     @Provide
     Arbitrary<List<Step>> puts() {
         return Step.runs(20, List.of("a"), Action.PUT);
+    }
+
+    private static void demandHeld(Replicas replicas, Map<String, Entry> expected) {
+        Map<String, Entry> found = replicas.entries("a");
+        if (!expected.equals(found)) {
+            throw Contrast.broken(Clauses.ofHeld(expected, found), "entries()", new TreeMap<>(expected), found);
+        }
     }
 
     private static void demandHeld(String rule, Replicas replicas, Map<String, Entry> expected) {

@@ -348,8 +348,8 @@ exercise:
     G2.a-holder-is-asked:
       says: if an announced message has not come after graftTimeout, a holder gets Graft
       hints:
-        - The wait for an announced message is over, and the Graft for it did not come as expected. Does each id of an
-          IHave start a timer of graftTimeout, and does handleTimer find that message?
+        - The wait is over, and the Graft did not come as expected. Does each id of an IHave start a timer of
+          graftTimeout, and does handleTimer find that message?
         - "Look at the timers in the diagram: their delay, and whether two messages share a name or a wait."
         - Keep the holders for each id. When its timer runs out and it is still missing, send one holder Graft.
     G2.next-holder-is-asked:
@@ -484,14 +484,15 @@ exercise:
         - Make the sender of a duplicate or a Prune lazy. Make the sender of a new Gossip or a Graft eager.
     F4:
       hints:
-        - The tree has formed, but the last broadcast costs other messages than it should. Do Gossips still go over
-          links that were pruned, or are ids sent more than once?
+        - The last broadcast costs other messages than it should. Do Gossips go to peers that were pruned, are ids
+          announced twice, or is a peer that went down still in a set?
         - A duplicate and a Prune must take their sender out of the eager set (B4, B5). Each id is announced once (A1).
         - Send payloads to eager peers only, and never back. Clear the waiting ids when you announce them.
     F4.comes-to-rest:
       says: a broadcast comes to an end
       hints:
-        - The members never stop sending. Which message or timer causes the next one, again and again?
+        - "The members never stop sending. Look at the messages that repeat: do you answer a Prune, send a duplicate on,
+          or restart a timer for ever?"
         - A duplicate is not sent on (B4), a Prune gets no answer (B5), and each id is announced once (A1).
         - Remember each message. Start a timer only while an id waits or a holder is left.
   items:

@@ -9,7 +9,8 @@ hours: {pass: 4, all: 6}
 # In percent of the points. Nobody passes with a broken guarantee or a classic mistake.
 passMark: 70
 
-# 100 points. Each check has three hints, from a question to nearly the answer.
+# 100 points. Each clause has three hints, from a question to nearly the answer. So has each essential check, for a
+# learner who has not begun its task.
 exercise:
   class: MerkleReplica
   implements: gossipkit.repair.Replica
@@ -48,6 +49,288 @@ exercise:
     R1: no call throws for well-formed arguments; a null argument throws NullPointerException and changes nothing
     R2: "what a call returns does not change later, and whoever changes it does not change the replica"
     D1: the same constructor arguments and the same calls give equal answers
+  clauses:
+    M1.every-key-is-held:
+      says: entries() has each key that was put, and no other
+      hints:
+        - entries() lacks a key that was put, or has one that was not. Under which condition does put store a new key,
+          and where?
+        - Look at what put does if it holds nothing for the key, at changes to the key, and for a static map.
+        - If there is no entry for the key, store the new one, whatever its version. Use the key as it is.
+    M1.the-winner-is-held:
+      says: of two entries for a key, the one that supersedes the other is held
+      hints:
+        - Two entries came for one key, and your replica holds the loser. How does put decide whether to replace an
+          entry?
+        - Look at the direction of supersedes. Comparing versions alone is not enough, because they may be equal.
+        - Store the new entry only if there is none yet, or if entry.supersedes(held) is true.
+    M2.a-deletion-is-kept:
+      says: a deletion is stored and shown like any other entry, also for an unknown key
+      hints:
+        - The key should be held as deleted, but entries() does not have it. Does put remove or ignore it, or does
+          entries() leave it out?
+        - Look for a remove, and for a test of whether an entry has a value. Other replicas must learn of the deletion.
+        - Store a deletion (a tombstone) like a value, and return it from entries().
+    M2.a-deletion-competes:
+      says: a deletion replaces what it supersedes, and nothing older replaces it
+      hints:
+        - The deletion should have won, but your replica holds another entry. How does put decide whether to replace an
+          entry?
+        - Look for a special case for deletions, and for a comparison of versions alone. With equal versions, a deletion
+          wins.
+        - Store every entry, deletion or not, if there is none yet or if entry.supersedes(held) is true.
+    M3:
+      hints:
+        - The keys of entries() are in another order. Which type of map do you return, and with which comparator?
+        - HashMap and Map.copyOf have no order. The order of UTF-8 bytes is not that of String.compareTo.
+        - Return new TreeMap<>(entries), without a comparator of your own.
+    T1:
+      hints:
+        - The hash of a node does not follow the keys that lie below it. How do you compute the path of a key, and do
+          you renew the hashes on that path?
+        - Compare your path for a key with what sha256sum prints for it. Look at the charset, at leading zeros, and at
+          negative bytes.
+        - The path is the first depth digits of the SHA-256 of the key in UTF-8, in lower-case hexadecimal.
+    T2.same-entries-same-hash:
+      says: equal entries give equal hashes, in whatever order they came
+      hints:
+        - The entries are the same, but the roots differ. Does your hash depend on the order of the puts, on a replaced
+          entry, or on a hash that you kept?
+        - Look at the order in which you go through a bucket, and for toString or hashCode of an array.
+        - Hash the entries that you hold now, in the order of their keys, with a new MessageDigest.
+    T2.the-version-counts:
+      says: entries that differ only in their version give different hashes
+      hints:
+        - Only a version differs, and the hash is the same. Does the version go into your hash, with all 64 bits?
+        - Look for a missing field, and for a cast to int or byte.
+        - Hash all 8 bytes of the version, for example with ByteBuffer.putLong.
+    T2.the-value-counts:
+      says: entries that differ only in their value give different hashes
+      hints:
+        - Only a value differs, and the hash is the same. Does each byte of the value go into your hash?
+        - Look for a missing field, and for hashCode, toString or new String, which lose bytes.
+        - Hash the length of the value, and then all of value.toArray().
+    T2.the-key-counts:
+      says: entries that differ only in their key give different hashes
+      hints:
+        - Only the key differs, and the hash is the same. Does the whole key go into your hash, unchanged?
+        - Look for a missing field, for hashCode, and for a charset other than UTF-8.
+        - Hash the length of the key's UTF-8 bytes, and then these bytes.
+    T2.a-deletion-is-no-value:
+      says: a deletion has another hash than any value, also the empty one
+      hints:
+        - A deletion and a value have the same hash. Which bytes do you hash for an entry without a value?
+        - A value can be empty, or spell any word such as "deleted".
+        - Hash a mark for a deletion that no value can give, such as a length of -1.
+    T2.fields-stay-apart:
+      says: the hash shows where each key, version and value ends
+      hints:
+        - The two contents differ, but their fields give the same bytes when they are joined. Can you tell from your
+          bytes where each field ends?
+        - Write down the bytes for both replicas. A separator does not help, because a key or a value can contain it.
+        - Hash the length of each key and each value before its bytes, and the version as 8 bytes.
+    T2.other-entries-other-hash:
+      says: different entries give different hashes
+      hints:
+        - The two contents differ, and the hash is the same. Does it take in key, version and value of every entry, and
+          show where each field ends?
+        - Look for a field or an entry that is left out, for separators, and for XOR or sums of hashes.
+        - "Feed all entries into one SHA-256, in the order of their keys: key, version and value, each with its length."
+    T3:
+      hints:
+        - A node's hash is not the SHA-256 of its 16 children's hashes. Which bytes do you join, in which order, and
+          could a hash that you keep be old?
+        - All children from 0 to f count, also empty ones. Join their bytes, not their text.
+        - Join the 32 bytes of each child, which makes 512, and take their SHA-256. After a change, renew each hash up
+          to the root.
+    T4.after-a-put:
+      says: after a put, each hash is that of the new entries
+      hints:
+        - The put changed the entries, but root() is the old one. A new replica with these entries has another root.
+          Which stored hash does put not renew?
+        - "Look at the hashes that you keep: the bucket's, and that of each node above it, the root too."
+        - Whenever you store an entry, forget all kept hashes on the path from its bucket to the root.
+    T4.after-a-message:
+      says: after a message has brought entries, each hash is that of the new entries
+      hints:
+        - A message changed the entries, and root() does not fit them. Do messages store entries without renewing the
+          hashes that you keep?
+        - Compare what put does with what Buckets and Entries do.
+        - Store entries in one method, for put and for messages, and forget the kept hashes there.
+    S1:
+      hints:
+        - sync did not send exactly one Hashes with the current root to the peer. Does it depend on anything but root(),
+          such as an earlier sync?
+        - Look for an early return in sync, for example when the replica is empty, and at the path of the root.
+        - Always return one Send to the peer, with new Hashes(Map.of("", root())).
+    S2.all-that-differs:
+      says: each node above the buckets that differs is answered with the hashes of its children
+      hints:
+        - A node differs, and your answer lacks its children. Does a return or a limit end your loop too early? At which
+          path length do you switch to Buckets?
+        - Look for a return inside the loop, for a skipped empty node, and at how you compare hashes. A bucket has depth
+          digits.
+        - For each path shorter than depth whose hash is not yours, add its 16 children. Send all in one Hashes.
+    S2.only-what-differs:
+      says: the answer has only the children of nodes that differ
+      hints:
+        - Your answer goes into a node that is equal at both replicas, or that the message does not name. Which hashes
+          do you compare, and how?
+        - "Compare with equals, and only the nodes of the message. If that is right, look at T2: equal entries need
+          equal hashes."
+        - Go through the paths of the message, and keep those whose hash is not your own hash of the same path.
+    S2.all-16-children:
+      says: the answer has all 16 children of a node that differs
+      hints:
+        - Your answer does not have exactly the 16 children of each node. What are the bounds of your loop, and does it
+          skip empty children?
+        - The children of a path are that path plus one of the digits 0 to f, in lower case.
+        - Add all 16 children, also those without entries.
+    S2.own-hashes:
+      says: the hashes in an answer are those of what the replica holds now in these nodes
+      hints:
+        - A hash in your answer does not fit the entries below its node. Is it a hash that you kept from before a
+          change, or one of another node?
+        - Look at which hashes you forget when you store an entry (T4), and at what goes into a bucket's hash (T2).
+        - Whenever you store an entry, forget the kept hash of its bucket and of each node above it.
+    S3.all-that-differs:
+      says: hashes of buckets are answered by one Buckets that names each bucket that differs
+      hints:
+        - A bucket differs, and no Buckets names it. Does a return or a limit end your loop before it has compared all
+          hashes? Do you answer with Buckets when a path has depth digits?
+        - Look for a return inside the loop, and at how you compare the length of a path with the depth.
+        - Collect all buckets whose hash is not yours, and send one Buckets with their names and entries.
+    S3.empty-buckets-too:
+      says: a Buckets names a bucket that differs even if it is empty here
+      hints:
+        - A bucket differs and is empty at this replica, and no Buckets names it. Do you take the names from your
+          entries, or stop if you have none to send?
+        - The other replica sends its entries only for the buckets that you name.
+        - Take the names from the hashes that differ, and send the Buckets even without entries.
+    S3.only-what-differs:
+      says: a Buckets names only buckets that differ
+      hints:
+        - Your Buckets names a bucket that is equal at both replicas, or that the message does not name. Which hashes do
+          you compare, and how?
+        - "Compare with equals, and only the buckets of the message. If that is right, look at T2: equal entries need
+          equal hashes."
+        - Keep only the paths of the message whose hash is not your own hash of the same path.
+    S3.all-entries-of-the-buckets:
+      says: a Buckets has all entries of the buckets that it names, and no others
+      hints:
+        - Your Buckets names the right buckets, but has other entries than you hold in them. How do you collect the
+          entries of a bucket?
+        - Deletions are entries too. Look also for a limit, for an old copy of a bucket, and for entries of other
+          buckets.
+        - Add each entry whose key lies in one of the named buckets.
+    S4.at-most-max-branches:
+      says: one answer goes into at most maxBranches nodes
+      hints:
+        - Your answer goes into more nodes than maxBranches. Where do you limit them, both above the buckets and at the
+          buckets?
+        - Compare your limit with config.maxBranches(). Look for <= in place of <.
+        - Take the first config.maxBranches() nodes that differ, and leave the rest for a later sync.
+    S4.no-fewer-than-allowed:
+      says: if more than maxBranches nodes differ, the answer goes into exactly that many
+      hints:
+        - Your answer goes into fewer nodes than it may. Do you apply the limit before you compare the hashes, or count
+          something else than nodes that differ?
+        - Look at the order of comparing and limiting, and at the number that you use as the limit.
+        - First find all nodes that differ. Then keep exactly config.maxBranches() of them.
+    S5.merged:
+      says: the entries of a Buckets are stored as put would store them
+      hints:
+        - After a Buckets, your replica holds the wrong entries. Does that branch store each entry of the message, and
+          only if it wins?
+        - Look for a missing merge, for an early return before it, and for putAll, which overwrites newer entries.
+        - Pass each entry of the message, deletions too, to the method that put uses.
+    S5.all-that-is-lacking:
+      says: a Buckets is answered by one Entries with all that it lacks or has older
+      hints:
+        - The Buckets lacks an entry of yours or has an older one, and you did not send it. Which entries does your
+          answer choose, and do you keep the key in the right bucket (T1)?
+        - Go through your own entries of each named bucket, not through those of the message. Deletions count too.
+        - Send your entry if the message has none for its key, or if yours supersedes the one in the message.
+    S5.only-what-is-lacking:
+      says: the answer to a Buckets has only entries that it lacks or has older
+      hints:
+        - Your Entries has an entry that the sender has already, or that lies in another bucket. Do you compare each
+          entry with the one in the message?
+        - Look at the condition that chooses the entries. An equal entry is not sent.
+        - Send an entry of a named bucket only if the message has none for its key, or if yours supersedes that one.
+    S6.merged:
+      says: the entries of an Entries are stored as put would store them
+      hints:
+        - After an Entries, your replica holds the wrong entries. Does that branch store each entry of the message, and
+          only if it wins?
+        - Look for a missing merge, and for putAll, which overwrites newer entries.
+        - Pass each entry of the message, deletions too, to the method that put uses.
+    S6.no-answer:
+      says: an Entries gets no answer
+      hints:
+        - Your replica answered an Entries. What does that branch return?
+        - Entries is the last message of a sync.
+        - Store the entries, and return an empty list.
+    S7.to-the-sender:
+      says: an answer goes to the address that the message came from
+      hints:
+        - Your answer goes to another address. Do you take the receiver from a field, or change the address?
+        - Several syncs may run at once, and two replicas may share a host.
+        - Send each answer to from, the first argument of handleMessage.
+    S7.silent-if-equal:
+      says: if no hash of a message differs, it gets no answer
+      hints:
+        - The nodes of this message are equal at both replicas, and you still answered. Do you send an empty answer, or
+          take equal hashes for different?
+        - Look at what you return if no node differs. Compare hashes with equals. Equal entries need equal hashes (T2,
+          T4).
+        - If no hash of the message differs from yours, return an empty list.
+    S7.silent-if-nothing-lacks:
+      says: if a message lacks nothing, it gets no answer
+      hints:
+        - The sender needs nothing from you, and you still answered. Do you send an empty message, or entries that the
+          sender has already?
+        - Look at which entries you choose (S5), and at the condition around the Send.
+        - Choose only entries that the message lacks or has older. If there are none, return an empty list.
+    S8:
+      hints:
+        - Your answer depends on something besides the message and your entries. Which field remembers an earlier
+          message, a sender or an open sync?
+        - A message may come twice, or from a replica with which you began no sync.
+        - Keep only the entries and their hashes. Compute each answer anew.
+    C1:
+      hints:
+        - The syncs have ended, and the two replicas do not both hold the winners. After which message does the key that
+          differs drop out?
+        - A sync needs the root from sync (S1), hashes that differ (T2, T4), then Buckets (S3) and Entries (S5).
+        - Begin each sync with the current root, and answer each message from what you hold now.
+    C2:
+      hints:
+        - The sync has another number of messages than expected. Which message in the diagram is missing, or needless?
+        - A sync has one Hashes for each level, one Buckets and one Entries. Equal roots get no answer.
+        - Send one message from sync and at most one in each answer. Never answer Entries.
+    C3:
+      hints:
+        - A sync that nothing disturbed did not repair the replicas. Does your class still wait for a message of an
+          earlier sync?
+        - Look for a field that remembers a sync. If there is none, look at whether sync sends the current root (S1).
+        - Keep only the entries and their hashes. Then a lost message leaves nothing behind.
+    R1:
+      hints:
+        - Which method or constructor goes on after a null argument, or changes a field before it throws?
+        - Look at the first lines of the method that got null.
+        - Begin the constructor and each public method with Objects.requireNonNull for each argument.
+    R2:
+      hints:
+        - Does entries(), sync or handleMessage return a collection that your class goes on using?
+        - Collections.unmodifiableMap is a view of your own map, not a copy.
+        - Return new TreeMap<>(entries), and make a new list of actions in each call.
+    D1:
+      hints:
+        - Two runs with the same calls sent different messages. Where does your class choose by chance, or by an order
+          that changes?
+        - Look for a random generator, for static fields, and for the order of Set.of and Map.of.
+        - If more nodes differ than an answer may go into, take the first ones in the order of their paths.
   items:
 
     store:
@@ -59,30 +342,6 @@ exercise:
           - Three entries came for one key, the newest not as the last one. Which of them should be there?
           - Look at what put does if the key is there already. M1 says who wins.
           - Store the new entry only if there is none yet, or if entry.supersedes(held) is true.
-        a-deletion-is-kept:
-          - How will another replica learn that this key was deleted?
-          - Look for a remove, or for something that leaves deletions out. M2 allows neither.
-          - Store the deletion like any other entry, in place of the value. entries() returns it too.
-        the-deletion-of-an-unknown-key-is-kept:
-          - The deletion came before the value that it deletes. What happens when the old value arrives?
-          - Look for a shortcut for keys that are not there. M2 speaks of unknown keys too.
-          - A deletion is stored whether or not the key is known. So the old value finds it there, and loses.
-        entries-are-sorted-by-key:
-          - In which order does your map return its keys?
-          - M3 asks for the order of String.compareTo. Look at the type of the map that you return.
-          - A TreeMap without a comparator of its own has that order. HashMap and Map.copyOf have none.
-        null-is-refused-and-changes-nothing:
-          - Is there a call with null that your class accepts, or that leaves something behind?
-          - Rule R1 wants a NullPointerException for each argument, and everything as it was before.
-          - Call Objects.requireNonNull for each argument at the beginning, in the constructor too.
-        what-was-returned-leads-a-life-of-its-own:
-          - Somebody keeps the map that you returned, or clears it. What does that do to your replica?
-          - R2 separates what you return from what you hold. Do you return your own map?
-          - "Return a copy: new TreeMap<>(entries)."
-        any-puts:
-          - Look at the last put. Which entry was there, and which of the two should be there now?
-          - "M1 names two conditions, and M2 no exception for deletions: apply them to the last put by hand."
-          - Ask supersedes of the new entry. In one version, a deletion wins, and then the greater value.
 
     roots:
       category: Core
@@ -93,34 +352,10 @@ exercise:
           - What goes into your hash, and in which order?
           - T2 demands the same hash for the same entries, and another one for others. Which half is broken here?
           - Hash the entries in the order of their keys, each with its key, its version and its value.
-        a-new-value-changes-the-root:
-          - The two hold the same keys. Does your hash know more of an entry than its key?
-          - Look at what you feed into SHA-256 for each entry. T2 speaks of entries, not of keys.
-          - Key, version and value all belong in the hash, and whether there is a value.
-        the-end-of-a-field-counts:
-          - Can you tell from the bytes that you hash where the key ends and the next field begins?
-          - Write down the bytes for both replicas, field after field. T2 wants them to differ.
-          - Put its length before each field, or hash each field alone and then the hashes, which are all equally long.
-        a-deletion-is-no-empty-value:
-          - Which bytes do you hash for an entry without a value, and which for an empty one?
-          - "Bytes.of() is a value like any other. T2 wants another hash for it than for a deletion."
-          - Hash a mark for deletions that no value can have, such as a length of -1.
-        every-part-of-an-entry-counts:
-          - Which part of the entry is different here, and what becomes of it on the way into your hash?
-          - "Look for what is lost before you hash (T2): numbers made smaller, texts in ASCII, hashCode in place of bytes."
-          - Use all 8 bytes of the version, the key in UTF-8, and each byte of the value, with a length before each field.
-        every-entry-counts-in-its-place:
-          - The same keys, versions and values, or each of them twice. Does your hash know which belong together?
-          - Look at how you join the entries of a bucket. Sums and XOR lose too much for T2.
-          - Do not add hashes. Feed the entries into one SHA-256, one after another, in the order of their keys.
-        a-key-may-hold-what-looks-like-an-entry:
-          - What if a key contains the character that you write between two fields?
-          - Keys may hold any character. Does your text still have one meaning only, as T2 needs it?
-          - No separator is safe. Write the length of each field before it.
-        any-puts-at-two-replicas:
-          - "Look at the last line: should the root be another one now, or the same?"
-          - If something is new, T4 wants another root at once. If both hold the same, T2 wants one root.
-          - If you keep hashes, forget those of the bucket and of every node above it when an entry is stored.
+        a-key-may-hold-what-looks-like-an-entry: In this check, one key contains the text of two entries, with
+          separators.
+        every-entry-counts-in-its-place: In this check, the same keys, versions and values come in other places, or
+          twice.
 
     descent:
       category: Core
@@ -131,28 +366,7 @@ exercise:
           - The two roots differ. What does the other replica have to know to find out where?
           - "Read S1 for sync and S2 for its answer: which nodes are in each of the two messages?"
           - "sync sends {\"\": root()}. If that is not your own root, answer with your hashes of 0, 1, … f."
-        every-sync-begins-with-the-root:
-          - The host asks for a sync again. Is there a reason to send nothing, or something else?
-          - Look for a state in which your sync does more or less than S1 says.
-          - Each call sends one Hashes to the peer, with the path "" and the root's hash of now.
-        a-hash-is-that-of-the-childrens-hashes:
-          - From which bytes do you compute the hash of a node that is no bucket?
-          - T3 prescribes them, down to the order. An empty child has a hash as well.
-          - Join the 32 bytes of each child from 0 to f, which makes 512, and take their SHA-256.
-        a-key-lies-where-its-hash-says:
-          - One key is new. Which child of the root should have another hash now?
-          - T1 says where a key lies. Compare your path for a key with what sha256sum prints for it.
-          - The path is the beginning of the SHA-256 of the key in UTF-8, in small hexadecimal digits.
-        all-nodes-that-differ-are-gone-into:
-          - Several nodes differ. How many of them are in your answer?
-          - Look for a return inside your loop. S2 wants the children of each node that differs.
-          - Collect the children of all nodes that differ, and send them in one Hashes.
-        any-history:
-          - Look at the last message. Which nodes does it name, and which of them differ?
-          - S2 compares the nodes that a message names, and no others. T1 and T3 say what is below each node, at any
-            depth.
-          - For each hash in the message that is not yours, answer with the 16 children of that node. If you keep
-            hashes, forget all on the path of a new entry.
+        a-key-lies-where-its-hash-says: In this check, the same Hashes comes before and after each put.
 
     exchange:
       category: Core
@@ -163,35 +377,6 @@ exercise:
           - Follow the messages of the sync. Which step is missing?
           - After the hashes of the buckets come Buckets (S3) and Entries (S5). C1 needs both.
           - Answer hashes of buckets with what you hold there. Merge what comes in a Buckets, and send back what it lacks.
-        a-bucket-that-differs-is-shown-whole:
-          - How does the other one find out what you lack, if it does not see all that you have?
-          - Compare your Buckets with S3. Which buckets does it name, and which entries does it bring?
-          - It names the buckets whose hashes differ, and brings every entry that you hold in them.
-        an-empty-bucket-is-named-too:
-          - You hold nothing in this bucket, and the other one does. How does it learn that you lack it?
-          - Look at how you collect the names for Buckets. S3 names empty buckets too.
-          - Take the names from the hashes that differ, and not from the entries that you hold.
-        the-other-one-is-repaired-too:
-          - One of the two has everything now. What does the other one still lack, and who could tell it?
-          - Read S5 to its end. Merging is the first half.
-          - Answer a Buckets with one Entries, of what you hold in these buckets and the message does not have.
-        only-what-is-lacking-comes-back:
-          - Which of these entries does the sender of the Buckets hold already?
-          - Compare your answer with S5, entry by entry.
-          - Send an entry only if the message has none for its key, or if yours supersedes the one in the message.
-        entries-are-taken-and-not-answered:
-          - Who would answer the answer to your answer?
-          - Look at what S6 says of a message with Entries.
-          - Merge them and return an empty list.
-        what-is-older-replaces-nothing:
-          - A message brings an old value for a key that was deleted here. What should be there afterwards?
-          - Do you merge what comes in messages by the same rule as what is put? S5 and S6 say merged, as in M1.
-          - Use the same method for put and for messages. putAll would overwrite newer entries.
-        any-history:
-          - Look at the last message that arrived. What is in its buckets at both replicas?
-          - Go through S3, S5 and S6 by hand for that bucket. Each demands something of one message.
-          - The first one shows its whole bucket, the second merges it and sends back what is lacking, the first merges
-            that.
 
     economy:
       category: Core
@@ -202,26 +387,6 @@ exercise:
           - 500 keys, and one of them differs. Which buckets have to travel?
           - Count the messages and what they carry. C2 and S4 bound both.
           - At depth 1, two Hashes travel, with the root and with its children. Then one bucket, then one entry.
-        equal-replicas-send-one-message:
-          - Both hold the same. Who sends the second message, and what for?
-          - C2 allows one message here. Does an equal root get an answer?
-          - If no hash differs, return an empty list.
-        an-answer-goes-into-no-more-than-max-branches:
-          - More nodes differ than maxBranches allows. What does your answer do with the rest?
-          - S4 bounds every answer to Hashes, above the buckets and at the buckets.
-          - Take the first maxBranches nodes that differ, and go on with these alone. The next sync finds the others.
-        only-what-differs-counts:
-          - Which nodes do you count, those in the message or those that differ?
-          - Look at the order of your two steps, comparing and cutting off. S4 speaks of nodes that differ.
-          - Compare all hashes first. Then take no more than maxBranches of those that differ.
-        each-sync-repairs-its-share:
-          - How many buckets does each of these syncs repair, and how many could it?
-          - S4 says exactly maxBranches if more differ, and C1 counts the syncs.
-          - Do not take fewer nodes than allowed. Then each sync repairs maxBranches buckets, until none is left.
-        any-history:
-          - How many nodes of the last message differ, and into how many does your answer go?
-          - S4 counts the nodes that differ, at each level and for any maxBranches.
-          - First find all nodes that differ. Then keep exactly maxBranches of them, or all if there are fewer.
 
     faults:
       category: Safety
@@ -232,46 +397,7 @@ exercise:
           - One message got lost. What does your replica wait for now?
           - Look for fields that remember a sync. C3 wants the next one to work as if nothing had happened.
           - Remember nothing but the entries. Then a lost message leaves nothing behind.
-        where-nothing-differs-nothing-is-answered:
-          - What is there to say if the other one has all that you have?
-          - Look at what you return if no node differs, and if nothing is lacking (S7).
-          - Return an empty list. An empty Hashes, Buckets or Entries is a message too.
-        a-repair-changes-the-root:
-          - An entry arrived in a message, not by put. Which hashes have to change?
-          - Look for hashes that you keep, and for each place that stores an entry (T4).
-          - Store entries in one method, for put and for messages alike, and forget the kept hashes there.
-        several-syncs-run-at-once:
-          - Another sync begins while one is under way. Does your replica answer both?
-          - Look for a field that says that a sync is open. S8 allows no such thing.
-          - Answer each message from what is held now, whoever sends it.
-        the-same-message-gets-the-same-answer:
-          - The same message comes twice, or from somebody else. Why is your answer another one?
-          - S8 names the two things that an answer depends on. What else does yours depend on?
-          - Do not remember messages or senders. Compute each answer anew.
-        whatever-comes-nothing-is-thrown:
-          - What does your class do with a message without any content, and with null?
-          - R1 holds for all three kinds of messages. An empty one is well-formed.
-          - Refuse null at the beginning of sync and handleMessage. Answer an empty message with an empty list.
-        an-answer-leads-a-life-of-its-own:
-          - Do two calls return the same list object?
-          - Look for a list that is a field of your class. R2 wants what was returned to stay as it was.
-          - Make a new list in each call, or return List.of(...).
-        equal-calls-have-equal-results:
-          - Where does your class make a choice that is another one in the next run?
-          - D1 forbids luck. Look for identity hash codes, and for the order of Set.of and Map.of.
-          - If more nodes differ than an answer may go into, take the first ones in the order of their paths.
-        any-history:
-          - Look at the last message that arrived. Who sent it, and what did it change?
-          - By S7 it is answered to the whole address of its sender, or not at all. By T4 the hashes follow what it
-            brought.
-          - Let each answer follow from the message and from what is held. Store the entries of a message as put does.
-        any-careless-caller:
-          - Your class passes this run with a careful caller. This caller also passes null, and keeps or empties the
-            collections that it gets. What does that change?
-          - For R1, look at what each method does before it has looked at all its arguments. For R2, look for a
-            collection that you return and also keep.
-          - Begin each public method with Objects.requireNonNull for each argument. Return a new collection, or an
-            unmodifiable copy, from each call.
+        several-syncs-run-at-once: In this check, four syncs begin before any message arrives.
 
 # All must hold for a pass. They need tasks 1 to 4.
 guarantees:

@@ -469,8 +469,8 @@ exercise:
     E2.forgotten-when-over:
       says: held() and hot() have no rumour that was over at the last tick, or when it came
       hints:
-        - "A view has a rumour that it should not have. If the last call is a tick: does it remove what is over from
-          every collection, before any return? If not: does the call store a rumour without a look at the clock?"
+        - A view has a rumour that it should not have. Does each tick remove what is over from every collection, before
+          any return? Does the last call store a rumour that is over?
         - Look at early returns in tick, at a loop that stops at the first living rumour, and at how you compare
           instants.
         - Begin every tick by removing all rumours that are over, from the held and the hot ones. Store none that is

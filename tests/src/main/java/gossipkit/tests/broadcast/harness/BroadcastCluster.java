@@ -160,7 +160,7 @@ public final class BroadcastCluster {
     public void demandFlood(String rule, int speaker) {
         Part part = partOf(speaker);
         Cost expected = new Cost(part.treeSize() + 2 * part.spareLinks(), 2 * part.spareLinks(), 0, 0);
-        demandEqual(rule, "first broadcast", expected, costOfBroadcast(speaker));
+        demandEqual(rule, "as the cost of the first broadcast", expected, costOfBroadcast(speaker));
     }
 
     /**
@@ -176,7 +176,7 @@ public final class BroadcastCluster {
         demand(
                 rule,
                 isLean && found.equals(new Cost(most.gossips(), 0, 0, found.announcedIds())),
-                "at most " + most,
+                "as the cost of the last broadcast: " + most + (most.announcedIds() > 0 ? " or fewer" : ""),
                 found);
     }
 

@@ -1,6 +1,6 @@
 package gossipkit.tests.broadcast.harness;
 
-import gossipkit.tests.Lower;
+import gossipkit.tests.Tame;
 import gossipkit.tests.Simplifiable;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
@@ -48,6 +48,6 @@ public record Incident(Kind kind, int one, int other, int millis) implements Sim
 
     @Override
     public List<Incident> simpler() {
-        return Lower.than(millis, 0).stream().map(less -> new Incident(kind, one, other, less)).toList();
+        return Tame.fewer(millis, 0).stream().map(less -> new Incident(kind, one, other, less)).toList();
     }
 }

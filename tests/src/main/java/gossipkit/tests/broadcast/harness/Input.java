@@ -1,6 +1,5 @@
 package gossipkit.tests.broadcast.harness;
 
-import gossipkit.tests.Lower;
 import gossipkit.tests.Simplifiable;
 import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastSettings;

@@ -1,7 +1,7 @@
 package gossipkit.tests.broadcast.harness;
 
 import gossipkit.broadcast.BroadcastMessage.Gossip;
-import gossipkit.tests.Lower;
+import gossipkit.tests.Tame;
 import gossipkit.tests.broadcast.harness.Input.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,14 +20,14 @@ record TamerInputs(Input input) {
     List<Input> simpler() {
         List<Input> inputs = new ArrayList<>();
         if (input.kind() == Kind.PASS) {
-            Lower.than(input.millis(), 1).forEach(millis -> inputs.add(new Input(Kind.PASS, input.peer(), 0, millis)));
+            Tame.fewer(input.millis(), 1).forEach(millis -> inputs.add(new Input(Kind.PASS, input.peer(), 0, millis)));
         } else if (input.kind() == Kind.I_HAVE_ALL) {
             inputs.add(new Input(Kind.I_HAVE, input.peer(), input.message(), 0));
         }
         if (input.kind() == Kind.MEMORY || ABOUT_ONE.contains(input.kind()) || ABOUT_ALL.contains(input.kind())) {
-            Lower.than(input.message(), 1).forEach(message -> inputs.add(withMessage(input, message)));
+            Tame.fewer(input.message(), 1).forEach(message -> inputs.add(withMessage(input, message)));
         }
-        Lower.than(input.peer(), FIRST_PEER).forEach(peer -> inputs.add(withPeer(input, peer)));
+        Tame.fewer(input.peer(), FIRST_PEER).forEach(peer -> inputs.add(withPeer(input, peer)));
         return inputs;
     }
 

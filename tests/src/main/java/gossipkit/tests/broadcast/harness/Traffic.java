@@ -33,9 +33,8 @@ final class Traffic {
 
         @Override
         public String toString() {
-            return Stream.of(gossips + " Gossip", prunes + " Prune", grafts + " Graft", announcedIds + " in IHave")
-                    .filter(part -> !part.startsWith("0 "))
-                    .collect(Collectors.joining(", "));
+            return "%d Gossip, %d Prune, %d Graft, %d announced %s"
+                    .formatted(gossips, prunes, grafts, announcedIds, announcedIds == 1 ? "id" : "ids");
         }
     }
 

@@ -47,8 +47,17 @@ public final class Collisions {
                 Map.of(one.getKey(), new Entry(mine.version(), theirs.value())));
     }
 
+    /** Whether a new replica has another root for that content. If so, the given root is one that was kept too long. */
+    public static boolean isStale(RepairConfig config, Map<String, Entry> content, Bytes root) {
+        return !root.equals(rootOf(config, content));
+    }
+
     private static Bytes rootOf(Map<String, Entry> content) {
-        Replica replica = Subject.make(Replica.class, FLAT);
+        return rootOf(FLAT, content);
+    }
+
+    private static Bytes rootOf(RepairConfig config, Map<String, Entry> content) {
+        Replica replica = Subject.make(Replica.class, config);
         new TreeMap<>(content).forEach(replica::put);
         return replica.root();
     }

@@ -46,18 +46,18 @@ final class ExpectedAnswer {
     void demand(Map<String, Entry> heldNow, List<Letter> letters) {
         for (Letter answer : letters) {
             if (!answer.to().equals(letter.from())) {
-                broken("S7", "an answer to " + letter.from(), "one to " + answer.to());
+                broken("S7.to-the-sender", "an answer to " + letter.from(), "one to " + answer.to());
             }
         }
         List<RepairMessage> answer = Letter.messages(letters);
         if (letter.message() instanceof Hashes hashes) {
             demandAnswerTo(hashes, answer);
         } else if (letter.message() instanceof Buckets buckets) {
-            demandMerged("S5", buckets.entries(), heldNow);
+            demandMerged("S5.merged", buckets.entries(), heldNow);
             demandAnswerTo(buckets, answer);
         } else {
-            demandMerged("S6", ((Entries) letter.message()).entries(), heldNow);
-            demandSilence("S6", "no answer to Entries", answer);
+            demandMerged("S6.merged", ((Entries) letter.message()).entries(), heldNow);
+            demandSilence("S6.no-answer", "no answer to Entries", answer);
         }
     }
 
@@ -66,7 +66,7 @@ final class ExpectedAnswer {
         int length = differing.isEmpty() ? 0 : differing.first().length();
         differing.retainAll(Tree.nodesThatDiffer(length, letter.held(), held));
         if (differing.isEmpty()) {
-            demandSilence("S7", "no answer where nothing differs", answer);
+            demandSilence("S7.silent-if-equal", "no answer, because no node of the message differs", answer);
         } else if (length < config.depth()) {
             demandChildren(differing, answer);
         } else {
@@ -83,7 +83,7 @@ final class ExpectedAnswer {
         String kind = "Hashes of the children of ";
         demandChoice("S2", kind, differing, parents, answer);
         if (!Tree.childrenOf(parents).equals(paths)) {
-            broken("S2", kind + choice(differing), Words.of(answer));
+            broken("S2.all-16-children", kind + choice(differing), Words.of(answer));
         }
     }
 
@@ -93,7 +93,7 @@ final class ExpectedAnswer {
                 : new Buckets(Set.of(), Map.of());
         demandChoice("S3", "Buckets ", differing, found.buckets(), answer);
         demandEntries(
-                "S3",
+                "S3.all-entries-of-the-buckets",
                 "Buckets " + Words.paths(found.buckets()) + " with ",
                 Tree.in(found.buckets(), config.depth(), held),
                 found.entries());
@@ -101,7 +101,7 @@ final class ExpectedAnswer {
 
     private String choice(SortedSet<String> differing) {
         int max = config.maxBranches();
-        return (differing.size() > max ? "exactly " + max + " of " : "") + Words.paths(differing);
+        return (differing.size() > max ? "exactly " + max + " (maxBranches) of " : "") + Words.paths(differing);
     }
 
     /** All nodes that differ; or, by S4, as many of them as one answer may go into. */
@@ -110,9 +110,20 @@ final class ExpectedAnswer {
         int max = config.maxBranches();
         if (!differing.containsAll(chosen) || chosen.size() != Math.min(differing.size(), max)) {
             String tree = TreeDrawing.of(config.depth(), letter.to(), held, letter.from(), letter.held());
-            boolean aboutBound = differing.size() > max && differing.containsAll(chosen);
-            broken(aboutBound ? "S4" : rule, kind + choice(differing), Words.of(answer) + "\n" + tree);
+            broken(clauseOfChoice(rule, differing, chosen), kind + choice(differing), Words.of(answer) + "\n" + tree);
         }
+    }
+
+    private String clauseOfChoice(String rule, Set<String> differing, Set<String> chosen) {
+        if (!differing.containsAll(chosen)) {
+            return rule + ".only-what-differs";
+        } else if (differing.size() > config.maxBranches()) {
+            return chosen.size() > config.maxBranches() ? "S4.at-most-max-branches" : "S4.no-fewer-than-allowed";
+        }
+        Set<String> leftOut = new TreeSet<>(differing);
+        leftOut.removeAll(chosen);
+        boolean empty = rule.equals("S3") && Tree.in(leftOut, config.depth(), held).isEmpty();
+        return empty ? "S3.empty-buckets-too" : rule + ".all-that-differs";
     }
 
     private void demandAnswerTo(Buckets buckets, List<RepairMessage> answer) {
@@ -122,11 +133,12 @@ final class ExpectedAnswer {
             return theirs != null && !mine.getValue().supersedes(theirs);
         });
         if (lacking.isEmpty()) {
-            demandSilence("S7", "no answer where nothing is lacking", answer);
+            demandSilence("S7.silent-if-nothing-lacks", "no answer, because the Buckets lacks nothing", answer);
         } else if (answer.size() == 1 && answer.get(0) instanceof Entries found) {
-            demandEntries("S5", "Entries with ", lacking, found.entries());
+            boolean surplus = !lacking.keySet().containsAll(found.entries().keySet());
+            demandEntries(surplus ? "S5.only-what-is-lacking" : "S5.all-that-is-lacking", "Entries with ", lacking, found.entries());
         } else {
-            broken("S5", Words.of(new Entries(lacking)), Words.of(answer));
+            broken("S5.all-that-is-lacking", Words.of(new Entries(lacking)), Words.of(answer));
         }
     }
 
@@ -147,12 +159,12 @@ final class ExpectedAnswer {
     }
 
     /** An answer that goes into too many nodes or too few is still one that a replica can handle. */
-    private void broken(String rule, String expected, String found) {
-        RuleBroken broken = new RuleBroken(rule, expected, found);
-        if (rule.equals("S4")) {
-            referee.note(TASKS.get(rule), broken);
+    private void broken(String clause, String expected, String found) {
+        RuleBroken broken = new RuleBroken(clause, expected, found);
+        if (broken.rule().equals("S4")) {
+            referee.note(TASKS.get(broken.rule()), broken);
         } else {
-            referee.stop(TASKS.get(rule), broken);
+            referee.stop(TASKS.get(broken.rule()), broken);
         }
     }
 }

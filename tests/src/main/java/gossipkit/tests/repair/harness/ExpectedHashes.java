@@ -1,5 +1,6 @@
 package gossipkit.tests.repair.harness;
 
+import gossipkit.repair.RepairConfig;
 import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
 import gossipkit.repair.RepairMessage.Hashes;
@@ -22,6 +23,7 @@ final class ExpectedHashes {
     private static final int DESCENT = 3;
     private static final int FAULTS = 6;
 
+    private final RepairConfig config;
     private final Referee referee;
     private final Map<String, List<Told>> byNode = new HashMap<>();
 
@@ -33,7 +35,8 @@ final class ExpectedHashes {
      */
     record Told(String replica, Bytes hash, Map<String, Entry> below, boolean joined) {}
 
-    ExpectedHashes(Referee referee) {
+    ExpectedHashes(RepairConfig config, Referee referee) {
+        this.config = config;
         this.referee = referee;
     }
 
@@ -49,8 +52,12 @@ final class ExpectedHashes {
             if (earlier.joined()) {
                 referee.stop(DESCENT, broken("T3", Tree.ROOT, told, earlier));
             }
-            boolean stale = earlier.replica().equals(replica) && earlier.hash().equals(hash);
-            referee.stop(stale && repaired ? FAULTS : ROOTS, broken(stale ? "T4" : "T2", Tree.ROOT, earlier, told));
+            boolean stale = earlier.replica().equals(replica)
+                    && earlier.hash().equals(hash)
+                    && Collisions.isStale(config, held, hash);
+            String clause = earlier.hash().equals(hash) ? Clauses.ofCollision(earlier.below(), held) : "T2.same-entries-same-hash";
+            String ifStale = repaired ? "T4.after-a-message" : "T4.after-a-put";
+            referee.stop(stale && repaired ? FAULTS : ROOTS, broken(stale ? ifStale : clause, Tree.ROOT, earlier, told));
         });
     }
 
@@ -93,7 +100,7 @@ final class ExpectedHashes {
         conflict(path, told).ifPresent(earlier -> {
             boolean misplaced = rule.equals("S2")
                     && (earlier.below().isEmpty() || told.below().isEmpty());
-            referee.stop(DESCENT, broken(misplaced ? "T1" : rule, path, earlier, told));
+            referee.stop(DESCENT, broken(misplaced ? "T1" : rule.equals("S2") ? "S2.own-hashes" : rule, path, earlier, told));
         });
     }
 

@@ -53,7 +53,7 @@ public final class History {
         this.config = config;
         this.referee = referee;
         this.withRoots = withRoots;
-        this.hashes = new ExpectedHashes(referee);
+        this.hashes = new ExpectedHashes(config, referee);
         this.replicas = Replicas.begin(config, referee, hashes::sent);
     }
 
@@ -214,7 +214,7 @@ public final class History {
             return delivery.get();
         } catch (UnsupportedOperationException unwritten) {
             if (task == DESCENT && playing == EXCHANGE) {
-                referee.stop(EXCHANGE, new RuleBroken("S3", "an exchange", "none"));
+                referee.stop(EXCHANGE, new RuleBroken("S3.all-that-differs", "an exchange", "none"));
             }
             throw unwritten;
         }
@@ -240,9 +240,8 @@ public final class History {
         replicas.show(name, () -> expected);
         Map<String, Entry> found = replicas.replica(name).entries();
         if (!expected.equals(found)) {
-            Entry first = expected.get(Tree.keysThatDiffer(expected, found).first());
-            String rule = first != null && first.value().isEmpty() ? "M2" : "M1";
-            referee.stop(STORE, Contrast.broken(rule, "entries() of " + name, expected, new TreeMap<>(found)));
+            String clause = Clauses.ofHeld(expected, found);
+            referee.stop(STORE, new RuleBroken(clause, "entries() of " + name + ": " + Words.apart(expected, found), Words.apart(new TreeMap<>(found), expected)));
         }
         referee.noteUnlessEqual(
                 STORE, "M3", "keys of entries()", List.copyOf(expected.keySet()), List.copyOf(found.keySet()));

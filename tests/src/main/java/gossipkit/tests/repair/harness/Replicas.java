@@ -37,6 +37,7 @@ public final class Replicas implements Run {
     private final Consumer<Letter> listener;
     private final Map<String, Replica> replicas = new TreeMap<>();
     private final StepLog log;
+    private final Diagnoses diagnoses = new Diagnoses();
     private boolean holdsSomething;
 
     private Replicas(RepairConfig config, Referee referee, Consumer<Letter> listener) {
@@ -79,7 +80,7 @@ public final class Replicas implements Run {
         boolean anyValue =
                 entries.values().stream().anyMatch(entry -> entry.value().isPresent());
         if (anyValue && !holdsSomething && entries(name).isEmpty()) {
-            throw new AssertionError("entries() of " + name + " is empty after put");
+            throw new RuleBroken("M1.every-key-is-held", name + " holds " + Words.of(new TreeMap<>(entries)), "no entries");
         }
         holdsSomething |= anyValue;
     }
@@ -102,7 +103,7 @@ public final class Replicas implements Run {
 
     private static Map<String, String> texts(Map<String, Entry> entries) {
         Map<String, String> texts = new HashMap<>();
-        entries.forEach((key, entry) -> texts.put(Contrast.element(key), String.valueOf(entry)));
+        entries.forEach((key, entry) -> texts.put(Words.key(key), Words.of(entry)));
         return texts;
     }
 
@@ -144,7 +145,10 @@ public final class Replicas implements Run {
     public List<Letter> deliver(Letter letter) {
         Arrival arrival = arrive(letter);
         show(letter.to(), () -> Tree.merged(arrival.before(), letter.entries()));
-        new ExpectedAnswer(config, referee, letter, arrival.before()).demand(arrival.after(), arrival.answer());
+        Consumer<Referee> judge =
+                told -> new ExpectedAnswer(config, told, letter, arrival.before()).demand(arrival.after(), arrival.answer());
+        judge.accept(referee);
+        diagnoses.add(letter, judge);
         arrival.answer().forEach(listener);
         return arrival.answer();
     }
@@ -205,7 +209,7 @@ public final class Replicas implements Run {
         List<Letter> letters = new ArrayList<>(first);
         for (int next = 0; next < letters.size(); next++) {
             if (next == LETTERS_MAX) {
-                throw new AssertionError("a sync of " + from + " and " + to + " does not end");
+                throw explained(new RuleBroken("C2", "a sync of " + from + " and " + to + " that ends", "more than " + LETTERS_MAX + " messages"));
             }
             letters.addAll(deliver(letters.get(next)));
         }
@@ -229,11 +233,16 @@ public final class Replicas implements Run {
                 ? "both hold " + Words.apart(heldByOne, merge)
                 : "they differ in " + Words.someOf(Tree.keysThatDiffer(heldByOne, heldByOther)) + "\n"
                         + TreeDrawing.of(config.depth(), one, heldByOne, other, heldByOther);
-        throw new RuleBroken(
+        throw explained(new RuleBroken(
                 rule,
                 one + " and " + other + " hold the same " + when + ": "
                         + Words.apart(merge, heldByOne.equals(merge) ? heldByOther : heldByOne),
-                found);
+                found));
+    }
+
+    /** A sync has gone wrong: the first answer of this run that broke a rule, if there is one, or else that failure. */
+    public RuleBroken explained(RuleBroken outcome) {
+        return diagnoses.first().orElse(outcome);
     }
 
     /** {@code b:2} is another process on the host of b. */

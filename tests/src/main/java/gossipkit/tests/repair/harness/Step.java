@@ -1,5 +1,6 @@
 package gossipkit.tests.repair.harness;
 
+import gossipkit.tests.Simplifiable;
 import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
 import gossipkit.tests.Awkward;
@@ -29,15 +30,15 @@ import net.jqwik.api.RandomDistribution;
  * @param number its version, which above 3 stands for an awkward one; or which of the messages under way it is that something happens to
  * @param content what is put
  */
-public record Step(Action action, String replica, String peer, String key, int number, Content content) {
+public record Step(Action action, String replica, String peer, String key, int number, Content content) implements Simplifiable<Step> {
 
     /** At depth 1, three of them lie in one bucket; at depth 2, the last two still do. */
-    private static final List<String> KEYS = List.of("ann", "ida", "bob", "eve", "leo");
+    static final List<String> KEYS = List.of("ann", "ida", "bob", "eve", "leo");
 
     /** One in so many awkward runs has depth 2, where a root takes 16 times the work of depth 1. */
     private static final int DEEP_EVERY = 9;
 
-    private static final int NUMBER_MAX = 3;
+    static final int NUMBER_MAX = 3;
     private static final List<Long> VERSIONS = Stream.concat(
                     Awkward.NUMBERS.stream(), Stream.of(Long.MAX_VALUE - 1, Long.MAX_VALUE))
             .toList();
@@ -118,6 +119,26 @@ public record Step(Action action, String replica, String peer, String key, int n
         };
     }
 
+    @Override
+    public List<Step> simpler() {
+        return new TamerSteps(this).simpler();
+    }
+
+    @Override
+    public List<Step> parts() {
+        return new TamerSteps(this).parts();
+    }
+
+    @Override
+    public List<UnaryOperator<Step>> tamings() {
+        return new TamerSteps(this).tamings();
+    }
+
+    @Override
+    public Optional<String> awkward() {
+        return new TamerSteps(this).awkward();
+    }
+
     /** The entries of PUT_MANY. */
     Map<String, Entry> manyEntries() {
         Map<String, Entry> entries = new TreeMap<>();
@@ -147,12 +168,12 @@ public record Step(Action action, String replica, String peer, String key, int n
      * @param actions what can happen in them
      */
     public static Arbitrary<List<Step>> runs(int lengthMax, List<String> replicas, Action... actions) {
-        return Scripts.growing("repair", tame(lengthMax, replicas, actions), Step::awkward, Step::large);
+        return Scripts.growing("repair", tame(lengthMax, replicas, actions), Step::awkwardOnes, Step::large);
     }
 
     /** Only awkward runs. */
     public static Arbitrary<List<Step>> mixed() {
-        return Scripts.of("repair mixed", Step::awkward, UnaryOperator.identity());
+        return Scripts.of("repair mixed", Step::awkwardOnes);
     }
 
     private static List<Step> settings(int depth, int maxBranches) {
@@ -161,7 +182,7 @@ public record Step(Action action, String replica, String peer, String key, int n
                 new Step(Action.BRANCHES, "a", "a", "", maxBranches, Content.ONE)));
     }
 
-    private static List<Step> awkward(Draw draw) {
+    private static List<Step> awkwardOnes(Draw draw) {
         List<String> keys = switch (draw.number() % 5) {
             case 0 -> ODD_KEYS;
             case 1 -> KEYS;

@@ -53,7 +53,7 @@ public final class Words {
     }
 
     private static String entry(Map<String, Entry> entries, String key) {
-        return Objects.toString(entries.get(key), "nothing");
+        return entries.containsKey(key) ? of(entries.get(key)) : "nothing";
     }
 
     static String kind(RepairMessage message) {
@@ -77,8 +77,23 @@ public final class Words {
         return entries.isEmpty()
                 ? "no entries"
                 : someOf(entries.entrySet().stream()
-                        .map(entry -> key(entry.getKey()) + "=" + entry.getValue())
+                        .map(entry -> key(entry.getKey()) + "=" + of(entry.getValue()))
                         .toList());
+    }
+
+    /** {@code 01@1}. */
+    static String of(Entry entry) {
+        return entry == null ? "null" : entry.value().map(Words::of).orElse("deleted") + "@" + entry.version();
+    }
+
+    /** A long value is cut. Its checksum tells it from one that differs only in the part that is left out. */
+    static String of(Bytes value) {
+        String hex = value.hex();
+        if (hex.length() <= KEY_MAX) {
+            return hex.isEmpty() ? "(empty)" : hex;
+        }
+        return "%s..%s (%d bytes, checksum %s)"
+                .formatted(hex.substring(0, 4), hex.substring(hex.length() - 4), value.size(), Tree.sha256(value).hex().substring(0, 6));
     }
 
     /** The first entries; of many, only those that the others do not have. */

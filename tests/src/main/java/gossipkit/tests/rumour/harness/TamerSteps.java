@@ -2,7 +2,7 @@ package gossipkit.tests.rumour.harness;
 
 import gossipkit.rumour.Rumour;
 import gossipkit.tests.Contrast;
-import gossipkit.tests.Lower;
+import gossipkit.tests.Tame;
 import gossipkit.tests.rumour.harness.Step.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,9 +31,9 @@ record TamerSteps(Step step) {
         int last = step.last();
         List<Step> steps = new ArrayList<>();
         switch (kind) {
-            case SETTING -> Lower.than(first, 1).forEach(value -> steps.add(new Step(kind, peer, value, 0)));
-            case TICKS, KNOWNS -> Lower.than(last, 1).forEach(times -> steps.add(new Step(kind, peer, first, times)));
-            case PUSH, KNOWN, PULL -> Lower.than(last, first).forEach(end -> {
+            case SETTING -> Tame.fewer(first, 1).forEach(value -> steps.add(new Step(kind, peer, value, 0)));
+            case TICKS, KNOWNS -> Tame.fewer(last, 1).forEach(times -> steps.add(new Step(kind, peer, first, times)));
+            case PUSH, KNOWN, PULL -> Tame.fewer(last, first).forEach(end -> {
                 steps.add(new Step(kind, peer, first, end));
                 steps.add(new Step(kind, peer, last - (end - first), last));
             });
@@ -49,7 +49,7 @@ record TamerSteps(Step step) {
             }
         }
         if (kind != Kind.SETTING) {
-            Lower.than(peer, 0).forEach(other -> steps.add(new Step(kind, other, first, last)));
+            Tame.fewer(peer, 0).forEach(other -> steps.add(new Step(kind, other, first, last)));
         }
         return steps;
     }
