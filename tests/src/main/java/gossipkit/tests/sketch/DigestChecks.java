@@ -53,9 +53,10 @@ public class DigestChecks {
     void whatIsNotInTheDigestIsLacking() {
         Transcript run = begin();
         Filter digest = run.sketch("a").digest(X, RATE);
-        demand("D1", digest != null, "a digest", "null");
+        demand("D1.shape", digest != null, "a digest", "null");
         Set<Bytes> found = run.sketch("b").lacking(digest, BOTH);
-        demand("D3", Y.equals(found), "lacking({x, y}) against a digest of x: {y}", Texts.items(found));
+        boolean surplus = found != null && !Y.containsAll(found);
+        demand(surplus ? "D3.not-lacking-if-all-are-set" : "D3.a-clear-position-means-lacking", Y.equals(found), "lacking({x, y}) against a digest of x: {y}", Texts.items(found));
     }
 
     /** Classic mistake D. */
@@ -86,14 +87,14 @@ public class DigestChecks {
         Set<Bytes> held = Item.setOf(Item.numbered("item", 100));
         Set<Bytes> others = Item.setOf(Item.numbered("other", 100));
         Set<Bytes> shown = answer(b, a.digest(held, 0.1), others);
-        demand("D3", !shown.isEmpty(), "most of 100 other items to be lacking", "none");
+        demand("D3.a-clear-position-means-lacking", !shown.isEmpty(), "most of 100 other items to be lacking", "none");
         Optional<Bytes> hidden =
                 others.stream().filter(item -> !shown.contains(item)).findFirst();
         for (int round = 0;
                 hidden.isPresent()
                         && answer(b, a.digest(held, 0.1), Set.of(hidden.get())).isEmpty(); ) {
             String expected = Texts.item(hidden.get()) + " to be lacking in one of the next " + ROUNDS + " digests";
-            demand("D2", ++round < ROUNDS, expected, "it is a false positive in all of them: a never gets it");
+            demand("D2.the-salt-moves-the-bits", ++round < ROUNDS, expected, "it is a false positive in all of them: a never gets it");
         }
     }
 
@@ -152,7 +153,7 @@ public class DigestChecks {
 
     private static Set<Bytes> answer(Sketch sketch, Filter digest, Set<Bytes> items) {
         Set<Bytes> answer = sketch.lacking(digest, items);
-        demand("D3", answer != null, "a set from lacking", "null");
+        demand("D3.only-given-items", answer != null, "a set from lacking", "null");
         return answer;
     }
 

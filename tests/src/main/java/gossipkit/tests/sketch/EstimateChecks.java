@@ -35,7 +35,7 @@ public class EstimateChecks {
     void equalRegistersGiveTheRawEstimate() {
         long found = estimateOf("03".repeat(REGISTERS));
         demandEqual(
-                found == 5902 ? "E3" : "E1",
+                found == 5902 ? "E3.rounded" : "E1",
                 "estimate() of 1024 registers that hold 3, rounded from 5902.67",
                 5903L,
                 found);
@@ -48,10 +48,10 @@ public class EstimateChecks {
         long found = estimateOf("01".repeat(10) + "00".repeat(REGISTERS - 10));
         String expected = "estimate() of 1024 registers, of which 1014 hold 0: 10";
         boolean isRaw = found >= 0.65 * REGISTERS && found <= 0.75 * REGISTERS;
-        demandNoSymptom("E2", isRaw, expected, found + ", the raw estimate");
+        demandNoSymptom("E2.used-for-small-counts", isRaw, expected, found + ", the raw estimate");
         if (found == 0) {
             // Either a class that does nothing, or a mistake in E2 that the other checks name.
-            demand("E3", estimateOf("03".repeat(REGISTERS)) != 0, "estimate() of registers that hold 3: 5903", 0);
+            demand("E1", estimateOf("03".repeat(REGISTERS)) != 0, "estimate() of registers that hold 3: 5903", 0);
         }
     }
 

@@ -37,8 +37,8 @@ public class FilterChecks {
     void itMightContainWhatWasAddedAndNothingElse() {
         Sketch a = Transcript.begin(SketchSettings.defaults()).sketch("a");
         a.add(CAKE);
-        demandEqual("F3", "mightContain(cake)", true, a.mightContain(CAKE));
-        demandEqual("F3", "mightContain(milk)", false, a.mightContain(MILK));
+        demandEqual("F3.finds-what-was-added", "mightContain(cake)", true, a.mightContain(CAKE));
+        demandEqual("F3.false-if-one-is-clear", "mightContain(milk)", false, a.mightContain(MILK));
     }
 
     @Example

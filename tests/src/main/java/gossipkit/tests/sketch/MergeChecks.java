@@ -40,10 +40,11 @@ public class MergeChecks {
         Sketch a = holding(run.sketch("a"), "cake", "soup");
         Sketch b = holding(run.sketch("b"), "soup", "tea");
         Sketch union = holding(run.sketch("union"), "cake", "soup", "tea");
-        demandEqual("M3", "the result of merge", true, a.merge(b.filter(), b.registers()));
+        demandEqual("M3.true-if-it-fits", "the result of merge", true, a.merge(b.filter(), b.registers()));
         Filter merged = a.filter();
-        demand("M1", !EMPTY.equals(merged), "a filter with the bits of three items", "no bits set");
-        Differences.demandEqual("M1", "filter() of a, as that of union", union.filter(), merged);
+        demand("M1.no-bit-is-lost", !EMPTY.equals(merged), "a filter with the bits of three items", "no bits set");
+        Filter whole = union.filter();
+        Differences.demandEqual(Differences.clauseOfMerge(whole, merged), "filter() of a, as that of union", whole, merged);
         Differences.demandEqual("M2", "registers() of a, as those of union", union.registers(), a.registers());
     }
 
@@ -56,7 +57,7 @@ public class MergeChecks {
         a.merge(EMPTY, onlyInRegisterZero(6));
         boolean summed = onlyInRegisterZero(9).equals(a.registers());
         demandNoSymptom("M2", summed, "6 in register 0, the higher of 3 and 6", "9, their sum");
-        demandEqual("M3", "the result of the first merge", true, fits);
+        demandEqual("M3.true-if-it-fits", "the result of the first merge", true, fits);
     }
 
     /** A check of its own, since a wrong rank may be too high for {@code Registers}, and a crash blames every rule. */

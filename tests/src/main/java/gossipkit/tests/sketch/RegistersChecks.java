@@ -32,10 +32,11 @@ public class RegistersChecks {
     @Check(rules = {"H1", "H2"})
     void anItemPutsItsRankIntoItsRegister() {
         Registers found = afterAdding(4, 0x5200_0000_0000_0000L);
-        boolean elsewhere = found != null && rankIn(found, 5) == 0;
+        int rank = found == null ? 0 : rankIn(found, 5);
+        boolean elsewhere = found != null && rank == 0 && found.ranks().hex().matches(".*[^0].*");
         Registers expected = new Registers(Bytes.parse("00".repeat(5) + "03" + "00".repeat(10)));
         String what = "registers() after add(x), whose first begins with the bits 0101 0010";
-        Differences.demandEqual(elsewhere ? "H1" : "H2", what, expected, found);
+        Differences.demandEqual(elsewhere ? "H1" : Differences.clauseOfRank(4, 3, rank), what, expected, found);
     }
 
     /**
@@ -46,9 +47,9 @@ public class RegistersChecks {
     @Check(rules = {"H2", "H3"})
     void theRankBeginsAfterTheBitsOfTheRegister() {
         Registers found = afterAdding(4, 0x0200_0000_0000_0001L);
-        demand("H3", found != null && found.ranks().hex().matches(".*[^0].*"), "a register above 0", "none");
+        demand("H3.the-higher-rank-stays", found != null && found.ranks().hex().matches(".*[^0].*"), "a register above 0", "none");
         demandNoSymptom(
-                "H2",
+                "H2.after-the-register-bits",
                 rankIn(found, 0) == 3 + 4,
                 "rank 3 in register 0 for x, whose first begins with the bits 0000 0010",
                 "rank 7: the 4 bits that number the register are counted too");
@@ -66,7 +67,9 @@ public class RegistersChecks {
                 Arrays.sort(ranks);
                 String what =
                         "the rank of x, whose first has only zeros after the " + precision + " bits of its register";
-                demandEqual("H2", what, Long.SIZE + 1 - precision, (int) ranks[ranks.length - 1]);
+                int highest = Long.SIZE + 1 - precision;
+                int rank = ranks[ranks.length - 1];
+                demandEqual(Differences.clauseOfRank(precision, highest, rank), what, highest, rank);
             }
         }
     }

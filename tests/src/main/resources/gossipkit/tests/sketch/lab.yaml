@@ -9,7 +9,8 @@ hours: {pass: 4, all: 5}
 # In percent of the points. Nobody passes with a broken guarantee or a classic mistake.
 passMark: 70
 
-# 100 points. Each check has three hints, from a question to nearly the answer.
+# 100 points. Each clause has three hints, from a question to nearly the answer. So has each essential check, for a
+# learner who has not begun its task.
 exercise:
   class: SetSketch
   implements: gossipkit.sketch.Sketch
@@ -47,6 +48,328 @@ exercise:
     R1: no call throws for well-formed arguments; a null argument throws NullPointerException and changes nothing
     R2: sketches that are made and called alike answer alike, salts included; they share nothing, and an answer does not
       change later
+  clauses:
+    F1.start:
+      says: an item's first position is first mod m, with first as an unsigned number
+      hints:
+        - The bit at start is clear. Do you hash the unchanged item with the right salt, take the unsigned remainder of
+          all 64 bits of first, and begin with i = 0?
+        - Look for %, floorMod or Math.abs on a negative first, for a cast to a smaller type, and at where filter() puts
+          a bit.
+        - Use Long.remainderUnsigned(hash.first(), m), with the salt of the settings. Position 0 is start itself.
+    F1.step:
+      says: each further position is one step on, with step = 1 + (second mod (m - 1))
+      hints:
+        - The bit at start is set, but other positions are wrong. Are your hash and your step those of the report, and
+          can start + i * step overflow?
+        - Compare your numbers with those in the report. Look for the 1 +, for m - 1, and for a signed remainder.
+        - The step is 1 + Long.remainderUnsigned(hash.second(), m - 1). Compute (start + i * step) % m with long.
+    F1.k-positions:
+      says: an item has the k positions for i from 0 to k - 1
+      hints:
+        - The bit at start is set, but your item sets too few bits or too many. What are the bounds of your loop, and is
+          your step that of the report?
+        - Look for <= in place of <, for a step that can be 0, and for a filter() that drops the last byte.
+        - Loop with i from 0 to shape.hashes() - 1. The step is 1 + Long.remainderUnsigned(hash.second(), m - 1).
+    F2.shape-and-salt:
+      says: filter() has the shape and the salt of the settings
+      hints:
+        - filter() does not have the shape and the salt of the settings. Which arguments do you give to new Filter(...)?
+        - Look for a constant, and for a salt that digest changes.
+        - Return new Filter(settings.shape(), settings.salt(), content).
+    F2.add-sets-the-positions:
+      says: add sets the item's positions, and leaves all other bits as they are
+      hints:
+        - After add, filter() has other bits than it should. Does add set each bit with OR, always, and does filter()
+          show the current bits?
+        - Look for = or ^= in place of |=, for an early return in add, and for a Filter that you keep.
+        - Set every position in each add. Build the result of filter() from the bits in each call.
+    F2.only-add-and-merge:
+      says: the filter is clear at first, and only add and merge change it
+      hints:
+        - filter() has other bits than add and merge have set. Does mightContain change a bit, or do sketches share
+          their bits?
+        - Look for a static field, and for code that add and mightContain share.
+        - Keep the bits in a field of the object, and only read them outside add and merge.
+    F3.finds-what-was-added:
+      says: mightContain is true for an item that was added
+      hints:
+        - The item was added, and mightContain says false. Do add and mightContain use the same positions and the same
+          bits?
+        - Look at the salt and the loop in both methods, and at the result after the loop.
+        - Compute the positions in one method. Set them in add, and return true if all are set.
+    F3.true-if-all-are-set:
+      says: mightContain is true if all positions of the item are set
+      hints:
+        - All positions of this item are set, and mightContain says false. Does it test the same positions as add, and
+          only the bits?
+        - Look for a set of added items, for a kept answer, and for a test such as == 1 on a masked byte.
+        - Return true if each position is set, also for an item that was never added (a false positive).
+    F3.false-if-one-is-clear:
+      says: mightContain is false if at least one position of the item is clear
+      hints:
+        - A position of this item is clear, and mightContain says true. Does it demand all k positions, or is one set
+          bit enough?
+        - Look for anyMatch, for a return true inside the loop, and for a loop that ends early.
+        - Return false at the first clear position, and true only after the loop.
+    S1:
+      says: the bits are -n ln(rate) / (ln 2)^2, rounded up
+      hints:
+        - Your number of bits is not that of the formula. Do you use the natural logarithm, square ln 2, and compute
+          with double?
+        - Compare your value before rounding with that in the report. The settings and earlier calls play no part.
+        - Compute Math.ceil(-n * Math.log(rate) / (Math.log(2) * Math.log(2))).
+    S1.rounded-up:
+      says: the bits are rounded up
+      hints:
+        - Your result is one bit too low. How do you round the bits?
+        - A cast rounds down, and Math.round to the nearest number. A float or a short constant for ln 2 is not exact
+          enough.
+        - Use Math.ceil on a double before the cast.
+    S1.at-most-max-bits:
+      says: the bits are at most MAX_BITS
+      hints:
+        - The formula gives more than MAX_BITS here. Do you apply the limit, and before or after you cast to int?
+        - Look for a cast or a product that overflows before the limit.
+        - Take Math.min(Shape.MAX_BITS, bits) as a double, and cast only then.
+    S1.no-items:
+      says: for 0 items, the shape is that for 1 item
+      hints:
+        - Your shape for 0 items is not that of the formula for 1 item. Which n do you use?
+        - Look at the line above S1 in the instructions.
+        - Begin with n = Math.max(items, 1).
+    S1.changes-nothing:
+      says: shapeFor changes nothing
+      hints:
+        - This is right without the calls of shapeFor. Which field does shapeFor change?
+        - shapeFor only answers a question. The sketch keeps the shape of its settings.
+        - Use only local variables in shapeFor.
+    S2:
+      hints:
+        - The bits are right, but the hashes are not. Do you divide the final bits by n as doubles, round to the nearest
+          number, and return at least 1?
+        - Compare your value before rounding with that in the report. Use the bits after rounding and after the limit.
+        - Compute Math.max(1, Math.round((double) bits / n * Math.log(2))).
+    H1:
+      hints:
+        - The rank went into another register. Do you take the highest p bits of first, unsigned, from the hash with the
+          salt of the settings?
+        - Look for the lowest bits, for >> in place of >>>, and for second in place of first.
+        - The register is (int) (hash.first() >>> (64 - p)).
+    H2:
+      hints:
+        - The item's register does not hold its rank. In which bits of first do you count the zeros, and from which end?
+        - The report shows the bits. Count from the highest bit after the p bits of the register, in all 64 bits of a
+          long.
+        - The rank is 1 + Math.min(Long.numberOfLeadingZeros(first << p), 64 - p).
+    H2.one-more-than-the-zeros:
+      says: the rank is the number of zeros plus 1
+      hints:
+        - Your rank is 1 too low. Do you add 1 to the number of zeros, also after a limit, and do you count the zeros
+          exactly?
+        - If the first of the other bits is 1, the rank is 1. Only an empty register holds 0.
+        - The rank is 1 + Math.min(Long.numberOfLeadingZeros(first << p), 64 - p).
+    H2.after-the-register-bits:
+      says: the zeros are counted after the p bits of the register
+      hints:
+        - Your rank is p too high. At which bit does your count of zeros begin?
+        - Long.numberOfLeadingZeros counts from bit 63. Masking the register's bits turns them into zeros that count.
+        - Shift the register's bits out with first << p before you count.
+    H2.only-zeros:
+      says: if the other 64 - p bits are all zero, the rank is 65 - p
+      hints:
+        - Your rank is too high for a hash with only zeros. What does Long.numberOfLeadingZeros return for 0?
+        - A shift to the left brings in p further zeros, which must not count.
+        - Count at most 64 - p zeros, with Math.min.
+    H3.the-higher-rank-stays:
+      says: after each add, the item's register holds the higher of its old rank and the item's rank
+      hints:
+        - After add, a register is wrong. Does every add reach the registers, and does it keep the higher of the two
+          ranks?
+        - Look for a plain assignment, for an early return if the filter has the item, and for Registers that you keep.
+        - In each add, set the register to Math.max(old, rank). Build the result of registers() in each call.
+    H3.zero-at-first:
+      says: there are 2^p registers, all 0 until add or merge raises them
+      hints:
+        - registers() shows registers that no add or merge explains. How many do you make, and what else writes to them?
+        - Look at the size and the first values of your array, and for a static field.
+        - Keep a new byte[1 << settings.precision()] in a field of the object.
+    H3.the-filter-stays-right:
+      says: reading the registers does not change the filter
+      hints:
+        - The filter is right without the calls of registers(). What does registers() change?
+        - Look for an array or a list of items that the filter and the registers share.
+        - Let registers() only return a copy of the ranks.
+    M1.no-bit-is-lost:
+      says: after a merge, each bit is set that was set here or in the given filter
+      hints:
+        - A bit is missing after the merge. Do you combine the two filters with OR, up to the last byte, in every case?
+        - Look for XOR, AND or an assignment, and for an early return when the registers bring nothing new.
+        - For each byte, set own = own | given.
+    M1.no-bit-is-added:
+      says: a merge sets no bit that was clear in both filters
+      hints:
+        - After the merge, the filter has something that neither filter had. How do you combine the bytes?
+        - Look for + in place of |, and for a negative byte that is widened to an int or a long.
+        - Combine with |, and mask each byte with 0xff before you shift it.
+    M1.later-calls-see-it:
+      says: after a merge, all methods use the merged filter
+      hints:
+        - This is right without the merge. Does merge change the same bits that add, mightContain and filter() use?
+        - Look for a kept answer or count that merge does not renew, and for a second copy of the bits.
+        - Keep the bits in one field, and let merge change that field.
+    M2:
+      hints:
+        - A register is wrong after the merge. Do you keep the higher of the two ranks, in every register and in every
+          case?
+        - Look for a sum, an OR or an assignment, at the bounds of the loop, and for an early return when the filter
+          brings nothing new.
+        - For each register, set own = Math.max(own, given).
+    M2.later-calls-see-it:
+      says: after a merge, all methods use the merged registers
+      hints:
+        - This is right without the merge. Does merge change the same registers that add and registers() use?
+        - Look for a kept value that merge does not renew, and for a second copy of the ranks.
+        - Keep the ranks in one field, and let merge change that field.
+    M3.true-if-it-fits:
+      says: a merge returns true if shape, salt and precision are those of the settings
+      hints:
+        - The settings are equal, and merge returned false. Do you compare with equals, and does the result depend on
+          anything else?
+        - The result does not say whether the merge brought something new.
+        - Return false only if shape, salt or precision differs. Otherwise merge and return true.
+    M3.false-if-it-does-not-fit:
+      says: a merge returns false if shape, salt or precision differs
+      hints:
+        - "The given sketch has other settings, and merge returned true. Compare the two lines: which part does your
+          test leave out?"
+        - A shape is two numbers, and a salt has 64 bits. An empty sketch is no exception.
+        - Compare shape, salt and precision before anything else.
+    M3.a-refusal-changes-nothing:
+      says: a merge with other settings changes neither the filter nor the registers
+      hints:
+        - The given sketch does not fit, and yours has changed. Do you merge one part before you have tested the other?
+        - Look at the order of tests and changes in merge.
+        - Compare shape, salt and precision first. Change something only if all three fit.
+    E1:
+      hints:
+        - Your estimate does not follow the formula. Is your alpha right for this r, and do you compute r * r and
+          2^-rank with double?
+        - Compare your numbers with those in the report. Look for integer division, for 1 << rank, and for registers
+          that you leave out.
+        - Sum Math.pow(2, -rank) over all registers, also those that hold 0. The raw estimate is alpha * r * r / sum.
+    E2.used-for-small-counts:
+      says: if the raw estimate is at most 2.5 r and a register holds 0, the estimate is r ln(r / z)
+      hints:
+        - You returned the raw estimate, although the count is small. Do you have the correction, and is its limit
+          exactly 2.5 * r?
+        - Look at both conditions, and at how you count z. Compare the raw estimate before rounding.
+        - If raw <= 2.5 * r and z > 0, use r * Math.log((double) r / z).
+    E2.formula:
+      says: for small counts, the estimate is r ln(r / z)
+      hints:
+        - The count is small, and your estimate is not r ln(r / z). Do you divide as doubles, use the natural logarithm,
+          and count z right?
+        - z is the number of registers that hold 0 now. r / z with two ints loses the fraction.
+        - Compute r * Math.log((double) r / z).
+    E2.only-for-small-counts:
+      says: r ln(r / z) is used only if the raw estimate is at most 2.5 r and a register holds 0
+      hints:
+        - The raw estimate is the answer here, but yours is another number. Do you test both conditions before you use r
+          ln(r / z)?
+        - Look at the limit 2.5 * r, and at what happens if no register holds 0.
+        - Keep the raw estimate unless raw <= 2.5 * r and z > 0.
+    E3.rounded:
+      says: the estimate is rounded to the nearest long
+      hints:
+        - Your estimate is off by 1. How do you round it?
+        - A cast rounds down. Round only once, at the end.
+        - Keep the estimate as a double, and return Math.round of it.
+    E3.the-registers-of-now:
+      says: the estimate follows from the registers as they are now
+      hints:
+        - A new sketch of your class with the same registers gives the right estimate. Which value do you keep that add
+          or merge does not renew?
+        - Look for a stored estimate, sum or count of zeros.
+        - Compute the sum and z from the registers in each call.
+    E3.large-counts:
+      says: a large estimate gets no correction, and is at most Long.MAX_VALUE
+      hints:
+        - The count is large, and your estimate is wrong. Do you correct large counts, or does a number pass through an
+          int, a float or 1 << rank?
+        - The correction in the paper is for hashes of 32 bits. These have 64. A sum that you update step by step loses
+          digits.
+        - Use Math.pow(2, -rank) and double throughout, and end with Math.round.
+    E3.changes-nothing:
+      says: estimate changes nothing
+      hints:
+        - This is right without the calls of estimate. Which field does estimate change?
+        - Look for a sort or an assignment on the array of the registers.
+        - Only read the registers, and use local variables.
+    D1.shape:
+      says: a digest has the shape that shapeFor gives for the number of items and the rate
+      hints:
+        - Your digest does not have the shape that your shapeFor gives. Which arguments do you pass to it?
+        - The shape of the settings plays no part.
+        - Use shapeFor(items.size(), rate).
+    D1.positions:
+      says: exactly the positions of the given items are set in a digest, hashed with its own salt
+      hints:
+        - Your digest has other bits than its items give. Do you hash with the salt and the shape that you put into it,
+          and begin with clear bits?
+        - Look for the salt of the settings, for a counter that changes in between, and for bits of an earlier digest.
+        - Take the new salt once. Make a new, empty filter with it, and add each given item.
+    D2:
+      hints:
+        - Two digests have the same salt. Where does the salt come from, and what changes it between two digests?
+        - Look for the salt of the settings, for a salt that follows from the items, and for a counter that is reset or
+          wraps around.
+        - Count your digests in a long field, and use the count as the salt.
+    D2.the-salt-moves-the-bits:
+      says: a new salt gives the items new positions
+      hints:
+        - One item stays a false positive in every digest. Does each digest get a new salt, and does the hasher get that
+          salt?
+        - Both digest and lacking must hash with the salt of the digest.
+        - Take a new salt for each digest, and pass it to the hasher in both methods.
+    D3.a-clear-position-means-lacking:
+      says: lacking returns each item that has a clear position in the digest
+      hints:
+        - An item that the digest does not have is missing in your answer. Is one clear position enough for you, and do
+          you test the digest, with its shape and salt?
+        - Look for a reversed test, for the sketch's own bits or settings, and for a limit on the answer.
+        - Return each item for which at least one position is clear in the digest.
+    D3.not-lacking-if-all-are-set:
+      says: lacking returns no item whose positions are all set in the digest
+      hints:
+        - Your answer has an item that is in the digest. Is your test reversed, or do digest and lacking use different
+          shapes or salts?
+        - Both methods must use the shape and the salt that are in the digest, not those of the settings.
+        - Compute the positions with digest.shape() and digest.salt(). Return an item only if one of them is clear.
+    D3.only-given-items:
+      says: lacking returns a set of items that it was given
+      hints:
+        - Your answer is null, or has an item that this call was not given. Where does the set come from?
+        - Look for a set that is a field, and for items that were added to the sketch.
+        - Make a new set in each call, and add only items of the argument.
+    D4:
+      hints:
+        - This is right without the calls of digest and lacking. Do they write to the sketch's own bits, registers or
+          salt?
+        - Look for a call of add, and for a field that holds the filter under construction.
+        - Build each digest in a new object, and only read in lacking.
+    R1:
+      hints:
+        - Which method goes on after a null argument, returns early, or changes a field before it throws?
+        - Look at the first lines of the method that got null, and for a shortcut before the argument is used.
+        - Begin each public method with Objects.requireNonNull for each argument. Do not skip a null in a set.
+    R2:
+      hints:
+        - "What in your class does not follow from its own calls alone: a static field, a random number, or a set that
+          you return and use again?"
+        - Salts must not come from chance, from the clock, or from the order of a set.
+        - Keep all state in fields of the object. Count the digests for their salts, and return a new set from each
+          call.
   items:
 
     filter:
@@ -59,29 +382,6 @@ exercise:
           - F1 gives the positions, and F3 says what to do with them. The two halves of a hash are unsigned.
           - Compute the positions in one method, with Long.remainderUnsigned. Set them in add, and test them all in
             mightContain.
-        the-example-of-the-instructions:
-          - Which positions does your code give cake? Task 1 shows each step.
-          - Compare your start and step with F1, and the bytes of your filter with the table of the vocabulary.
-          - The step is 1 + second mod (m - 1), and i begins at 0. The content has exactly shape.bytes() bytes, also if
-            the last ones are 0.
-        any-history:
-          - What is special about the hash in the report, or about the number of bits?
-          - Follow F1 with the numbers in the report. Then look at F2 and F3, and at anything that you cache.
-          - Use all 64 bits of both halves, unsigned, and reduce them before you add or multiply. Positions may coincide.
-        large-filters-and-long-lives:
-          - Which positions does your code give the item in the report? If only this check fails, does your code have a
-            limit?
-          - F1 holds for 2^20 bits and 32 hashes, and F2 after any number of items. Both halves of a hash are unsigned.
-          - Follow F1 with Long.remainderUnsigned. A position needs an int. Never clear or resize the filter, however
-            many items come.
-        null-is-refused-and-changes-nothing:
-          - What does your code do with null if it can answer without the hash?
-          - R1 wants a NullPointerException, also from an empty filter or a full one.
-          - The hasher throws it for you. If you take a shortcut, call Objects.requireNonNull before it.
-        sketches-are-alike-and-share-nothing:
-          - Where do the bits of a second sketch live?
-          - R2 says that the answers follow from the settings, the hasher and the calls alone.
-          - Keep the bits in a field of the object, not in a static one, and use only the hasher for hashes.
 
     size:
       category: Basic
@@ -92,19 +392,6 @@ exercise:
           - Which logarithm does your code use, and which way does it round?
           - S1 rounds up, and S2 to the nearest number. Both use the natural logarithm.
           - Math.log is ln. Use Math.ceil for the bits, and Math.round for the hashes, with a division of doubles.
-        the-examples-of-the-instructions:
-          - What does your code give for no items, and for more items than the largest filter suits?
-          - Read the line above S1, and the limits in S1 and S2.
-          - Take 1 for 0 items. Limit the bits first, and compute the hashes from the limited bits.
-        any-items-at-any-rate:
-          - Does your result depend on anything but the two arguments?
-          - S2 uses the bits as S1 gives them, after rounding. The settings and earlier calls play no part.
-          - Divide bits by n as doubles, and use Math.log(2) in place of a constant with few digits. Change no field.
-        borders-and-limits:
-          - Does your code get the number in the report, before rounding? What does a cast to int or float make of it?
-          - S1 holds for every long. Look at the order of rounding, limit and cast, and at the least value in S2.
-          - Stay in double until you have applied MAX_BITS, and cast only then. Round the bits up, and the hashes to the
-            nearest.
 
     registers:
       category: Core
@@ -115,28 +402,6 @@ exercise:
           - The hash begins with 0101 0010. Which bits number the register, and how many zeros follow them?
           - H1 takes the highest p bits. H2 counts in the bits after them, and adds 1.
           - The register is first >>> (64 - p). Shift left by p before you count the leading zeros.
-        the-rank-begins-after-the-bits-of-the-register:
-          - At which bit does your count of zeros begin?
-          - H2 counts only in the 64 - p bits that do not number the register.
-          - Long.numberOfLeadingZeros counts from bit 63. Shift the register's bits out to the left, and do not just
-            mask them.
-        nothing-but-zeros-gives-the-highest-rank:
-          - What does Long.numberOfLeadingZeros return for 0?
-          - H2 counts only 64 - p bits. A shift to the left brings in further zeros.
-          - Count at most 64 - p zeros, so that the rank is at most 65 - p.
-        any-history:
-          - Does every add reach the registers? Can a register ever go down?
-          - H3 says every add, and only if the rank is higher. H1 uses the salt of the settings.
-          - Keep the maximum of the old rank and the new one, also for an item that the filter seems to contain.
-        every-precision:
-          - Which register and rank does your code give the bits in the report? Is its p always that of the settings?
-          - H1 reads the highest bits as unsigned, for p up to 16. H2 looks at all the other bits.
-          - Take the register with >>>, not with >>. Count the zeros of first << p with Long.numberOfLeadingZeros.
-        every-rank-and-a-long-life:
-          - Does every add reach its register, with a rank from all 64 bits? Also after many items?
-          - H2 allows ranks far above 32, and H3 holds for every add, whatever the filter says.
-          - Keep the maximum, and count with Long.numberOfLeadingZeros on a long. An int is too short, and a logarithm
-            is not exact.
 
     merge:
       category: Core
@@ -147,37 +412,7 @@ exercise:
           - Both sketches hold soup. What must become of its bits and its register?
           - M1 is about the bits, M2 about the registers, and M3 about the result. Records are compared with equals.
           - Combine the bits with OR, take the maximum in each register, and return true.
-        ranks-are-not-summed:
-          - What would a register hold if one sketch had been given both items?
-          - A register holds a rank, not a count. Read H3, and then M2.
-          - Keep the higher of the two ranks. Then a sketch that arrives twice does no harm.
-        the-highest-ranks-are-kept:
-          - What does your merge make of two high ranks, or of two equal ones?
-          - M2 holds for ranks up to 65 - p, even if the filter brings nothing new.
-          - Take Math.max of the two bytes in each register. A rank needs six bits.
-        null-is-refused-and-changes-nothing:
-          - What has your merge done, or returned, by the time it touches its second argument?
-          - R1 wants the exception for either argument, even if the other one does not fit.
-          - Call Objects.requireNonNull for both arguments at the beginning.
-        any-history:
-          - Where do the rows of the report differ? After a merge, does every method see the result?
-          - M1 and M2 say what the sketch holds afterwards, and M3 what is returned. Look at caches and shortcuts.
-          - Use OR and the maximum, on the same fields that add and mightContain use. Return true whenever the settings
-            fit.
-        any-bits-and-ranks:
-          - Does your merge reach every byte and every register? What if only one of the two parts brings news?
-          - M1 holds for every bit, and M2 for every register, each whatever the other does. M3 accepts old news too.
-          - Always merge both parts in full, with OR and the maximum. A byte above 127 is negative, so mask it with 0xff
-            before you widen it.
-        what-does-not-fit-is-refused:
-          - Do the given settings equal your own? If not, has your merge changed something before it noticed?
-          - M3 names shape, salt and precision. A shape is two numbers, and a salt has 64 bits.
-          - Compare all three before you change anything, and merge in full if they fit. An empty sketch is no
-            exception.
-        large-sketches-and-many-merges:
-          - Where do the rows of the report differ? If only this check fails, does your merge have a limit?
-          - M1 and M2 hold for 65,536 registers, for large filters, and for any number of merges.
-          - Use OR and the maximum, up to the length that the settings give. Do not remember what you have merged.
+        ranks-are-not-summed: A register holds a rank, not a count.
 
     estimate:
       category: Core
@@ -188,30 +423,6 @@ exercise:
           - Does your merge take in the registers? If so, what is your sum of 2^-3 over 1,024 registers?
           - E1 gives 5902.67 here, and E3 says how to round it.
           - Compute in double. The sum is 128, and alpha is 0.7213 / (1 + 1.079 / 1024). End with Math.round.
-        a-few-items-are-counted-by-the-empty-registers:
-          - What is the raw estimate of a sketch without any item?
-          - E2 says when another formula takes the place of E1.
-          - Count the registers that hold 0. If there are any, and the raw estimate is at most 2.5 r, use r ln(r / z).
-        every-precision:
-          - Which of the numbers in the report does your code get differently? Does r * r fit into an int?
-          - E1 has three special values of alpha. In E2, r / z is a fraction. E3 is about the registers as they are now.
-          - Make r a double before you multiply or divide, copy each digit of the constants, and compute anew in each
-            call.
-        both-sides-of-the-small-range:
-          - Is your raw estimate that of the report? Do you compare it with 2.5 r, and what if no register holds 0?
-          - E2 has two conditions, and both must hold. Outside them, E3 allows no correction.
-          - Compute the raw estimate anew in each call, and compare it, not rounded, with 2.5 * r. If z is 0, keep it.
-        the-highest-ranks:
-          - Is your sum that of the report? Does a number pass through an int or a float, as in 1 << 40?
-          - E1 holds for ranks up to 61. E3 has no correction for large counts, and ends at Long.MAX_VALUE.
-          - Sum Math.pow(2, -rank) anew in each call, as a double. Math.round of a double gives a long that does not
-            overflow.
-        any-history:
-          - Which of the numbers in the report does your code get differently? Would a new sketch with these registers
-            too?
-          - E3 is about the registers as they are now. Look for a value that you keep, and for anything that estimate
-            changes.
-          - Follow E1 and E2 from the registers in each call, in double, and leave the registers as they are.
 
     digest:
       category: Safety
@@ -222,39 +433,7 @@ exercise:
           - Whose shape and whose bits does lacking use? Does it try to change the set that it is given?
           - D1 makes a filter of the given items. D3 returns those that are certainly not in it.
           - Build a second filter from the digest, and collect in a new set each item that it does not contain.
-        the-next-digest-has-another-salt:
-          - An item was a false positive in one digest. Why should it not be one in the next?
-          - D2 wants a new salt, also for the same items. R2 forbids real randomness.
-          - Count your digests in a field, and use the count as the salt.
-        no-salt-ever-comes-back:
-          - After how many digests does your salt repeat?
-          - D2 speaks of every earlier digest, not only of the last one.
-          - A long that only goes up never repeats. Do not reduce it, and never reset it.
-        a-hidden-item-shows-in-a-later-digest:
-          - Does the new salt change the positions of the items?
-          - D2 helps only if digest and lacking both hash with the salt of the digest, as F1 says.
-          - Pass the digest's salt to the hasher in both methods, and take a new one for each digest.
-        null-is-refused-and-changes-nothing:
-          - Has your code used up a salt, or returned early, before it notices the null?
-          - R1 wants the exception for each argument, also if the set is empty, and then no trace of the call.
-          - Call Objects.requireNonNull for each argument at the beginning. Do not skip a null in a set.
-        equal-calls-give-equal-digests-and-answers:
-          - Where do your salts come from? Is the set that lacking returns a new one?
-          - R2 rules out hash codes of objects and the order of a set as a source of salts.
-          - Take the salt from a counter in a field of the object, and make a new set for each answer.
-        any-history-of-digests:
-          - Does the digest depend on anything but the given items, the rate and a new salt?
-          - D1 says exactly these items, D2 forbids every earlier salt, and D4 protects the sketch's own fields.
-          - Make a new filter for each digest, and hash with the salt that you put into it. Let nothing else touch the
-            counter.
-        any-history-of-answers:
-          - Does your answer depend on the settings, on what was added, or on an earlier digest?
-          - D3 takes bits, hashes and salt from the digest. D4 leaves the sketch as it is.
-          - An item is lacking if at least one of its positions is clear. Compute them anew for each digest.
-        large-sets:
-          - Whose shape and salt does your code use here? If only this check fails, does it have a limit?
-          - D1 and D3 hold for thousands of items, and for digests of up to 2^20 bits.
-          - Take every item, with the digest's own shape and salt. Read the digest's bytes once, not once for each item.
+        no-salt-ever-comes-back: This check asks one sketch for 1,030 digests.
 
 # All must hold for a pass.
 guarantees:

@@ -20,8 +20,7 @@ record Script(Draw draw, Choices choices, List<Step> steps) {
                     Script script = new Script(draw, new Choices(draw), new ArrayList<>());
                     author.accept(script);
                     return script.steps;
-                },
-                Step::simpler);
+                });
     }
 
     /** Which try it is for, from 0. */

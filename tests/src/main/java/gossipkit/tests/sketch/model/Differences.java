@@ -50,7 +50,7 @@ public final class Differences {
         context.forEach(row -> drawing.row(row.getKey(), row.getValue().bits()));
         String picture =
                 drawing.row("expected", right).row("found", actual).marking(bit -> right.get(bit) != actual.get(bit));
-        String summary = "missing: " + onlyIn(right, actual) + "; wrongly set: " + onlyIn(actual, right);
+        String summary = Texts.bits(actual) + " (missing: " + onlyIn(right, actual) + "; wrongly set: " + onlyIn(actual, right) + ")";
         return new RuleBroken(rule, what + ": " + Texts.bits(right), summary + notes + picture);
     }
 
@@ -80,6 +80,20 @@ public final class Differences {
                 rule,
                 what + ": " + right[first] + " in register " + first,
                 actual[first] + " in register " + first + notes + picture);
+    }
+
+    /** The clause that an item breaks which has put that rank into its register. */
+    public static String clauseOfRank(int precision, int expected, int found) {
+        if (found == expected - 1) {
+            return "H2.one-more-than-the-zeros";
+        }
+        return expected == Contents.highestRank(precision) && found > expected ? "H2.only-zeros" : "H2";
+    }
+
+    /** The clause that a merge breaks which has left those bits. */
+    public static String clauseOfMerge(Filter expected, Filter found) {
+        boolean lost = expected != null && found != null && !Contents.bitsOf(expected).stream().allMatch(Contents.bitsOf(found)::get);
+        return lost ? "M1.no-bit-is-lost" : "M1.no-bit-is-added";
     }
 
     private static String onlyIn(BitSet one, BitSet other) {

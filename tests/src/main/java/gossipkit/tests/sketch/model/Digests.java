@@ -45,7 +45,7 @@ public final class Digests {
      */
     public static Optional<RuleBroken> judgeSalt(Filter digest, List<Long> earlier) {
         if (digest == null) {
-            return Optional.of(new RuleBroken("D1", "a digest", "null"));
+            return Optional.of(new RuleBroken("D1.shape", "a digest", "null"));
         }
         int same = earlier.indexOf(digest.salt());
         earlier.add(digest.salt());
@@ -77,14 +77,14 @@ public final class Digests {
         if (!last.shape().equals(shape)) {
             String call = "shapeFor(" + items.size() + ", " + rate + ")";
             stop(new RuleBroken(
-                    "D1",
+                    "D1.shape",
                     "the shape that your " + call + " gives: " + shape,
                     last.shape().toString()));
         }
         Contents right = Contents.of(settingsOf(last), hasher, items);
         if (!right.matches(last) && arePositionsRight(last, items)) {
             String what = "the digest of " + Texts.items(items) + " with " + Texts.kind(last);
-            stop(Differences.between("D1", what, right.filter(), last, List.of(), ""));
+            stop(Differences.between("D1.positions", what, right.filter(), last, List.of(), ""));
         }
     }
 
@@ -102,7 +102,7 @@ public final class Digests {
     private void lacking(Filter digest, Set<Bytes> items) {
         Set<Bytes> answer = sketch.lacking(digest, items);
         if (answer == null || !items.containsAll(answer)) {
-            stop(new RuleBroken("D3", "only items of " + Texts.items(items), Texts.items(answer)));
+            stop(new RuleBroken("D3.only-given-items", "only items of " + Texts.items(items), Texts.items(answer)));
         }
         Set<Bytes> found = new LinkedHashSet<>(answer);
         BitSet bits = Contents.bitsOf(digest);
@@ -115,7 +115,7 @@ public final class Digests {
                             ? " in the answer of lacking: one of its positions is clear"
                             : " not in the answer of lacking: all its positions are set";
                     String notes = "\ndigest    " + Texts.kind(digest) + lone.drawnAbove("digest", bits);
-                    stop(new RuleBroken("D3", Texts.item(item) + expected, Texts.items(found) + notes));
+                    stop(new RuleBroken(lacks ? "D3.a-clear-position-means-lacking" : "D3.not-lacking-if-all-are-set", Texts.item(item) + expected, Texts.items(found) + notes));
                 }
                 return;
             }
@@ -131,7 +131,7 @@ public final class Digests {
         if (right.equals(found)) {
             return true;
         }
-        referee.note(Task.FILTER.number(), Differences.between("F1", "filter()", right, found, List.of(), ""));
+        referee.note(Task.FILTER.number(), Differences.between("F2.add-sets-the-positions", "filter()", right, found, List.of(), ""));
         return false;
     }
 

@@ -78,25 +78,30 @@ final class Estimate {
                 .toList());
         String drawing = Drawing.ofRegisters(r).row("holds", held.ranks()).marking(register -> false);
         return new RuleBroken(
-                ruleBrokenBy(found),
+                clauseBrokenBy(found),
                 "estimate(): " + Math.round(exact(0)),
                 found + working + small + (r > DRAWN_WHOLE ? "\nthe registers hold " + ranks : "") + drawing);
     }
 
     /** All three rules lead to one number. New sketches of the class show which of them is at fault. */
-    private String ruleBrokenBy(long found) {
+    private String clauseBrokenBy(long found) {
         if (allows(estimateOfNewSketch(held))) {
-            return "E3";
+            return "E3.the-registers-of-now";
         }
         Contents plain = testOfE1(held.settings());
         if (!isNear(estimateOfNewSketch(plain), new Estimate(plain).raw, 1)) {
             return "E1";
         }
-        if (isNear(found, exact(0), 1) || raw > LARGE_RANGE) {
-            return "E3";
+        if (raw > LARGE_RANGE) {
+            return "E3.large-counts";
+        } else if (isNear(found, exact(0), 1)) {
+            return "E3.rounded";
         }
         boolean usedZeros = counts[0] > 0 && isNear(found, fromZeros(), 1);
-        return usedZeros || raw <= SMALL_RANGE * r ? "E2" : "E1";
+        if (raw <= SMALL_RANGE * r && counts[0] > 0) {
+            return isNear(found, raw, 1) ? "E2.used-for-small-counts" : "E2.formula";
+        }
+        return usedZeros || raw <= SMALL_RANGE * r ? "E2.only-for-small-counts" : "E1";
     }
 
     /**

@@ -97,7 +97,7 @@ public final class History {
             referee.note(blamed.number(), broken);
         } else {
             String found = broken.found() + "\nWithout the calls of task " + task.number() + ", this is right.";
-            referee.stop(task.number(), new RuleBroken(task.ruleForSpoiling(blamed), broken.expected(), found));
+            referee.stop(task.number(), new RuleBroken(task.clauseForSpoiling(blamed), broken.expected(), found));
         }
     }
 

@@ -27,7 +27,7 @@ record LoneItem(SketchSettings settings, Hasher hasher, Bytes item) {
         if (right.matches(found)) {
             return Optional.empty();
         }
-        String rule = right.fits(found) && !Contents.bitsOf(found).isEmpty() ? "F1" : "F2";
+        String rule = right.fits(found) ? clauseForBits(right.bits(), Contents.bitsOf(found)) : "F2.shape-and-salt";
         String notes = Texts.positions(settings.shape(), hash());
         return Optional.of(Differences.between(rule, what("filter"), right.filter(), found, List.of(), notes));
     }
@@ -39,7 +39,7 @@ record LoneItem(SketchSettings settings, Hasher hasher, Bytes item) {
         if (right.matches(found)) {
             return Optional.empty();
         }
-        String rule = right.fits(found) ? ruleForRanks(found.ranks().toArray()) : "H3";
+        String rule = right.fits(found) ? clauseForRanks(found.ranks().toArray()) : "H3.zero-at-first";
         String notes = Texts.rank(settings.precision(), hash());
         return Optional.of(Differences.between(rule, what("registers"), right.registers(), found, List.of(), notes));
     }
@@ -60,12 +60,25 @@ record LoneItem(SketchSettings settings, Hasher hasher, Bytes item) {
                         .marking(bit -> own.get(bit) && (allAreSet || !bits.get(bit)));
     }
 
-    private String ruleForRanks(byte[] found) {
+    private String clauseForBits(BitSet right, BitSet found) {
+        if (found.isEmpty()) {
+            return "F2.add-sets-the-positions";
+        } else if (!found.get(Contents.positions(settings.shape(), hash()).get(0))) {
+            return "F1.start";
+        }
+        boolean nested = right.stream().allMatch(found::get) || found.stream().allMatch(right::get);
+        return nested ? "F1.k-positions" : "F1.step";
+    }
+
+    private String clauseForRanks(byte[] found) {
         int own = Contents.register(settings.precision(), hash());
         long others = IntStream.range(0, found.length)
                 .filter(register -> register != own && found[register] != 0)
                 .count();
-        return others == 0 ? "H2" : others == 1 ? "H1" : "H3";
+        if (others > 0) {
+            return others == 1 ? "H1" : "H3.zero-at-first";
+        }
+        return Differences.clauseOfRank(settings.precision(), Contents.rank(settings.precision(), hash()), found[own]);
     }
 
     private String what(String view) {

@@ -69,7 +69,7 @@ final class Model {
                     Task.FILTER,
                     () -> lone.wrongPositions()
                             .orElseGet(() -> new RuleBroken(
-                                    "F3",
+                                    right ? "F3.true-if-all-are-set" : "F3.false-if-one-is-clear",
                                     "mightContain(" + Texts.item(item) + "): " + why,
                                     !right + lone.drawnAbove("filter", expected.bits()))));
         }
@@ -80,7 +80,7 @@ final class Model {
         boolean fits = step.settings().equals(settings);
         if (sketch.merge(given.filter(), given.registers()) != fits) {
             String notes = "\nown       " + Texts.settings(settings) + "\ngiven     " + Texts.settings(step.settings());
-            findings.accept(Task.MERGE, () -> new RuleBroken("M3", "merge to return " + fits, !fits + notes));
+            findings.accept(Task.MERGE, () -> new RuleBroken(fits ? "M3.true-if-it-fits" : "M3.false-if-it-does-not-fit", "merge to return " + fits, !fits + notes));
         }
         if (fits) {
             expected = expected.plus(given);
@@ -102,7 +102,7 @@ final class Model {
                     taskOfChange(Task.FILTER),
                     () -> aloneAfterAdd(LoneItem::wrongPositions)
                             .orElseGet(() -> Differences.between(
-                                    ruleOfChange("F2", "M1"),
+                                    clauseOfChange("F2.add-sets-the-positions", "F2.only-add-and-merge", Differences.clauseOfMerge(expected.filter(), found)),
                                     what("filter"),
                                     expected.filter(),
                                     found,
@@ -119,7 +119,7 @@ final class Model {
                     taskOfChange(Task.REGISTERS),
                     () -> aloneAfterAdd(LoneItem::wrongRank)
                             .orElseGet(() -> Differences.between(
-                                    ruleOfChange("H3", "M2"),
+                                    clauseOfChange("H3.the-higher-rank-stays", "H3.zero-at-first", "M2"),
                                     what("registers"),
                                     expected.registers(),
                                     found,
@@ -139,11 +139,11 @@ final class Model {
         return last.task() == Task.MERGE ? Task.MERGE : ofView;
     }
 
-    private String ruleOfChange(String ofView, String ofMerge) {
+    private String clauseOfChange(String ofAdd, String ofOtherCall, String ofMerge) {
         if (last.task() != Task.MERGE) {
-            return ofView;
+            return last.action() == Action.ADD ? ofAdd : ofOtherCall;
         }
-        return hasMerged() ? ofMerge : "M3";
+        return hasMerged() ? ofMerge : "M3.a-refusal-changes-nothing";
     }
 
     private boolean hasMerged() {

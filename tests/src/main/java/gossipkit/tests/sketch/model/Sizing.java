@@ -19,7 +19,7 @@ public record Sizing(long items, double rate) {
         double n = Math.max(items, 1);
         double bits = -n * StrictMath.log(rate) / LN2 / LN2;
         if (found == null || found.bits() < capped(bits - FREE) || found.bits() > capped(bits + FREE)) {
-            return broken("S1", capped(bits) + " bits", found, "-n ln(rate) / (ln 2)^2", bits);
+            return broken(clauseOfBits(bits, found), capped(bits) + " bits", found, "-n ln(rate) / (ln 2)^2", bits);
         }
         double hashes = found.bits() / n * LN2;
         if (found.hashes() < rounded(hashes - FREE) || found.hashes() > rounded(hashes + FREE)) {
@@ -27,6 +27,15 @@ public record Sizing(long items, double rate) {
             return broken("S2", expected, found, "(bits / n) ln 2", hashes);
         }
         return Optional.empty();
+    }
+
+    private String clauseOfBits(double exact, Shape found) {
+        if (exact > Shape.MAX_BITS) {
+            return "S1.at-most-max-bits";
+        } else if (found != null && found.bits() == capped(exact) - 1) {
+            return "S1.rounded-up";
+        }
+        return items == 0 ? "S1.no-items" : "S1";
     }
 
     private static int capped(double bits) {

@@ -1,5 +1,8 @@
 package gossipkit.tests.sketch.model;
 
+import java.util.function.UnaryOperator;
+import java.util.Optional;
+import gossipkit.tests.Simplifiable;
 import gossipkit.net.Bytes;
 import gossipkit.sketch.Shape;
 import gossipkit.sketch.SketchSettings;
@@ -12,7 +15,7 @@ import java.util.List;
  * @param asked the items that {@code lacking} is asked about
  */
 public record Step(
-        Action action, SketchSettings settings, List<Item> items, List<Item> asked, long number, double rate) {
+        Action action, SketchSettings settings, List<Item> items, List<Item> asked, long number, double rate) implements Simplifiable<Step> {
 
     /** The settings of the examples in the instructions, and of a history that does not begin with others. */
     public static final SketchSettings SMALL = new SketchSettings(new Shape(20, 3), 0, 4);
@@ -126,9 +129,19 @@ public record Step(
         return new Step(action, settings, List.of(), List.of(), number, rate);
     }
 
-    /** The same with half as many numbered items, if it has any. */
-    public Step simpler() {
-        return task() == Task.DIGEST ? new Step(action, settings, items, asked, number / 2, rate) : this;
+    @Override
+    public List<Step> simpler() {
+        return new TamerSteps(this).simpler();
+    }
+
+    @Override
+    public List<UnaryOperator<Step>> tamings() {
+        return new TamerSteps(this).tamings();
+    }
+
+    @Override
+    public Optional<String> awkward() {
+        return new TamerSteps(this).awkward();
     }
 
     Task task() {

@@ -2,25 +2,25 @@ package gossipkit.tests.sketch.model;
 
 /** The tasks of the lab, in their order. */
 public enum Task {
-    FILTER("F2"),
-    SIZE("S1"),
-    REGISTERS("H3"),
-    MERGE("M1"),
-    ESTIMATE("E3"),
+    FILTER("F2.only-add-and-merge"),
+    SIZE("S1.changes-nothing"),
+    REGISTERS("H3.the-filter-stays-right"),
+    MERGE("M1.later-calls-see-it"),
+    ESTIMATE("E3.changes-nothing"),
     DIGEST("D4");
 
-    private final String sideEffectRule;
+    private final String sideEffectClause;
 
-    Task(String sideEffectRule) {
-        this.sideEffectRule = sideEffectRule;
+    Task(String sideEffectClause) {
+        this.sideEffectClause = sideEffectClause;
     }
 
     int number() {
         return ordinal() + 1;
     }
 
-    /** The rule that is broken if the calls of this task spoil the work of an earlier one. */
-    String ruleForSpoiling(Task earlier) {
-        return this == MERGE && earlier == REGISTERS ? "M2" : sideEffectRule;
+    /** The clause that is broken if the calls of this task spoil the work of an earlier one. */
+    String clauseForSpoiling(Task earlier) {
+        return this == MERGE && earlier == REGISTERS ? "M2.later-calls-see-it" : sideEffectClause;
     }
 }

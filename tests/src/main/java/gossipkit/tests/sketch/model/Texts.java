@@ -27,14 +27,21 @@ public final class Texts {
         if (item == null || item.size() == 0) {
             return item == null ? "null" : "(empty)";
         }
-        String text = new String(item.toArray(), StandardCharsets.ISO_8859_1);
         String hex = item.hex();
-        if (WORD.matcher(text).matches()) {
-            return text;
+        if (isWord(item)) {
+            return text(item);
         }
         return hex.length() <= HEX_DIGITS_MAX
                 ? "0x" + hex
                 : "0x.." + hex.substring(hex.length() - 4) + " (" + item.size() + " bytes)";
+    }
+
+    static boolean isWord(Bytes item) {
+        return WORD.matcher(text(item)).matches();
+    }
+
+    private static String text(Bytes item) {
+        return new String(item.toArray(), StandardCharsets.ISO_8859_1);
     }
 
     /** {@code {cake, soup}}. */
