@@ -1,11 +1,11 @@
 package gossipkit.tests.broadcast;
 
-import gossipkit.broadcast.BroadcastMessage.IHave;
-import gossipkit.broadcast.BroadcastMessage.Gossip;
 import static gossipkit.tests.broadcast.harness.Messages.PRUNE;
 import static gossipkit.tests.broadcast.harness.Messages.gossip;
 import static gossipkit.tests.broadcast.harness.Messages.iHave;
 
+import gossipkit.broadcast.BroadcastMessage.Gossip;
+import gossipkit.broadcast.BroadcastMessage.IHave;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
@@ -42,7 +42,8 @@ public class AnnouncementsChecks {
         Actions found = member.pass(time);
         Actions expected = Actions.NONE.send(iHave(messages), 3);
         boolean surplus = found.receivers(IHave.class).stream().anyMatch(peer -> !peer.equals(Member.address(3)))
-                || found.messages(IHave.class).stream().anyMatch(sent -> !iHave(messages).ids().containsAll(sent.ids()));
+                || found.messages(IHave.class).stream()
+                        .anyMatch(sent -> !iHave(messages).ids().containsAll(sent.ids()));
         String ifWrong = found.sent(IHave.class).size() < found.all().size()
                 ? "A1.no-payload"
                 : surplus ? "A1.only-waiting-ids" : "A1.all-ids-together";

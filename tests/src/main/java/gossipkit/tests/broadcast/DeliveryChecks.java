@@ -65,7 +65,11 @@ public class DeliveryChecks {
     void theSpeakerHearsItselfAndAnEmptyPayloadIsAMessage() {
         Member member = new Member(2, 3);
         Gossip said = said(member, Bytes.of());
-        demandEqual("B1.own-address", "the origin of the id", Member.address(Member.SELF), said.id().origin());
+        demandEqual(
+                "B1.own-address",
+                "the origin of the id",
+                Member.address(Member.SELF),
+                said.id().origin());
     }
 
     /** Says something, and looks at all that the call returned. */
@@ -73,7 +77,11 @@ public class DeliveryChecks {
         Actions found = member.broadcast(payload);
         List<Deliver> delivered = found.delivered();
         String clause = delivered.isEmpty() ? "B3.delivered" : "B3.nothing-else";
-        demand(clause, delivered.size() == 1, "one Deliver of the new message", member.words().of(found));
+        demand(
+                clause,
+                delivered.size() == 1,
+                "one Deliver of the new message",
+                member.words().of(found));
         Gossip said = new Gossip(delivered.get(0).id(), payload);
         member.demandSpread(Member.SELF, said, found, 2, 3);
         return said;
@@ -90,7 +98,11 @@ public class DeliveryChecks {
             Gossip news = new Gossip(id, HELLO);
             Actions found = member.hear(2, news);
             boolean isNew = id.equals(first) || !found.delivered().isEmpty();
-            demand("B2.unknown-id-is-new", isNew, "a Deliver of " + id + ", which is not " + first, member.words().of(found));
+            demand(
+                    "B2.unknown-id-is-new",
+                    isNew,
+                    "a Deliver of " + id + ", which is not " + first,
+                    member.words().of(found));
             member.demandSpread(2, news, found, 3);
         }
     }
@@ -112,7 +124,11 @@ public class DeliveryChecks {
         MessageId before = said(member, HELLO).id();
         member.restart(2, 3);
         MessageId after = said(member, AGAIN).id();
-        demand("B1.new-after-restart", !before.equals(after), "an id that the old process has not used", "the id of its first message");
+        demand(
+                "B1.new-after-restart",
+                !before.equals(after),
+                "an id that the old process has not used",
+                "the id of its first message");
     }
 
     /** Classic mistake D. A class that gives all its messages one id makes another mistake. */
@@ -144,7 +160,7 @@ public class DeliveryChecks {
         for (int life = 0; life < LIVES; life++) {
             for (int i = 0; i < MESSAGES_OF_A_LIFE; i++) {
                 List<Deliver> delivered = member.broadcast(HELLO).delivered();
-                
+
                 demand("B3.delivered", !delivered.isEmpty(), "a Deliver of the new message", "none");
                 demand("B3.nothing-else", delivered.size() == 1, "one Deliver", delivered.size());
                 MessageId id = delivered.get(0).id();
@@ -165,7 +181,11 @@ public class DeliveryChecks {
             member.broadcast(AGAIN);
             runs.add(member.returned());
         }
-        demand("B3.delivered", !runs.get(0).get(runs.get(0).size() - 1).isEmpty(), "a Deliver of the new message", "no action");
+        demand(
+                "B3.delivered",
+                !runs.get(0).get(runs.get(0).size() - 1).isEmpty(),
+                "a Deliver of the new message",
+                "no action");
         demandEqual("D1", "actions of a second member with the same random numbers", runs.get(0), runs.get(1));
     }
 

@@ -1,12 +1,12 @@
 package gossipkit.tests.broadcast;
 
-import gossipkit.broadcast.BroadcastMessage;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.broadcast.harness.Messages.PRUNE;
 import static gossipkit.tests.broadcast.harness.Messages.gossip;
 import static gossipkit.tests.broadcast.harness.Messages.graft;
 import static gossipkit.tests.broadcast.harness.Messages.iHave;
 
+import gossipkit.broadcast.BroadcastMessage;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.net.Address;
 import gossipkit.tests.Check;
@@ -67,10 +67,12 @@ public class PeersChecks {
         Member member = new Member(2, 3);
         member.down(3);
         Actions found = member.hear(3, gossip(1));
-        member.demandActions("P2.handled-like-any-other", Actions.NONE.deliver(gossip(1)).send(gossip(1), 2), found);
+        member.demandActions(
+                "P2.handled-like-any-other", Actions.NONE.deliver(gossip(1)).send(gossip(1), 2), found);
         member.demandPeers("P2.makes-no-peer", Set.of(2), Set.of());
         member.demandActions("P2.handled-like-any-other", Actions.NONE.send(PRUNE, 3), member.hear(3, gossip(1)));
-        member.demandActions("P2.handled-like-any-other", Actions.NONE.send(gossip(1), 3), member.hear(3, graft(gossip(1))));
+        member.demandActions(
+                "P2.handled-like-any-other", Actions.NONE.send(gossip(1), 3), member.hear(3, graft(gossip(1))));
         member.hear(3, PRUNE);
         member.demandPeers("P2.makes-no-peer", Set.of(2), Set.of());
     }
@@ -85,7 +87,8 @@ public class PeersChecks {
         member.down(3);
         Duration longEnough = SETTINGS.graftTimeout().plus(SETTINGS.retryTimeout());
         Actions found = member.pass(longEnough);
-        member.demandActions(isSentTo(3, found) ? "P3.not-asked" : "P3.others-stay", Actions.NONE.send(graft(gossip(1)), 2), found);
+        member.demandActions(
+                isSentTo(3, found) ? "P3.not-asked" : "P3.others-stay", Actions.NONE.send(graft(gossip(1)), 2), found);
     }
 
     @Example
@@ -97,7 +100,10 @@ public class PeersChecks {
         member.hear(2, gossip(1));
         member.down(3);
         Actions found = member.pass(SETTINGS.announceDelay());
-        member.demandActions(isSentTo(3, found) ? "P3.not-announced" : "P3.others-stay", Actions.NONE.send(iHave(gossip(1)), 4), found);
+        member.demandActions(
+                isSentTo(3, found) ? "P3.not-announced" : "P3.others-stay",
+                Actions.NONE.send(iHave(gossip(1)), 4),
+                found);
     }
 
     private static boolean isSentTo(int peer, Actions actions) {

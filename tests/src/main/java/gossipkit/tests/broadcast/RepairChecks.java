@@ -1,7 +1,6 @@
 package gossipkit.tests.broadcast;
 
 import static gossipkit.tests.Demands.demand;
-import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.broadcast.harness.Messages.PRUNE;
 import static gossipkit.tests.broadcast.harness.Messages.gossip;
@@ -108,7 +107,11 @@ public class RepairChecks {
     private static void demandOneGraft(Member member, Duration time, String ifSilent, String when) {
         Actions found = member.pass(time);
         String clause = found.all().isEmpty() ? ifSilent : "G2.one-holder-per-wait";
-        demand(clause, found.all().size() == 1, "one Graft " + when, member.words().of(found));
+        demand(
+                clause,
+                found.all().size() == 1,
+                "one Graft " + when,
+                member.words().of(found));
     }
 
     @Example
@@ -130,7 +133,10 @@ public class RepairChecks {
         member.hear(3, gossip(1));
         Actions found = member.pass(FIRST_WAIT);
         boolean needless = found.messages(Graft.class).contains(graft(gossip(1)));
-        member.demandActions(needless ? "G2.not-after-it-came" : "G2.a-holder-is-asked", Actions.NONE.send(graft(gossip(2)), 2), found);
+        member.demandActions(
+                needless ? "G2.not-after-it-came" : "G2.a-holder-is-asked",
+                Actions.NONE.send(graft(gossip(2)), 2),
+                found);
     }
 
     @Example

@@ -46,7 +46,11 @@ public class TreeChecks {
     void whoSendsADuplicateIsTold() {
         Member member = new Member(2, 3);
         Actions first = member.hear(2, gossip(1));
-        demand("B3.delivered", first.delivered().size() == 1, "one Deliver of m1", member.words().of(first));
+        demand(
+                "B3.delivered",
+                first.delivered().size() == 1,
+                "one Deliver of m1",
+                member.words().of(first));
         Actions second = member.hear(3, gossip(1));
         boolean isLazy = member.protocol().lazyPeers().contains(Member.address(3));
         boolean isTold = second.receivers(Prune.class).contains(Member.address(3));

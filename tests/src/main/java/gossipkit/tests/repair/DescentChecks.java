@@ -78,7 +78,12 @@ public class DescentChecks {
     private static void demandMadeOfChildren(String path, Bytes hash, Replicas replicas) {
         Map<String, Bytes> children = childrenOf(path, replicas);
         Bytes joined = Tree.sha256(children.values().toArray(Bytes[]::new));
-        demandEqual("T3", "as the hash of " + (path.isEmpty() ? "the root" : "node " + path) + ", the SHA-256 of its children's hashes", joined, hash);
+        demandEqual(
+                "T3",
+                "as the hash of " + (path.isEmpty() ? "the root" : "node " + path)
+                        + ", the SHA-256 of its children's hashes",
+                joined,
+                hash);
         String towardsEve = Tree.bucketOf("eve", path.length() + 1);
         if (towardsEve.length() < CONFIG.depth()) {
             demandMadeOfChildren(path + "0", children.get(path + "0"), replicas);
@@ -112,7 +117,11 @@ public class DescentChecks {
             Map<String, Bytes> after = new TreeMap<>(childrenOf(Tree.ROOT, replicas));
             after.entrySet().removeIf(hash -> hash.getValue().equals(before.get(hash.getKey())));
             Set<String> expected = Set.of(Tree.bucketOf(key, 1));
-            demandEqual("T1", "children of the root whose hash changes with the put of '" + key + "'", expected, after.keySet());
+            demandEqual(
+                    "T1",
+                    "children of the root whose hash changes with the put of '" + key + "'",
+                    expected,
+                    after.keySet());
         }
     }
 

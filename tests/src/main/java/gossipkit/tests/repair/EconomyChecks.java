@@ -1,14 +1,12 @@
 package gossipkit.tests.repair;
 
-import gossipkit.tests.Contrast;
-import static gossipkit.tests.Demands.demandEqual;
-
 import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
 import gossipkit.repair.RepairConfig;
 import gossipkit.repair.RepairMessage.Buckets;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Contrast;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.repair.harness.History;
@@ -80,7 +78,8 @@ public class EconomyChecks {
         Replicas replicas = Replicas.begin(CONFIG);
         replicas.put("a", "ann", Entry.of(1, ONE));
         replicas.put("b", "ann", Entry.of(1, ONE));
-        demandCount(replicas,
+        demandCount(
+                replicas,
                 "C2",
                 "messages in the sync",
                 1,
@@ -123,7 +122,8 @@ public class EconomyChecks {
         for (int i = 0; i < syncs; i++) {
             int messages = replicas.syncUndisturbed("a", "b").size();
             if (messages > depth + 3) {
-                throw replicas.explained(new RuleBroken("C2", "at most " + (depth + 3) + " messages in a sync", messages + " messages"));
+                throw replicas.explained(
+                        new RuleBroken("C2", "at most " + (depth + 3) + " messages in a sync", messages + " messages"));
             }
         }
         replicas.demandRepaired("C1", "after " + (syncs == 1 ? "one sync" : syncs + " syncs"), merge, "a", "b");

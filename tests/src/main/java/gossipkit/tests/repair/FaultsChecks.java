@@ -94,7 +94,11 @@ public class FaultsChecks {
         replicas.putAll("c", replicas.entries("a"));
         Bytes root = replicas.root("c");
         for (String repaired : List.of("a", "b")) {
-            demandEqual("T4.after-a-message", "the root of " + repaired + ", which holds the same as c", root, replicas.root(repaired));
+            demandEqual(
+                    "T4.after-a-message",
+                    "the root of " + repaired + ", which holds the same as c",
+                    root,
+                    replicas.root(repaired));
         }
     }
 
@@ -111,7 +115,10 @@ public class FaultsChecks {
         }
         for (Letter root : letters) {
             demandEqual(
-                    "S8", "number of answers of " + root.to() + " to a root that differs", 1, replicas.deliver(root).size());
+                    "S8",
+                    "number of answers of " + root.to() + " to a root that differs",
+                    1,
+                    replicas.deliver(root).size());
         }
     }
 
@@ -142,7 +149,11 @@ public class FaultsChecks {
         demandRefused("handleMessage(b, null)", () -> a.handleMessage(peer, null));
         for (RepairMessage empty :
                 List.of(new Hashes(Map.of()), new Buckets(Set.of(), Map.of()), new Entries(Map.of()))) {
-            demandEqual("S7.silent-if-nothing-lacks", "answer to an empty " + empty.getClass().getSimpleName(), List.of(), a.handleMessage(peer, empty));
+            demandEqual(
+                    "S7.silent-if-nothing-lacks",
+                    "answer to an empty " + empty.getClass().getSimpleName(),
+                    List.of(),
+                    a.handleMessage(peer, empty));
         }
         demandEqual("R1", "entries() as before", held, replicas.entries("a"));
     }

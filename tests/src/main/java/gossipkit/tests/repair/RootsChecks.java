@@ -1,7 +1,5 @@
 package gossipkit.tests.repair;
 
-import gossipkit.tests.repair.harness.Words;
-import gossipkit.tests.repair.harness.Clauses;
 import static gossipkit.tests.Demands.demandEqual;
 
 import gossipkit.net.Bytes;
@@ -11,6 +9,7 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
+import gossipkit.tests.repair.harness.Clauses;
 import gossipkit.tests.repair.harness.Collisions;
 import gossipkit.tests.repair.harness.History;
 import gossipkit.tests.repair.harness.Pairs;
@@ -18,6 +17,7 @@ import gossipkit.tests.repair.harness.Pairs.Pair;
 import gossipkit.tests.repair.harness.Replicas;
 import gossipkit.tests.repair.harness.Step;
 import gossipkit.tests.repair.harness.Step.Action;
+import gossipkit.tests.repair.harness.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,8 @@ public class RootsChecks {
         replicas.put("a", "leo", Entry.of(1, TWO));
         replicas.put("b", "leo", Entry.of(1, TWO));
         replicas.put("b", "eve", Entry.of(1, ONE));
-        demandEqual("T2.same-entries-same-hash", "the root of b to be that of a", replicas.root("a"), replicas.root("b"));
+        demandEqual(
+                "T2.same-entries-same-hash", "the root of b to be that of a", replicas.root("a"), replicas.root("b"));
         replicas.put("b", "eve", Entry.of(2, TWO));
         demandOtherRoots(replicas);
     }
@@ -145,11 +146,13 @@ public class RootsChecks {
             Map<String, Entry> mine = replicas.entries(one);
             Map<String, Entry> theirs = replicas.entries(other);
             if (mine.equals(theirs)) {
-                throw new RuleBroken("M1.the-winner-is-held", "other entries after other puts", "both hold " + Words.of(mine));
+                throw new RuleBroken(
+                        "M1.the-winner-is-held", "other entries after other puts", "both hold " + Words.of(mine));
             }
             throw new RuleBroken(
                     Collisions.isStale(CONFIG, theirs, root) ? "T4.after-a-put" : Clauses.ofCollision(mine, theirs),
-                    "different roots for " + Words.of(mine) + " (" + one + ") and " + Words.of(theirs) + " (" + other + ")",
+                    "different roots for " + Words.of(mine) + " (" + one + ") and " + Words.of(theirs) + " (" + other
+                            + ")",
                     "the same root: " + root);
         }
     }

@@ -1,7 +1,5 @@
 package gossipkit.tests.repair;
 
-import gossipkit.tests.repair.harness.Clauses;
-import gossipkit.tests.Contrast;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.Demands.demandRefused;
@@ -12,8 +10,10 @@ import gossipkit.repair.RepairConfig;
 import gossipkit.repair.Replica;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Contrast;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
+import gossipkit.tests.repair.harness.Clauses;
 import gossipkit.tests.repair.harness.History;
 import gossipkit.tests.repair.harness.Replicas;
 import gossipkit.tests.repair.harness.Step;

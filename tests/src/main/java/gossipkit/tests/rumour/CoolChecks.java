@@ -3,7 +3,6 @@ package gossipkit.tests.rumour;
 import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandNoSymptom;
-import static gossipkit.tests.rumour.harness.Demands.demandSent;
 import static gossipkit.tests.rumour.harness.Values.BOB;
 import static gossipkit.tests.rumour.harness.Values.CAKE;
 import static gossipkit.tests.rumour.harness.Values.CAT;
@@ -62,7 +61,11 @@ public class CoolChecks {
             ann.learnsKnown(PEERS.get(times % PEERS.size()), CAKE);
         }
         Actions actions = ann.pushTick(List.of(BOB));
-        demand("C1.cold-at-cool-after", !actions.tell(CAKE), "no Push of cake after these Knowns (coolAfter: 3)", actions);
+        demand(
+                "C1.cold-at-cool-after",
+                !actions.tell(CAKE),
+                "no Push of cake after these Knowns (coolAfter: 3)",
+                actions);
         demandEqual("C2.cold-is-still-held", "held()", Set.of("cake"), ann.held());
     }
 

@@ -1,7 +1,6 @@
 package gossipkit.tests.rumour;
 
 import static gossipkit.tests.Demands.demandEqual;
-import static gossipkit.tests.rumour.harness.Demands.demandDelivered;
 import static gossipkit.tests.rumour.harness.Values.BOB;
 import static gossipkit.tests.rumour.harness.Values.CAT;
 import static gossipkit.tests.rumour.harness.Values.ONE_PUSH;
@@ -101,7 +100,8 @@ public class ExpireChecks {
         OptionalLong few = heldAfter(ann, 0, FEW_ROUNDS);
         OptionalLong many = heldAfter(ann, FEW_ROUNDS * ROUND_TICKS + TICKS_TO_TIDY_UP, 9 * FEW_ROUNDS);
         int more = 9 * FEW_ROUNDS * RUMOURS_OF_A_ROUND;
-        HeldObjects.demandBounded("E2.memory-is-freed", "ann", few, many, 9 * FEW_ROUNDS, more + " more rumours came and ended");
+        HeldObjects.demandBounded(
+                "E2.memory-is-freed", "ann", few, many, 9 * FEW_ROUNDS, more + " more rumours came and ended");
     }
 
     /** In each round rumours come in every way, some cool, all end, and others still speak of them. */

@@ -1,7 +1,6 @@
 package gossipkit.tests.rumour;
 
 import static gossipkit.tests.Demands.demandEqual;
-import static gossipkit.tests.rumour.harness.Demands.demandDelivered;
 import static gossipkit.tests.rumour.harness.Values.BOB;
 import static gossipkit.tests.rumour.harness.Values.CAKE;
 import static gossipkit.tests.rumour.harness.Values.CAT;
@@ -66,7 +65,9 @@ public class HearChecks {
     private static void demandText(Member ann, Actions actions, Rumour rumour) {
         List<String> texts = actions.delivered().stream().map(Rumour::text).toList();
         ann.demand(
-                actions, any -> demandEqual("H1.delivered-as-it-came", "delivered texts", List.of(rumour.text()), texts), "H1");
+                actions,
+                any -> demandEqual("H1.delivered-as-it-came", "delivered texts", List.of(rumour.text()), texts),
+                "H1");
     }
 
     @Example

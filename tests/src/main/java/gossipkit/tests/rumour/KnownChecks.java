@@ -1,7 +1,6 @@
 package gossipkit.tests.rumour;
 
 import static gossipkit.tests.rumour.harness.Demands.demandNo;
-import static gossipkit.tests.rumour.harness.Demands.demandSent;
 import static gossipkit.tests.rumour.harness.Values.BOB;
 import static gossipkit.tests.rumour.harness.Values.CAKE;
 import static gossipkit.tests.rumour.harness.Values.CAT;

@@ -5,7 +5,6 @@ import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.rumour.harness.Demands.demandFair;
 import static gossipkit.tests.rumour.harness.Demands.demandNo;
-import static gossipkit.tests.rumour.harness.Demands.demandSent;
 import static gossipkit.tests.rumour.harness.Values.BOB;
 import static gossipkit.tests.rumour.harness.Values.CAKE;
 import static gossipkit.tests.rumour.harness.Values.CAT;
@@ -72,7 +71,8 @@ public class PullChecks {
         ann.hears(CAT, CAKE);
         ann.hears(CAT, SOUP);
         Actions answer = ann.isAsked(BOB, CAKE);
-        demandNoSymptom("Q2.not-what-the-pull-names", answer.tell(CAKE) && answer.tell(SOUP), "Push[soup] to bob", answer);
+        demandNoSymptom(
+                "Q2.not-what-the-pull-names", answer.tell(CAKE) && answer.tell(SOUP), "Push[soup] to bob", answer);
     }
 
     @Example

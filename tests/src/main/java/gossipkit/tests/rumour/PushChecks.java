@@ -1,10 +1,9 @@
 package gossipkit.tests.rumour;
 
-import static gossipkit.tests.rumour.harness.Demands.demandNo;
-import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.rumour.harness.Demands.demandFair;
+import static gossipkit.tests.rumour.harness.Demands.demandNo;
 import static gossipkit.tests.rumour.harness.Values.BOB;
 import static gossipkit.tests.rumour.harness.Values.CAKE;
 import static gossipkit.tests.rumour.harness.Values.CAT;
@@ -58,7 +57,8 @@ public class PushChecks {
                 "P1.at-most-fanout",
                 load.growth() > Load.GROWTH_MAX,
                 "3 Pushes in a tick, however many peers there are",
-                load.amongFew() + " with " + Load.FEW + " peers, and " + load.amongMany() + " with " + Load.MANY + " peers");
+                load.amongFew() + " with " + Load.FEW + " peers, and " + load.amongMany() + " with " + Load.MANY
+                        + " peers");
         Member ann = Member.start(PUSH_ONLY);
         ann.publish(CAKE);
         Actions actions = ann.pushTick(PEERS);

@@ -2,7 +2,6 @@ package gossipkit.tests.rumour;
 
 import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
-import static gossipkit.tests.rumour.harness.Demands.demandDelivered;
 import static gossipkit.tests.rumour.harness.Values.BOB;
 import static gossipkit.tests.rumour.harness.Values.CAKE;
 import static gossipkit.tests.rumour.harness.Values.CAT;
@@ -55,7 +54,11 @@ public class ReplayChecks {
             String what = "in tick " + (tick + 1) + " the same as in a first run with this seed";
             demandEqual("D1.same-seed-same-actions", what, run.get(tick), again.get(tick));
         }
-        demand("D1.the-seed-matters", !run.equals(run(2)), "other peers in 20 ticks with another seed", "the same peers in each tick");
+        demand(
+                "D1.the-seed-matters",
+                !run.equals(run(2)),
+                "other peers in 20 ticks with another seed",
+                "the same peers in each tick");
     }
 
     private static List<Actions> run(long seed) {

@@ -65,7 +65,11 @@ public class SpreadChecks {
         }
         group.runFor(7);
         long pushes = group.pushesInTicks(2);
-        demand("C1.the-group-falls-quiet", pushes == 0, "no Push in the last 2 ticks, because all members hold all rumours", pushes + " Pushes");
+        demand(
+                "C1.the-group-falls-quiet",
+                pushes == 0,
+                "no Push in the last 2 ticks, because all members hold all rumours",
+                pushes + " Pushes");
     }
 
     private static void demandOneDelivery(Group group, int member, Rumour rumour) {

@@ -56,7 +56,11 @@ public class DigestChecks {
         demand("D1.shape", digest != null, "a digest", "null");
         Set<Bytes> found = run.sketch("b").lacking(digest, BOTH);
         boolean surplus = found != null && !Y.containsAll(found);
-        demand(surplus ? "D3.not-lacking-if-all-are-set" : "D3.a-clear-position-means-lacking", Y.equals(found), "lacking({x, y}) against a digest of x: {y}", Texts.items(found));
+        demand(
+                surplus ? "D3.not-lacking-if-all-are-set" : "D3.a-clear-position-means-lacking",
+                Y.equals(found),
+                "lacking({x, y}) against a digest of x: {y}",
+                Texts.items(found));
     }
 
     /** Classic mistake D. */
@@ -94,7 +98,11 @@ public class DigestChecks {
                 hidden.isPresent()
                         && answer(b, a.digest(held, 0.1), Set.of(hidden.get())).isEmpty(); ) {
             String expected = Texts.item(hidden.get()) + " to be lacking in one of the next " + ROUNDS + " digests";
-            demand("D2.the-salt-moves-the-bits", ++round < ROUNDS, expected, "it is a false positive in all of them: a never gets it");
+            demand(
+                    "D2.the-salt-moves-the-bits",
+                    ++round < ROUNDS,
+                    expected,
+                    "it is a false positive in all of them: a never gets it");
         }
     }
 

@@ -44,7 +44,8 @@ public class MergeChecks {
         Filter merged = a.filter();
         demand("M1.no-bit-is-lost", !EMPTY.equals(merged), "a filter with the bits of three items", "no bits set");
         Filter whole = union.filter();
-        Differences.demandEqual(Differences.clauseOfMerge(whole, merged), "filter() of a, as that of union", whole, merged);
+        Differences.demandEqual(
+                Differences.clauseOfMerge(whole, merged), "filter() of a, as that of union", whole, merged);
         Differences.demandEqual("M2", "registers() of a, as those of union", union.registers(), a.registers());
     }
 

@@ -47,7 +47,11 @@ public class RegistersChecks {
     @Check(rules = {"H2", "H3"})
     void theRankBeginsAfterTheBitsOfTheRegister() {
         Registers found = afterAdding(4, 0x0200_0000_0000_0001L);
-        demand("H3.the-higher-rank-stays", found != null && found.ranks().hex().matches(".*[^0].*"), "a register above 0", "none");
+        demand(
+                "H3.the-higher-rank-stays",
+                found != null && found.ranks().hex().matches(".*[^0].*"),
+                "a register above 0",
+                "none");
         demandNoSymptom(
                 "H2.after-the-register-bits",
                 rankIn(found, 0) == 3 + 4,

@@ -207,8 +207,16 @@ public final class BroadcastCluster {
                 .toList();
         String expected = Names.of(names) + " to deliver " + message + " once";
         boolean allMissedIt = missedIt.equals(names) && !part.contains(message.by());
-        demand(rule + ".all-deliver", missedIt.isEmpty() || allMissedIt, expected, "never delivered by " + Names.of(missedIt));
-        demand(rule + ".nobody-twice", heardItAgain.isEmpty(), expected, "delivered again by " + Names.of(heardItAgain));
+        demand(
+                rule + ".all-deliver",
+                missedIt.isEmpty() || allMissedIt,
+                expected,
+                "never delivered by " + Names.of(missedIt));
+        demand(
+                rule + ".nobody-twice",
+                heardItAgain.isEmpty(),
+                expected,
+                "delivered again by " + Names.of(heardItAgain));
     }
 
     /**
@@ -223,7 +231,10 @@ public final class BroadcastCluster {
             if (there != isEager(link.other(), link.one())) {
                 String eagerAt = cluster.name(there ? link.one() : link.other());
                 throw new RuleBroken(
-                        rule + ".both-ends-agree", "both ends of the link " + link + " to agree", "eager at " + eagerAt + " only", eagerAt);
+                        rule + ".both-ends-agree",
+                        "both ends of the link " + link + " to agree",
+                        "eager at " + eagerAt + " only",
+                        eagerAt);
             }
             if (there) {
                 tree.add(link);
@@ -234,7 +245,8 @@ public final class BroadcastCluster {
         demand(
                 rule,
                 spans && tree.size() == part.treeSize(),
-                part.treeSize() + " eager links that connect all " + part.members().size() + " members",
+                part.treeSize() + " eager links that connect all "
+                        + part.members().size() + " members",
                 tree.isEmpty() ? "no eager links" : "these eager links: " + Link.text(tree));
     }
 

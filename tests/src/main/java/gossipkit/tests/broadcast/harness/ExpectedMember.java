@@ -1,12 +1,12 @@
 package gossipkit.tests.broadcast.harness;
 
-import gossipkit.tests.RuleBroken;
 import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastMessage.Prune;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.broadcast.MessageId;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
+import gossipkit.tests.RuleBroken;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -96,7 +96,10 @@ final class ExpectedMember {
             makeLazy(from, "B4.sender-becomes-lazy");
             announcements.isKnownTo(from, message.id());
             return new Expected(
-                    found -> clauseFor(from, found, isFull() && !found.delivered().isEmpty() ? KEPT : Clauses.ofDuplicate(from, found)),
+                    found -> clauseFor(
+                            from,
+                            found,
+                            isFull() && !found.delivered().isEmpty() ? KEPT : Clauses.ofDuplicate(from, found)),
                     Actions.NONE.send(new Prune(), List.of(from)));
         }
         makeEager(from, "B2.sender-becomes-eager");
@@ -178,7 +181,8 @@ final class ExpectedMember {
         }
         announcements.isKnownTo(from, id);
         String clause = isFull() ? KEPT : "G4.answered-with-the-message";
-        return new Expected(isPeer(from) ? clause : AS_A_PEER, Actions.NONE.send(new Gossip(id, payload), List.of(from)));
+        return new Expected(
+                isPeer(from) ? clause : AS_A_PEER, Actions.NONE.send(new Gossip(id, payload), List.of(from)));
     }
 
     /** It has asked that peer for a message (G2). */

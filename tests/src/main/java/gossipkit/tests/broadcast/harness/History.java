@@ -73,7 +73,8 @@ public final class History {
                 settings, made -> addresses.isPresent() ? new OddAddresses(made, addresses.get()) : made, peers);
         this.words = member.words();
         this.expected = new ExpectedMember(settings);
-        this.waits = new Waits(settings, 
+        this.waits = new Waits(
+                settings,
                 expected,
                 words,
                 (clause, demanded, found) ->
@@ -147,12 +148,18 @@ public final class History {
         Actions found = member.broadcast(payload);
         List<Deliver> delivered = found.delivered();
         if (delivered.size() != 1) {
-            broken(delivered.isEmpty() ? "B3.delivered" : "B3.nothing-else", "one Deliver of the new message", words.of(found));
+            broken(
+                    delivered.isEmpty() ? "B3.delivered" : "B3.nothing-else",
+                    "one Deliver of the new message",
+                    words.of(found));
             return;
         }
         ownLast = new Gossip(delivered.get(0).id(), payload);
         if (!ownLast.id().origin().equals(Member.address(Member.SELF))) {
-            broken("B1.own-address", "an id with the address of node1", ownLast.id().toString());
+            broken(
+                    "B1.own-address",
+                    "an id with the address of node1",
+                    ownLast.id().toString());
         }
         if (!own.add(ownLast.id())) {
             broken("B1.new-number", "a new id", ownLast.id() + ", as in an earlier broadcast");

@@ -1,7 +1,7 @@
 package gossipkit.tests.broadcast.harness;
 
-import gossipkit.tests.Tame;
 import gossipkit.tests.Simplifiable;
+import gossipkit.tests.Tame;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -48,6 +48,8 @@ public record Incident(Kind kind, int one, int other, int millis) implements Sim
 
     @Override
     public List<Incident> simpler() {
-        return Tame.fewer(millis, 0).stream().map(less -> new Incident(kind, one, other, less)).toList();
+        return Tame.fewer(millis, 0).stream()
+                .map(less -> new Incident(kind, one, other, less))
+                .toList();
     }
 }

@@ -1,11 +1,11 @@
 package gossipkit.tests.broadcast.harness;
 
-import gossipkit.tests.Simplifiable;
 import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.tests.Awkward;
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
+import gossipkit.tests.Simplifiable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package gossipkit.tests.broadcast.harness;
 
-import gossipkit.broadcast.BroadcastMessage.Prune;
-import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastMessage;
+import gossipkit.broadcast.BroadcastMessage.Gossip;
+import gossipkit.broadcast.BroadcastMessage.Prune;
 import gossipkit.broadcast.BroadcastProtocol;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.net.Address;
@@ -177,7 +177,10 @@ public final class Member {
     public void demandSpread(int from, Gossip message, Actions found, int... to) {
         Actions expected = Actions.NONE.deliver(message).send(message, to);
         boolean takenForOld = from != SELF && !found.sent(Prune.class).isEmpty();
-        demandActions(takenForOld ? "B2.unknown-id-is-new" : Clauses.ofNewMessage(address(from), expected, found), expected, found);
+        demandActions(
+                takenForOld ? "B2.unknown-id-is-new" : Clauses.ofNewMessage(address(from), expected, found),
+                expected,
+                found);
     }
 
     /** It should answer a duplicate from that peer with Prune, and with nothing else. */

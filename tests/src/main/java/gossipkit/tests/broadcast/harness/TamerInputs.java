@@ -41,12 +41,15 @@ record TamerInputs(Input input) {
         List<UnaryOperator<Input>> tamings = new ArrayList<>();
         int message = input.message();
         if (ABOUT_ONE.contains(input.kind()) && (message == 0 || message > Input.MESSAGE_MAX)) {
-            IntStream.rangeClosed(1, Input.MESSAGE_MAX).forEach(tame -> tamings.add(
-                    other -> ABOUT_ONE.contains(other.kind()) && other.message() == message ? withMessage(other, tame) : other));
+            IntStream.rangeClosed(1, Input.MESSAGE_MAX)
+                    .forEach(tame -> tamings.add(other -> ABOUT_ONE.contains(other.kind()) && other.message() == message
+                            ? withMessage(other, tame)
+                            : other));
         }
         if (input.peer() > Input.PEER_MAX) {
             IntStream.rangeClosed(FIRST_PEER, Input.PEER_MAX)
-                    .forEach(tame -> tamings.add(other -> other.peer() == input.peer() ? withPeer(other, tame) : other));
+                    .forEach(
+                            tame -> tamings.add(other -> other.peer() == input.peer() ? withPeer(other, tame) : other));
         }
         return tamings;
     }
@@ -65,7 +68,8 @@ record TamerInputs(Input input) {
             return Optional.of("the peer node" + input.peer());
         } else if (ABOUT_ONE.contains(input.kind()) && number > Input.MESSAGE_MAX) {
             Gossip message = Messages.ofHistory(number);
-            return Optional.of("the message " + message.id() + " (payload: " + message.payload().size() + " bytes)");
+            return Optional.of("the message " + message.id() + " (payload: "
+                    + message.payload().size() + " bytes)");
         } else if (ABOUT_ALL.contains(input.kind()) && number > Input.MESSAGE_MAX) {
             return Optional.of(number + " messages");
         }

@@ -1,9 +1,9 @@
 package gossipkit.tests.broadcast.harness;
 
-import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.broadcast.BroadcastAction.Send;
 import gossipkit.broadcast.BroadcastMessage.Graft;
 import gossipkit.broadcast.BroadcastMessage.IHave;
+import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.broadcast.MessageId;
 import gossipkit.net.Address;
 import java.util.List;
@@ -26,7 +26,9 @@ record Waits(BroadcastSettings settings, ExpectedMember expected, BroadcastWords
             if (!waiting.allowed(to).contains(id)) {
                 String found = text(send, now);
                 findings.broken(
-                        expected.wasDropped(to, id) ? "P3.not-announced" : "A1.only-waiting-ids", "no " + words.of(id) + " in an IHave to " + name(to), found);
+                        expected.wasDropped(to, id) ? "P3.not-announced" : "A1.only-waiting-ids",
+                        "no " + words.of(id) + " in an IHave to " + name(to),
+                        found);
             }
         }
         waiting.lackingIn(ids, to).ifPresent(id -> {
@@ -44,10 +46,18 @@ record Waits(BroadcastSettings settings, ExpectedMember expected, BroadcastWords
         MessageId id = ((Graft) send.message()).id();
         ExpectedSearch search = expected.searches().get(id);
         if (search == null || !search.hasHolder(send.to())) {
-            String why = expected.remembers(id) ? "because this message has come" : "because " + name(send.to()) + " is not among its holders now";
-            findings.broken(expected.clauseAgainstAsking(send.to(), id), "no Graft " + words.of(id) + ", " + why, text(send, now));
+            String why = expected.remembers(id)
+                    ? "because this message has come"
+                    : "because " + name(send.to()) + " is not among its holders now";
+            findings.broken(
+                    expected.clauseAgainstAsking(send.to(), id),
+                    "no Graft " + words.of(id) + ", " + why,
+                    text(send, now));
         } else if (!search.mayAskAt(now)) {
-            findings.broken(search.isFirstWait() ? "G1.first-wait" : "G2.one-holder-per-wait", request(id, search), text(send, now));
+            findings.broken(
+                    search.isFirstWait() ? "G1.first-wait" : "G2.one-holder-per-wait",
+                    request(id, search),
+                    text(send, now));
         }
         if (search != null) {
             expected.asks(send.to(), search, now);
@@ -58,11 +68,12 @@ record Waits(BroadcastSettings settings, ExpectedMember expected, BroadcastWords
         for (int number = 2; number <= lastPeer; number++) {
             Address peer = Member.address(number);
             ExpectedAnnouncements waiting = expected.announcements();
-            waiting.overdue(peer, now).ifPresent(id -> notAnnounced(
-                    peer,
-                    waiting.isAnySent() ? "A1.announced-every-time" : "B3.announced-to-lazy-peers",
-                    "IHave " + words.of(id) + " to " + name(peer) + " by " + waiting.deadline(peer, id) + " ms",
-                    "no such IHave"));
+            waiting.overdue(peer, now)
+                    .ifPresent(id -> notAnnounced(
+                            peer,
+                            waiting.isAnySent() ? "A1.announced-every-time" : "B3.announced-to-lazy-peers",
+                            "IHave " + words.of(id) + " to " + name(peer) + " by " + waiting.deadline(peer, id) + " ms",
+                            "no such IHave"));
         }
         expected.searches().forEach((id, search) -> {
             if (search.isOverdue(now)) {

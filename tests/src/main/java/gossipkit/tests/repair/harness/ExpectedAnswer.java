@@ -122,7 +122,8 @@ final class ExpectedAnswer {
         }
         Set<String> leftOut = new TreeSet<>(differing);
         leftOut.removeAll(chosen);
-        boolean empty = rule.equals("S3") && Tree.in(leftOut, config.depth(), held).isEmpty();
+        boolean empty =
+                rule.equals("S3") && Tree.in(leftOut, config.depth(), held).isEmpty();
         return empty ? "S3.empty-buckets-too" : rule + ".all-that-differs";
     }
 
@@ -136,7 +137,11 @@ final class ExpectedAnswer {
             demandSilence("S7.silent-if-nothing-lacks", "no answer, because the Buckets lacks nothing", answer);
         } else if (answer.size() == 1 && answer.get(0) instanceof Entries found) {
             boolean surplus = !lacking.keySet().containsAll(found.entries().keySet());
-            demandEntries(surplus ? "S5.only-what-is-lacking" : "S5.all-that-is-lacking", "Entries with ", lacking, found.entries());
+            demandEntries(
+                    surplus ? "S5.only-what-is-lacking" : "S5.all-that-is-lacking",
+                    "Entries with ",
+                    lacking,
+                    found.entries());
         } else {
             broken("S5.all-that-is-lacking", Words.of(new Entries(lacking)), Words.of(answer));
         }

@@ -1,8 +1,8 @@
 package gossipkit.tests.repair.harness;
 
-import gossipkit.repair.RepairConfig;
 import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
+import gossipkit.repair.RepairConfig;
 import gossipkit.repair.RepairMessage.Hashes;
 import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
@@ -55,9 +55,12 @@ final class ExpectedHashes {
             boolean stale = earlier.replica().equals(replica)
                     && earlier.hash().equals(hash)
                     && Collisions.isStale(config, held, hash);
-            String clause = earlier.hash().equals(hash) ? Clauses.ofCollision(earlier.below(), held) : "T2.same-entries-same-hash";
+            String clause = earlier.hash().equals(hash)
+                    ? Clauses.ofCollision(earlier.below(), held)
+                    : "T2.same-entries-same-hash";
             String ifStale = repaired ? "T4.after-a-message" : "T4.after-a-put";
-            referee.stop(stale && repaired ? FAULTS : ROOTS, broken(stale ? ifStale : clause, Tree.ROOT, earlier, told));
+            referee.stop(
+                    stale && repaired ? FAULTS : ROOTS, broken(stale ? ifStale : clause, Tree.ROOT, earlier, told));
         });
     }
 
@@ -100,7 +103,9 @@ final class ExpectedHashes {
         conflict(path, told).ifPresent(earlier -> {
             boolean misplaced = rule.equals("S2")
                     && (earlier.below().isEmpty() || told.below().isEmpty());
-            referee.stop(DESCENT, broken(misplaced ? "T1" : rule.equals("S2") ? "S2.own-hashes" : rule, path, earlier, told));
+            referee.stop(
+                    DESCENT,
+                    broken(misplaced ? "T1" : rule.equals("S2") ? "S2.own-hashes" : rule, path, earlier, told));
         });
     }
 

@@ -7,7 +7,6 @@ import gossipkit.repair.RepairMessage;
 import gossipkit.repair.RepairMessage.Buckets;
 import gossipkit.repair.RepairMessage.Entries;
 import gossipkit.repair.RepairMessage.Hashes;
-import gossipkit.tests.Contrast;
 import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Trial;
@@ -241,7 +240,12 @@ public final class History {
         Map<String, Entry> found = replicas.replica(name).entries();
         if (!expected.equals(found)) {
             String clause = Clauses.ofHeld(expected, found);
-            referee.stop(STORE, new RuleBroken(clause, "entries() of " + name + ": " + Words.apart(expected, found), Words.apart(new TreeMap<>(found), expected)));
+            referee.stop(
+                    STORE,
+                    new RuleBroken(
+                            clause,
+                            "entries() of " + name + ": " + Words.apart(expected, found),
+                            Words.apart(new TreeMap<>(found), expected)));
         }
         referee.noteUnlessEqual(
                 STORE, "M3", "keys of entries()", List.copyOf(expected.keySet()), List.copyOf(found.keySet()));

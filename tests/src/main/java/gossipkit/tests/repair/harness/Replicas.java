@@ -8,7 +8,6 @@ import gossipkit.repair.RepairAction.Send;
 import gossipkit.repair.RepairConfig;
 import gossipkit.repair.RepairMessage;
 import gossipkit.repair.Replica;
-import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
@@ -80,7 +79,8 @@ public final class Replicas implements Run {
         boolean anyValue =
                 entries.values().stream().anyMatch(entry -> entry.value().isPresent());
         if (anyValue && !holdsSomething && entries(name).isEmpty()) {
-            throw new RuleBroken("M1.every-key-is-held", name + " holds " + Words.of(new TreeMap<>(entries)), "no entries");
+            throw new RuleBroken(
+                    "M1.every-key-is-held", name + " holds " + Words.of(new TreeMap<>(entries)), "no entries");
         }
         holdsSomething |= anyValue;
     }
@@ -145,8 +145,8 @@ public final class Replicas implements Run {
     public List<Letter> deliver(Letter letter) {
         Arrival arrival = arrive(letter);
         show(letter.to(), () -> Tree.merged(arrival.before(), letter.entries()));
-        Consumer<Referee> judge =
-                told -> new ExpectedAnswer(config, told, letter, arrival.before()).demand(arrival.after(), arrival.answer());
+        Consumer<Referee> judge = told ->
+                new ExpectedAnswer(config, told, letter, arrival.before()).demand(arrival.after(), arrival.answer());
         judge.accept(referee);
         diagnoses.add(letter, judge);
         arrival.answer().forEach(listener);
@@ -209,7 +209,10 @@ public final class Replicas implements Run {
         List<Letter> letters = new ArrayList<>(first);
         for (int next = 0; next < letters.size(); next++) {
             if (next == LETTERS_MAX) {
-                throw explained(new RuleBroken("C2", "a sync of " + from + " and " + to + " that ends", "more than " + LETTERS_MAX + " messages"));
+                throw explained(new RuleBroken(
+                        "C2",
+                        "a sync of " + from + " and " + to + " that ends",
+                        "more than " + LETTERS_MAX + " messages"));
             }
             letters.addAll(deliver(letters.get(next)));
         }

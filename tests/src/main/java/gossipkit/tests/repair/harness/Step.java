@@ -1,11 +1,11 @@
 package gossipkit.tests.repair.harness;
 
-import gossipkit.tests.Simplifiable;
 import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
 import gossipkit.tests.Awkward;
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
+import gossipkit.tests.Simplifiable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,7 +30,8 @@ import net.jqwik.api.RandomDistribution;
  * @param number its version, which above 3 stands for an awkward one; or which of the messages under way it is that something happens to
  * @param content what is put
  */
-public record Step(Action action, String replica, String peer, String key, int number, Content content) implements Simplifiable<Step> {
+public record Step(Action action, String replica, String peer, String key, int number, Content content)
+        implements Simplifiable<Step> {
 
     /** At depth 1, three of them lie in one bucket; at depth 2, the last two still do. */
     static final List<String> KEYS = List.of("ann", "ida", "bob", "eve", "leo");

@@ -43,31 +43,38 @@ record TamerSteps(Step step) {
     List<UnaryOperator<Step>> tamings() {
         List<UnaryOperator<Step>> tamings = new ArrayList<>();
         if (!COUNTING.contains(step.action()) && !Step.KEYS.contains(step.key())) {
-            Step.KEYS.forEach(key -> tamings.add(other -> other.key().equals(step.key()) && !COUNTING.contains(other.action())
-                    ? with(other, key, other.number(), other.content())
-                    : other));
+            Step.KEYS.forEach(key ->
+                    tamings.add(other -> other.key().equals(step.key()) && !COUNTING.contains(other.action())
+                            ? with(other, key, other.number(), other.content())
+                            : other));
         }
         if (WRITING.contains(step.action()) && step.number() > 1) {
             // Equal versions stay equal.
-            Tame.fewer(step.number(), 1).forEach(number -> tamings.add(other -> WRITING.contains(other.action()) && other.number() == step.number()
-                    ? with(other, other.key(), number, other.content())
-                    : other));
+            Tame.fewer(step.number(), 1)
+                    .forEach(number ->
+                            tamings.add(other -> WRITING.contains(other.action()) && other.number() == step.number()
+                                    ? with(other, other.key(), number, other.content())
+                                    : other));
         }
         if (step.content().compareTo(Content.TWO) > 0) {
-            tamings.add(other -> other.content() == step.content() ? with(other, other.key(), other.number(), Content.ONE) : other);
+            tamings.add(other ->
+                    other.content() == step.content() ? with(other, other.key(), other.number(), Content.ONE) : other);
         }
-        oddReplica().ifPresent(odd -> REPLICAS.forEach(tame -> tamings.add(other -> new Step(
-                other.action(),
-                other.replica().equals(odd) ? tame : other.replica(),
-                other.peer().equals(odd) ? tame : other.peer(),
-                other.key(),
-                other.number(),
-                other.content()))));
+        oddReplica()
+                .ifPresent(odd -> REPLICAS.forEach(tame -> tamings.add(other -> new Step(
+                        other.action(),
+                        other.replica().equals(odd) ? tame : other.replica(),
+                        other.peer().equals(odd) ? tame : other.peer(),
+                        other.key(),
+                        other.number(),
+                        other.content()))));
         return tamings;
     }
 
     private Optional<String> oddReplica() {
-        return List.of(step.replica(), step.peer()).stream().filter(name -> !REPLICAS.contains(name)).findFirst();
+        return List.of(step.replica(), step.peer()).stream()
+                .filter(name -> !REPLICAS.contains(name))
+                .findFirst();
     }
 
     private static Step with(Step step, String key, int number, Content content) {

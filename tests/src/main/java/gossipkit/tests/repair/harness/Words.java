@@ -12,7 +12,6 @@ import gossipkit.tests.story.Message.Claim;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -93,7 +92,11 @@ public final class Words {
             return hex.isEmpty() ? "(empty)" : hex;
         }
         return "%s..%s (%d bytes, checksum %s)"
-                .formatted(hex.substring(0, 4), hex.substring(hex.length() - 4), value.size(), Tree.sha256(value).hex().substring(0, 6));
+                .formatted(
+                        hex.substring(0, 4),
+                        hex.substring(hex.length() - 4),
+                        value.size(),
+                        Tree.sha256(value).hex().substring(0, 6));
     }
 
     /** The first entries; of many, only those that the others do not have. */

@@ -39,7 +39,8 @@ public final class Conversation {
                 List.of(steps, settings),
                 steps.size() + (large ? Trial.LARGE : 0),
                 referee -> play(steps, settings, referee, ALL_RULES),
-                () -> Demands.demandDelivered("H1.news-is-delivered", Member.start().publish(Values.CAKE), Values.CAKE));
+                () -> Demands.demandDelivered(
+                        "H1.news-is-delivered", Member.start().publish(Values.CAKE), Values.CAKE));
     }
 
     private static void play(List<Step> steps, RumourSettings settings, Referee referee, String... rules) {

@@ -1,7 +1,5 @@
 package gossipkit.tests.rumour.harness;
 
-import static gossipkit.tests.rumour.harness.Values.nameOf;
-
 import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourMessage.Known;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -174,7 +171,8 @@ final class ExpectedMember {
     }
 
     Holdings holdings(String name, Set<String> heldNow, Set<String> hotNow, Instant now) {
-        return new ExpectedViews(settings, rules, held, timesKnown, justCooled, ends).holdings(name, heldNow, hotNow, now);
+        return new ExpectedViews(settings, rules, held, timesKnown, justCooled, ends)
+                .holdings(name, heldNow, hotNow, now);
     }
 
     static boolean isOver(Rumour rumour, Instant now) {

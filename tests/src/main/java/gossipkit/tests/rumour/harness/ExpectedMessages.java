@@ -56,8 +56,8 @@ record ExpectedMessages(
         tellTheTruth();
         Set<String> due = new TreeSet<>(held.keySet());
         due.removeIf(id -> pull.held().contains(id) || isOver.test(held.get(id)));
-        Supplier<String> expected = () ->
-                due.isEmpty() ? "no answer, because the Pull lacks nothing" : pushOf(due) + " to " + nameOf(from);
+        Supplier<String> expected =
+                () -> due.isEmpty() ? "no answer, because the Pull lacks nothing" : pushOf(due) + " to " + nameOf(from);
         List<Push> pushes = actions.messages(Push.class);
         demand(pushes.size() <= 1 && actions.all().size() == pushes.size(), expected, "Q2.one-push");
         Set<String> named = actions.ids();
@@ -89,7 +89,10 @@ record ExpectedMessages(
 
     /** P1 and P2, for a tick that has sent no Pull. */
     void tell(List<Address> peers) {
-        demand(held.keySet().containsAll(actions.ids()), () -> "no Push of a rumour that is over", "E2.not-sent-when-over");
+        demand(
+                held.keySet().containsAll(actions.ids()),
+                () -> "no Push of a rumour that is over",
+                "E2.not-sent-when-over");
         if (hot.isEmpty()) {
             String clause = actions.ids().isEmpty() ? "P1.no-empty-push" : "P1.silent-when-all-is-cold";
             demand(actions.sends().isEmpty(), () -> "no Push, because no rumour is hot", clause);
@@ -136,7 +139,8 @@ record ExpectedMessages(
     }
 
     /** @param ifCold the clause that is broken if exactly the cold ones are left out */
-    private void demandAll(Set<String> due, Collection<String> named, Supplier<String> expected, String clause, String ifCold) {
+    private void demandAll(
+            Set<String> due, Collection<String> named, Supplier<String> expected, String clause, String ifCold) {
         Set<String> lacking = due.stream().filter(id -> !named.contains(id)).collect(Collectors.toSet());
         boolean cold = due.stream().allMatch(id -> lacking.contains(id) != hot.contains(id));
         demand(lacking.isEmpty(), expected, cold ? ifCold : clause);

@@ -1,13 +1,12 @@
 package gossipkit.tests.rumour.harness;
 
-import gossipkit.rumour.RumourSettings;
 import gossipkit.rumour.Rumour;
+import gossipkit.rumour.RumourSettings;
 import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,7 +17,13 @@ import java.util.Set;
  * @param justCooled what the last call has cooled
  * @param ends of all rumours that the member was given
  */
-record ExpectedViews(RumourSettings settings, Referee rules, Map<String, Rumour> held, Map<String, Integer> timesKnown, Set<String> justCooled, Map<String, Instant> ends) {
+record ExpectedViews(
+        RumourSettings settings,
+        Referee rules,
+        Map<String, Rumour> held,
+        Map<String, Integer> timesKnown,
+        Set<String> justCooled,
+        Map<String, Instant> ends) {
 
     void compare(Set<String> heldNow, Set<String> hotNow, Instant now) {
         String heldText = Contrast.text(heldNow, held.keySet());

@@ -1,7 +1,5 @@
 package gossipkit.tests.rumour.harness;
 
-import java.util.function.Consumer;
-import gossipkit.tests.RuleBroken;
 import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourMessage;
@@ -11,6 +9,7 @@ import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.rumour.Rumours;
 import gossipkit.tests.Holdings;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.protocol.ActionList;
 import gossipkit.tests.protocol.LoneMember;
 import java.time.Duration;
@@ -18,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 

@@ -1,15 +1,15 @@
 package gossipkit.tests.rumour.harness;
 
-import java.util.Optional;
-import gossipkit.tests.Simplifiable;
 import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
 import gossipkit.tests.Awkward;
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
+import gossipkit.tests.Simplifiable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
@@ -232,7 +232,8 @@ public record Step(Kind kind, int peer, int first, int last) implements Simplifi
     List<Integer> rumourNumbers() {
         return switch (kind) {
             case PUBLISH, KNOWNS -> List.of(first);
-            case PUSH, KNOWN, PULL -> IntStream.rangeClosed(first, Math.max(first, last)).boxed().toList();
+            case PUSH, KNOWN, PULL ->
+                IntStream.rangeClosed(first, Math.max(first, last)).boxed().toList();
             case PUSH_SOME, KNOWN_SOME, PULL_SOME -> selected();
             default -> List.of();
         };

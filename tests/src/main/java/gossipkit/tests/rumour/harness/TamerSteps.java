@@ -33,16 +33,18 @@ record TamerSteps(Step step) {
         switch (kind) {
             case SETTING -> Tame.fewer(first, 1).forEach(value -> steps.add(new Step(kind, peer, value, 0)));
             case TICKS, KNOWNS -> Tame.fewer(last, 1).forEach(times -> steps.add(new Step(kind, peer, first, times)));
-            case PUSH, KNOWN, PULL -> Tame.fewer(last, first).forEach(end -> {
-                steps.add(new Step(kind, peer, first, end));
-                steps.add(new Step(kind, peer, last - (end - first), last));
-            });
+            case PUSH, KNOWN, PULL ->
+                Tame.fewer(last, first).forEach(end -> {
+                    steps.add(new Step(kind, peer, first, end));
+                    steps.add(new Step(kind, peer, last - (end - first), last));
+                });
             case TICK_SOME, PUSH_SOME, KNOWN_SOME, PULL_SOME -> {
                 if (kind == Kind.TICK_SOME) {
                     IntStream.range(0, Math.max(1, Integer.bitCount(last)))
                             .forEach(end -> steps.add(new Step(Kind.TICK, end, 0, 0)));
                 }
-                step.selected().forEach(number -> steps.add(new Step(kind, peer, first, last & ~(1 << number - first))));
+                step.selected()
+                        .forEach(number -> steps.add(new Step(kind, peer, first, last & ~(1 << number - first))));
             }
             default -> {
                 // It is about one thing at most.
@@ -69,7 +71,8 @@ record TamerSteps(Step step) {
 
     /** The same step if none can name those rumours together. */
     private static Step renumbered(Step step, UnaryOperator<Integer> change) {
-        List<Integer> numbers = step.rumourNumbers().stream().map(change).distinct().toList();
+        List<Integer> numbers =
+                step.rumourNumbers().stream().map(change).distinct().toList();
         if (numbers.equals(step.rumourNumbers())) {
             return step;
         }
@@ -112,6 +115,7 @@ record TamerSteps(Step step) {
     }
 
     private static String text(Rumour rumour) {
-        return "the rumour " + Contrast.element(rumour.id()) + " (" + Values.expiry(rumour.expires(), Values.START) + ")";
+        return "the rumour " + Contrast.element(rumour.id()) + " (" + Values.expiry(rumour.expires(), Values.START)
+                + ")";
     }
 }

@@ -1,10 +1,10 @@
 package gossipkit.tests.rumour.harness;
 
-import java.math.BigDecimal;
-import gossipkit.tests.Contrast;
 import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourSettings;
+import gossipkit.tests.Contrast;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -14,13 +14,11 @@ record Script(Draw draw, Choices choices, List<Step> steps) {
 
     /** The histories that this author writes, one for each try of a check. */
     static Arbitrary<List<Step>> all(String name, Consumer<Script> author) {
-        return Scripts.of(
-                "sketch " + name,
-                draw -> {
-                    Script script = new Script(draw, new Choices(draw), new ArrayList<>());
-                    author.accept(script);
-                    return script.steps;
-                });
+        return Scripts.of("sketch " + name, draw -> {
+            Script script = new Script(draw, new Choices(draw), new ArrayList<>());
+            author.accept(script);
+            return script.steps;
+        });
     }
 
     /** Which try it is for, from 0. */

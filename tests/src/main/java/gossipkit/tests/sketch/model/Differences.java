@@ -50,7 +50,8 @@ public final class Differences {
         context.forEach(row -> drawing.row(row.getKey(), row.getValue().bits()));
         String picture =
                 drawing.row("expected", right).row("found", actual).marking(bit -> right.get(bit) != actual.get(bit));
-        String summary = Texts.bits(actual) + " (missing: " + onlyIn(right, actual) + "; wrongly set: " + onlyIn(actual, right) + ")";
+        String summary = Texts.bits(actual) + " (missing: " + onlyIn(right, actual) + "; wrongly set: "
+                + onlyIn(actual, right) + ")";
         return new RuleBroken(rule, what + ": " + Texts.bits(right), summary + notes + picture);
     }
 
@@ -92,7 +93,9 @@ public final class Differences {
 
     /** The clause that a merge breaks which has left those bits. */
     public static String clauseOfMerge(Filter expected, Filter found) {
-        boolean lost = expected != null && found != null && !Contents.bitsOf(expected).stream().allMatch(Contents.bitsOf(found)::get);
+        boolean lost = expected != null
+                && found != null
+                && !Contents.bitsOf(expected).stream().allMatch(Contents.bitsOf(found)::get);
         return lost ? "M1.no-bit-is-lost" : "M1.no-bit-is-added";
     }
 

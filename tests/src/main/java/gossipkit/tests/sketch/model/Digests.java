@@ -115,7 +115,10 @@ public final class Digests {
                             ? " in the answer of lacking: one of its positions is clear"
                             : " not in the answer of lacking: all its positions are set";
                     String notes = "\ndigest    " + Texts.kind(digest) + lone.drawnAbove("digest", bits);
-                    stop(new RuleBroken(lacks ? "D3.a-clear-position-means-lacking" : "D3.not-lacking-if-all-are-set", Texts.item(item) + expected, Texts.items(found) + notes));
+                    stop(new RuleBroken(
+                            lacks ? "D3.a-clear-position-means-lacking" : "D3.not-lacking-if-all-are-set",
+                            Texts.item(item) + expected,
+                            Texts.items(found) + notes));
                 }
                 return;
             }
@@ -131,7 +134,9 @@ public final class Digests {
         if (right.equals(found)) {
             return true;
         }
-        referee.note(Task.FILTER.number(), Differences.between("F2.add-sets-the-positions", "filter()", right, found, List.of(), ""));
+        referee.note(
+                Task.FILTER.number(),
+                Differences.between("F2.add-sets-the-positions", "filter()", right, found, List.of(), ""));
         return false;
     }
 

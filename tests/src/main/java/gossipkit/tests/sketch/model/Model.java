@@ -80,7 +80,12 @@ final class Model {
         boolean fits = step.settings().equals(settings);
         if (sketch.merge(given.filter(), given.registers()) != fits) {
             String notes = "\nown       " + Texts.settings(settings) + "\ngiven     " + Texts.settings(step.settings());
-            findings.accept(Task.MERGE, () -> new RuleBroken(fits ? "M3.true-if-it-fits" : "M3.false-if-it-does-not-fit", "merge to return " + fits, !fits + notes));
+            findings.accept(
+                    Task.MERGE,
+                    () -> new RuleBroken(
+                            fits ? "M3.true-if-it-fits" : "M3.false-if-it-does-not-fit",
+                            "merge to return " + fits,
+                            !fits + notes));
         }
         if (fits) {
             expected = expected.plus(given);
@@ -102,7 +107,10 @@ final class Model {
                     taskOfChange(Task.FILTER),
                     () -> aloneAfterAdd(LoneItem::wrongPositions)
                             .orElseGet(() -> Differences.between(
-                                    clauseOfChange("F2.add-sets-the-positions", "F2.only-add-and-merge", Differences.clauseOfMerge(expected.filter(), found)),
+                                    clauseOfChange(
+                                            "F2.add-sets-the-positions",
+                                            "F2.only-add-and-merge",
+                                            Differences.clauseOfMerge(expected.filter(), found)),
                                     what("filter"),
                                     expected.filter(),
                                     found,

@@ -1,12 +1,12 @@
 package gossipkit.tests.sketch.model;
 
-import java.util.function.UnaryOperator;
-import java.util.Optional;
-import gossipkit.tests.Simplifiable;
 import gossipkit.net.Bytes;
 import gossipkit.sketch.Shape;
 import gossipkit.sketch.SketchSettings;
+import gossipkit.tests.Simplifiable;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One step of a history. It makes sense after any others. The factories say what the components mean for each action.
@@ -14,8 +14,8 @@ import java.util.List;
  * @param settings those of the sketch, or of what it is given
  * @param asked the items that {@code lacking} is asked about
  */
-public record Step(
-        Action action, SketchSettings settings, List<Item> items, List<Item> asked, long number, double rate) implements Simplifiable<Step> {
+public record Step(Action action, SketchSettings settings, List<Item> items, List<Item> asked, long number, double rate)
+        implements Simplifiable<Step> {
 
     /** The settings of the examples in the instructions, and of a history that does not begin with others. */
     public static final SketchSettings SMALL = new SketchSettings(new Shape(20, 3), 0, 4);

@@ -56,11 +56,17 @@ record TamerSteps(Step step) {
     List<UnaryOperator<Step>> tamings() {
         List<UnaryOperator<Step>> tamings = new ArrayList<>();
         SketchSettings odd = step.settings();
-        Stream.of(odd.withSalt(Step.SMALL.salt()), odd.withShape(Step.SMALL.shape()), odd.withPrecision(Step.SMALL.precision()))
+        Stream.of(
+                        odd.withSalt(Step.SMALL.salt()),
+                        odd.withShape(Step.SMALL.shape()),
+                        odd.withPrecision(Step.SMALL.precision()))
                 .filter(tame -> !tame.equals(odd))
-                .forEach(tame -> tamings.add(other -> other.settings().equals(odd) ? withSettings(other, tame) : other));
-        oddItems().limit(ITEMS.size()).forEach(item -> ITEMS.forEach(tame -> tamings.add(
-                other -> withItems(other, replaced(other.items(), item, tame), replaced(other.asked(), item, tame)))));
+                .forEach(
+                        tame -> tamings.add(other -> other.settings().equals(odd) ? withSettings(other, tame) : other));
+        oddItems()
+                .limit(ITEMS.size())
+                .forEach(item -> ITEMS.forEach(tame -> tamings.add(other ->
+                        withItems(other, replaced(other.items(), item, tame), replaced(other.asked(), item, tame)))));
         return tamings;
     }
 
@@ -69,7 +75,9 @@ record TamerSteps(Step step) {
     }
 
     private static List<Item> replaced(List<Item> items, Item odd, Item tame) {
-        return items.stream().map(item -> item.bytes().equals(odd.bytes()) ? tame : item).toList();
+        return items.stream()
+                .map(item -> item.bytes().equals(odd.bytes()) ? tame : item)
+                .toList();
     }
 
     /** At most an eighth of the registers next to the border may hold 0. */
@@ -102,7 +110,10 @@ record TamerSteps(Step step) {
             }
         }
         oddItems().flatMap(item -> item.chosen().stream()).findFirst().ifPresent(hash -> parts.add("the hash " + hash));
-        oddItems().filter(item -> !Texts.isWord(item.bytes())).findFirst().ifPresent(item -> parts.add("the item " + Texts.item(item.bytes())));
+        oddItems()
+                .filter(item -> !Texts.isWord(item.bytes()))
+                .findFirst()
+                .ifPresent(item -> parts.add("the item " + Texts.item(item.bytes())));
         if (hasCount() && step.number() > USUAL_MAX) {
             parts.add(step.number() + " items");
         }
