@@ -94,7 +94,7 @@ class ReplayPageTest {
         Path page = folder.resolve("calls.html");
         assertThat(kit("replay", check, "mutant:merge-keeps-everything", "--html", page.toString()))
                 .isOne();
-        assertThat(page).content().containsSubsequence("rule V1", "merge to ", "the check fails here");
+        assertThat(page).content().containsSubsequence("rule V1", "receives merge from ", "the check fails here");
         assertThat(out.toString()).contains("rule V1");
     }
 

@@ -40,6 +40,7 @@ final class Prelude {
     private final Map<MemberId, Set<MemberId>> known = new TreeMap<>();
     private Optional<String> actor = Optional.empty();
     private final Map<List<String>, Story.Prelude> beforeLastPing = new HashMap<>();
+    private int pings;
     private Story.Prelude soFar = Story.Prelude.NONE;
 
     private Prelude() {}
@@ -65,7 +66,7 @@ final class Prelude {
                 || next instanceof Sent sent && actor.equals(Optional.of(sent.from()));
         Optional<String> told = told();
         if (!goesOn && underWay.isEmpty() && open.isEmpty() && told.isPresent()) {
-            soFar = new Story.Prelude(index, told.get());
+            soFar = new Story.Prelude(index, told.get() + (pings < 2 ? "" : ", and " + pings + " Pings are answered"));
         }
     }
 
@@ -108,6 +109,7 @@ final class Prelude {
     private boolean isFair(Sent sent) {
         underWay.put(sent.number(), sent);
         if (sent.message() instanceof Ping ping) {
+            pings++;
             open.add(new Probe(sent.from(), ping.seq()));
             sent.to().ifPresent(target -> beforeLastPing.put(List.of(sent.from(), target), soFar));
         }

@@ -41,10 +41,15 @@ record Incarnation(boolean relative, long number) {
         return relative ? Math.max(0, held + number) : number;
     }
 
-    /** The last one is small, and has the same address and metadata. */
+    /** The near ones; then a small one with the same address and metadata; then the lower awkward numbers. */
     List<Incarnation> simpler() {
-        Stream<Incarnation> all = relative ? NEAR.stream() : Stream.concat(NEAR.stream(), Stream.of(small()));
-        return all.takeWhile(other -> !equals(other)).toList();
+        if (relative) {
+            return NEAR.subList(0, Math.max(0, NEAR.indexOf(this)));
+        }
+        Stream<Incarnation> lower = Stream.concat(
+                        Stream.of(small()), Awkward.NUMBERS.stream().map(Incarnation::exactly))
+                .filter(other -> other.number < number);
+        return Stream.concat(NEAR.stream(), lower).toList();
     }
 
     Incarnation small() {

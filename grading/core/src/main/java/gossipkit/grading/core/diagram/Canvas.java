@@ -97,11 +97,8 @@ final class Canvas {
     }
 
     /** A printed line crosses the columns, and keeps its characters. */
-    List<String> draw(PrintedLine printed) {
-        String margin = String.format("%" + (TIME_WIDTH - 2) + "s  > ", printed.at());
-        List<String> lines = wrapped(" ".repeat(margin.length()), printed.text());
-        lines.set(0, margin + lines.get(0).substring(margin.length()));
-        return lines;
+    static String draw(PrintedLine printed) {
+        return String.format("%" + (TIME_WIDTH - 2) + "s  > %s", printed.at(), printed.text());
     }
 
     /** That text in lines that begin with that margin. */

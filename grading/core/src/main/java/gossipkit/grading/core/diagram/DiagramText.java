@@ -30,10 +30,10 @@ final class DiagramText {
             if (row.leftOutBefore() > 0) {
                 note(row.leftOutBefore() + " more lines");
             }
-            diagram.printedBefore(number).forEach(line -> lines.addAll(canvas.draw(line)));
+            diagram.printedBefore(number).forEach(line -> lines.add(Canvas.draw(line)));
             lines.addAll(canvas.draw(row));
         }
-        diagram.printedBefore(diagram.rows().size()).forEach(line -> lines.addAll(canvas.draw(line)));
+        diagram.printedBefore(diagram.rows().size()).forEach(line -> lines.add(Canvas.draw(line)));
         return Harmless.withoutCommands(String.join("\n", lines));
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.diagram;
 
+import gossipkit.grading.core.base.Harmless;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,7 +16,9 @@ final class Scale {
     /** The height of the columns' heads. */
     static final int HEAD = 32;
     /** How much of a row's text is shown; all of it is told in its title. */
-    static final int TEXT_CHARS_MAX = 56;
+    private static final int TEXT_CHARS_MAX = 56;
+
+    private static final int LAST_CALL_CHARS_MAX = 200;
 
     private static final int TIME_WIDTH = 104;
     private static final int PITCH_MIN = 116;
@@ -42,7 +45,7 @@ final class Scale {
                 .max()
                 .orElse(0);
         pitch = Math.min(PITCH_MAX, Math.max(PITCH_MIN, width(wordLengthMax) + MARGIN));
-        textLengthMax = rows.stream().mapToInt(row -> row.text().length()).max().orElse(0);
+        textLengthMax = rows.stream().mapToInt(row -> text(row).length()).max().orElse(0);
         ys = new int[rows.size()];
         int y = HEAD;
         for (int row = 0; row < ys.length; row++) {
@@ -54,6 +57,11 @@ final class Scale {
                 .mapToInt(line -> line.text().length())
                 .max()
                 .orElse(0);
+    }
+
+    /** What is shown of the text of that row. */
+    static String text(DiagramRow row) {
+        return Harmless.line(row.text(), row.lastCall() ? LAST_CALL_CHARS_MAX : TEXT_CHARS_MAX);
     }
 
     /** Returns where they end. */
@@ -82,8 +90,7 @@ final class Scale {
     }
 
     int width() {
-        return Math.max(textX() + width(Math.min(textLengthMax, TEXT_CHARS_MAX)), TIME_WIDTH + width(printedLengthMax))
-                + MARGIN;
+        return Math.max(textX() + width(textLengthMax), TIME_WIDTH + width(printedLengthMax)) + MARGIN;
     }
 
     int height() {

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 public record Shaft(int fromX, int fromY, int toX, int toY, boolean lost) {
 
     private static final double LOST_SHARE = 0.85;
+    private static final int MARK_RADIUS = 5;
     private static final int HEAD_LENGTH = 9;
     private static final int HEAD_HALF_WIDTH = 4;
 
@@ -36,6 +37,11 @@ public record Shaft(int fromX, int fromY, int toX, int toY, boolean lost) {
                     return arrow.lost() ? new Shaft(x, y, lostX, y, true) : new Shaft(x, y, toX, toY, false);
                 })
                 .toList();
+    }
+
+    /** The same with room for the mark of a call at its end. */
+    Shaft endingBeforeMark() {
+        return new Shaft(fromX, fromY, toX - Integer.signum(toX - fromX) * MARK_RADIUS, toY, lost);
     }
 
     /** How high it is at that place. */

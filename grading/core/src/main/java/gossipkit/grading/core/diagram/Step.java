@@ -63,14 +63,19 @@ public record Step(
         DiagramRow row = diagram.rows().get(number);
         boolean sameTime = number > 0 && diagram.rows().get(number - 1).at() == row.at();
         Optional<DiagramArrow> arrow = row.arrow().filter(sent -> !sent.isToItself());
-        List<Shaft> shafts = arrow.map(sent -> Shaft.of(sent, scale, number)).orElse(List.of());
+        boolean input =
+                arrow.flatMap(sent -> row.column().filter(sent.to()::contains)).isPresent();
+        List<Shaft> shafts = arrow.stream()
+                .flatMap(sent -> Shaft.of(sent, scale, number).stream())
+                .map(shaft -> input ? shaft.endingBeforeMark() : shaft)
+                .toList();
         return new Step(
                 scale.y(number),
                 sameTime ? "" : Long.toString(row.at()),
                 title(diagram, row),
-                row.arrow().isPresent() || row.text().length() > Scale.TEXT_CHARS_MAX,
+                row.arrow().isPresent() || !Scale.text(row).equals(row.text()),
                 scale.textX(),
-                Harmless.line(row.text(), Scale.TEXT_CHARS_MAX),
+                Scale.text(row),
                 row.column()
                         .filter(column -> row.mark() != DiagramRow.LIFE)
                         .map(column -> new Mark(scale.x(column), row.mark())),

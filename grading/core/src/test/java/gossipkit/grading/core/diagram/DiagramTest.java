@@ -203,7 +203,7 @@ class DiagramTest {
         assertThat(drawn()).isEqualTo("""
                 seed 1, 3 members
                       ms  node2
-                  ... before: 204 lines in which node1, node2 get to know each other
+                  ... before: 204 lines in which node1, node2 get to know each other, and 100 Pings are answered
                     3000  #           crashed""");
     }
 
@@ -217,7 +217,7 @@ class DiagramTest {
 
         assertThat(drawn().lines().skip(2))
                 .containsExactly(
-                        "  ... before: 204 lines in which node1, node2 get to know each other",
+                        "  ... before: 204 lines in which node1, node2 get to know each other, and 100 Pings are answered",
                         "    2900  o--Ping 2--X|       tick(); lost: crashed",
                         "    3000  |           #       crashed");
     }

@@ -24,7 +24,8 @@ class DiagnosisTest {
         Diagnosis diagnosis = Diagnosis.of(new RuleBroken("V2", "nothing", "something\u001b[2J"));
 
         assertThat(diagnosis.outcome()).isEqualTo(Outcome.FAILED);
-        assertThat(diagnosis.failure()).isEqualTo(Failure.ofRule("V2", "nothing", "something?[2J", Optional.empty()));
+        assertThat(diagnosis.failure())
+                .isEqualTo(Failure.ofRule("V2", "nothing", "something\\u001b[2J", Optional.empty()));
     }
 
     @Test
