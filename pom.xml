@@ -329,6 +329,11 @@
       </dependency>
       <dependency>
         <groupId>org.pitest</groupId>
+        <artifactId>pitest</artifactId>
+        <version>${pitest.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.pitest</groupId>
         <artifactId>pitest-command-line</artifactId>
         <version>${pitest.version}</version>
       </dependency>

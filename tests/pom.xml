@@ -36,15 +36,16 @@
       <artifactId>jqwik-engine</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Checks may use these two. Whoever runs such checks brings them. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 

@@ -63,6 +63,10 @@
     <!-- For report with PIT, which runs in a process of its own. -->
     <dependency>
       <groupId>org.pitest</groupId>
+      <artifactId>pitest</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.pitest</groupId>
       <artifactId>pitest-command-line</artifactId>
       <scope>runtime</scope>
     </dependency>

@@ -64,6 +64,16 @@ public final class KitMutants implements MutantModule {
     }
 
     @Override
+    public String diff(
+            String id, List<String> header, SortedMap<String, String> reference, SortedMap<String, String> edited) {
+        try {
+            return DiffText.of(id, header, reference, edited);
+        } catch (BrokenMutant e) {
+            throw e.in(id);
+        }
+    }
+
+    @Override
     public Opened openOrWrite(KitFolder kit, Lab lab, String id) {
         Workshop workshop = new Workshop(kit.solution(lab), kit.diffs(lab), kit.mutantDrafts());
         try {

@@ -18,8 +18,12 @@ record MutantHeader(Map<String, String> fields) {
 
     private static final List<String> REQUIRED =
             List.of("id", "title", "rule", "origin", "declared", "belief", "wrong");
+    private static final String NO_RULE = "-";
     private static final String LETTER = "letter";
-    private static final Set<String> ORIGINS = Set.of("sheet", "kit");
+    private static final Set<String> ORIGINS = Set.of("sheet", "kit", "pit");
+
+    /** A mutant of PIT has no author who believed something, and its lab may have no rules. */
+    private static final Set<String> OPTIONAL_FOR_PIT = Set.of("rule", "belief");
 
     /**
      * Reads a header.
@@ -30,11 +34,15 @@ record MutantHeader(Map<String, String> fields) {
      */
     static MutantHeader parse(String id, List<String> lines) {
         Map<String, String> fields = fields(lines);
+        if ("pit".equals(fields.get("origin"))) {
+            OPTIONAL_FOR_PIT.forEach(key -> fields.putIfAbsent(key, ""));
+        }
+        fields.replace("rule", NO_RULE, "");
         for (String key : REQUIRED) {
             require(fields.containsKey(key), "the header has no " + key, "");
         }
         require(fields.get("id").equals(id), "the header's id is " + fields.get("id"), "id:");
-        require(ORIGINS.contains(fields.get("origin")), "origin must be sheet or kit", "origin:");
+        require(ORIGINS.contains(fields.get("origin")), "origin must be sheet, kit or pit", "origin:");
         return new MutantHeader(fields);
     }
 

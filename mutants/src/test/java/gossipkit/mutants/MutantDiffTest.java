@@ -65,7 +65,7 @@ class MutantDiffTest {
                 "rule: L1|rule:|the header's rule is empty",
                 "rule: L1|rule: L1\\nseverity: high|unknown header field severity",
                 "rule: L1|rule: L1\\nnonsense|not a header line: nonsense",
-                "origin: kit|origin: web|origin must be sheet or kit",
+                "origin: kit|origin: web|origin must be sheet, kit or pit",
                 "id: adds|id: subtracts|the header's id is subtracts-one-too-many",
                 "--- a/|=== a/|holds no diff: no line starts with ---",
                 "@@ -10,5|@@ -10,6|the hunk @@ -10,6 +10,5 @@ has other numbers of lines than it says",

@@ -6,7 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * One check of a lab: a jqwik property or example in a class marked {@link Checks}. Its id is the item's, a dot, and the
+ * One check of a lab: a jqwik property or example, or a test of JUnit Jupiter, in a class marked {@link Checks}. A test
+ * without this annotation is a check too, and names no rule. Its id is the item's, a dot, and the
  * method's name in kebab case: {@code refutation.dead-claim-is-refuted}. The lab's card has its hints by that id.
  */
 @Retention(RetentionPolicy.RUNTIME)

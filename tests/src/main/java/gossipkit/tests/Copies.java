@@ -1,6 +1,7 @@
 package gossipkit.tests;
 
 import gossipkit.net.Bytes;
+import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -58,6 +59,8 @@ public final class Copies {
             return String.valueOf(text.toCharArray());
         } else if (value instanceof Enum || value instanceof Integer) {
             return value;
+        } else if (value != null && value.getClass().isArray()) {
+            return ofArray(value);
         } else if (value instanceof Record) {
             return SHAPES.get(value.getClass()).copy(value);
         } else if (value instanceof List<?> list) {
@@ -70,6 +73,14 @@ public final class Copies {
             return Collections.unmodifiableMap(copy);
         }
         return ofSingleValue(value);
+    }
+
+    private static Object ofArray(Object array) {
+        Object copy = Array.newInstance(array.getClass().getComponentType(), Array.getLength(array));
+        for (int index = 0; index < Array.getLength(array); index++) {
+            Array.set(copy, index, of(Array.get(array, index)));
+        }
+        return copy;
     }
 
     private static Object ofSingleValue(Object value) {

@@ -101,7 +101,7 @@ final class NamedSubject implements Subject.Maker {
 
     /** Throws what the constructor threw, whatever it is: to a check it must look like a plain call. */
     @SuppressWarnings("unchecked")
-    private static <E extends Throwable> RuntimeException unwrapped(Throwable thrown) throws E {
+    static <E extends Throwable> RuntimeException unwrapped(Throwable thrown) throws E {
         throw (E) thrown;
     }
 }

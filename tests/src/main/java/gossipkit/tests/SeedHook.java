@@ -16,7 +16,9 @@ public final class SeedHook implements AroundPropertyHook {
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
         Method check = context.targetMethod();
-        if (check.isAnnotationPresent(Check.class)) {
+        boolean isPlain = context.containerClass().getNestHost().isAnnotationPresent(Checks.class)
+                && context.attributes().seed().isEmpty();
+        if (check.isAnnotationPresent(Check.class) || isPlain) {
             String name = check.getDeclaringClass().getSimpleName() + "." + check.getName();
             context.attributes().setSeed(Long.toString(Subject.seedFor(name)));
         }

@@ -74,6 +74,11 @@ public final class Subject {
         return CarelessCaller.inFrontOf(object, type);
     }
 
+    /** Null if none is bound. */
+    static Maker maker() {
+        return bound;
+    }
+
     /** Only the grader's maker copies arguments itself. */
     static boolean isInGrader() {
         return bound != null && bound.copiesArguments();

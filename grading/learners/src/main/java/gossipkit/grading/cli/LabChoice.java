@@ -94,7 +94,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
     private boolean fits(Token token, Lab lab) {
         try {
             return check(lab, token.checkId())
-                    .map(check -> SampleJson.read(token.sample(), check.method()))
+                    .map(check -> SampleJson.read(token.sample(), check))
                     .isPresent();
         } catch (UsageError otherArguments) {
             return false;

@@ -39,7 +39,7 @@ final class LabsCommand implements Callable<Integer> {
         for (Lab lab : Labs.all()) {
             rows.add(List.of(
                     lab.id(),
-                    lab.hours().pass() + " to " + lab.hours().all(),
+                    lab.hours().text(),
                     LastScores.of(equipment.kit()).find(lab).orElse("-"),
                     lab.title()
                             + lab.terms()

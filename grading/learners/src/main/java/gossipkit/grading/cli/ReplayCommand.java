@@ -152,7 +152,7 @@ final class ReplayCommand implements Callable<Integer> {
 
     /** A check without arguments has one run. Of the others, it takes a grade to find one that fails. */
     private IsolationOption.Use<List<Told>> play(CheckInfo check, Seed seed) {
-        if (check.method().getParameterCount() == 0) {
+        if (check.isPlain() || check.method().getParameterCount() == 0) {
             return repeat(List.of(new Token(check.id(), seed.value(), SampleJson.write(List.of()))), seed.hidden());
         }
         return (subjects, where) -> {

@@ -62,7 +62,7 @@ public record EarlierRun(String run, Optional<Long> seed, String notice) {
 
     private static boolean fits(Token token, CheckInfo check) {
         try {
-            SampleJson.read(token.sample(), check.method());
+            SampleJson.read(token.sample(), check);
             return true;
         } catch (UsageError otherParameters) {
             return false;

@@ -17,8 +17,8 @@ final class CourseLayout {
     private static final Pattern LAB_NAME = Pattern.compile("[a-z]+");
 
     /** The folders and packages beside those of labs. */
-    private static final List<String> SHARED =
-            List.of("drafts exercise grading mutants net protocol purity sim simulation solution tests".split(" "));
+    private static final List<String> SHARED = List.of(
+            "drafts exercise grading mutants net protocol purity sim simulation solution story tests viva".split(" "));
 
     private final CourseFolder course;
     private final List<String> ofKit;

@@ -39,8 +39,13 @@ final class CoverageRuns {
         Instances instances = check.item().bonus() ? copy.bonus().instances().orElseThrow() : copy.instances();
         Binding.bind(recorded, seed);
         try {
+            // In this process, a run that hung may have left some.
+            Coverage.take();
+            Optional<Diagnosis> diagnosis = check.isPlain()
+                    ? new PlainRun(check, 0, null).on(recorded, seed, killSwitch)
+                    : killSwitch.call(() -> Replay.invoke(check, arguments));
             return killSwitch
-                    .call(() -> run(check, arguments, instances))
+                    .call(() -> ended(diagnosis, instances))
                     .map(ran -> Optional.of(ran.probes()).filter(probes -> ran.outcome() == expected))
                     .orElseThrow(CopyLostException::new);
         } catch (TimedOut e) {
@@ -51,10 +56,7 @@ final class CoverageRuns {
 
     private record Ran(Outcome outcome, BitSet probes) {}
 
-    private Optional<Ran> run(CheckInfo check, List<Object> arguments, Instances instances) {
-        // In this process, a run that hung may have left some.
-        Coverage.take();
-        Optional<Diagnosis> diagnosis = Replay.invoke(check, arguments);
+    private Optional<Ran> ended(Optional<Diagnosis> diagnosis, Instances instances) {
         copy.endRun();
         return diagnosis.filter(Diagnosis::isLoss).isPresent()
                 ? Optional.empty()

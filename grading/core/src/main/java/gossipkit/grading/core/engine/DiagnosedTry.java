@@ -27,7 +27,12 @@ record DiagnosedTry(TryExecutionResult result, Optional<Diagnosis> diagnosis) {
 
     private static DiagnosedTry failed(Throwable thrown, long callsBefore) {
         Diagnosis diagnosis = Diagnosis.of(thrown).after((int) (GuardedObject.calls() - callsBefore));
-        return new DiagnosedTry(TryExecutionResult.falsified(new CheckFailed(diagnosis)), Optional.of(diagnosis));
+        return new DiagnosedTry(falsified(diagnosis), Optional.of(diagnosis));
+    }
+
+    /** What jqwik is told of a try that failed in that way. */
+    static TryExecutionResult falsified(Diagnosis diagnosis) {
+        return TryExecutionResult.falsified(new CheckFailed(diagnosis));
     }
 
     /**

@@ -1,6 +1,10 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.result.Todo;
+import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.remote.client.SubjectThrew;
 import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.remote.host.CallName;
 import gossipkit.grading.remote.host.EndlessCall;
@@ -17,6 +21,7 @@ final class GuardedObject implements InvocationHandler {
 
     private static Crash lastCrash;
     private static long calls;
+    private static volatile Throwable firstStop;
 
     private final InvocationHandler object;
     private final String name;
@@ -48,6 +53,37 @@ final class GuardedObject implements InvocationHandler {
     /** Another run begins. */
     static void forgetRun() {
         lastCrash = null;
+        firstStop = null;
+    }
+
+    /**
+     * The first thing that a call has thrown since this was last asked, and that no test may take for an answer: an
+     * error, a lost process, or a TODO. An ordinary test may have caught it, as {@code assertThrows} does.
+     */
+    static Optional<Throwable> takeStop() {
+        Optional<Throwable> stop = Optional.ofNullable(firstStop);
+        firstStop = null;
+        return stop;
+    }
+
+    /** The run must fail with this, even if a test catches it. */
+    static <T extends Throwable> T stop(T thrown) {
+        firstStop = firstStop == null ? thrown : firstStop;
+        return thrown;
+    }
+
+    /** That call of the subject has thrown this. */
+    static void threw(Throwable thrown, Supplier<String> call) {
+        lastCrash = new Crash(thrown, call);
+        boolean isError = thrown instanceof Error && !(thrown instanceof AssertionError);
+        if (isError
+                || thrown instanceof SubjectThrew
+                || thrown instanceof HostGone
+                || thrown instanceof GraderFault
+                || thrown.getClass() == UnsupportedOperationException.class
+                        && Todo.in(String.valueOf(thrown.getMessage())).isPresent()) {
+            stop(thrown);
+        }
     }
 
     /** How many calls all objects have got so far, their constructors included. */
@@ -106,15 +142,19 @@ final class GuardedObject implements InvocationHandler {
         }
         budget.spendSteps(Steps.end());
         if (thrown instanceof ForbiddenCall forbidden) {
-            throw forbidden;
+            throw stop(forbidden);
         }
         EndlessCall endless = Steps.spent() != null ? Steps.spent() : EndlessCall.in(thrown);
         if (endless != null) {
-            throw endless.of(name.get());
+            throw stop(endless.of(name.get()));
         }
-        budget.require();
+        try {
+            budget.require();
+        } catch (EndlessCall spent) {
+            throw stop(spent);
+        }
         if (thrown != null) {
-            lastCrash = new Crash(thrown, name);
+            threw(thrown, name);
             throw AsItIs.thrown(thrown);
         }
         return result;

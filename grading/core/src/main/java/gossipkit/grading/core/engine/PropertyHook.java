@@ -12,6 +12,7 @@ public final class PropertyHook implements AroundPropertyHook {
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
+        PlainRun.current().ifPresent(run -> run.prepare(context.attributes()));
         return SuiteRun.current()
                 .map(suite -> suite.runOf(context.targetMethod())
                         .map(check -> execute(suite, check, context, property))

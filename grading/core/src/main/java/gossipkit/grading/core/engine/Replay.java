@@ -42,8 +42,15 @@ public final class Replay {
     public CheckResult run(LoadedSubject subject, Token token) {
         CheckInfo check =
                 catalogue.check(token.checkId()).orElseThrow(() -> new UsageError("no such check: " + token.checkId()));
-        List<Object> arguments = SampleJson.read(token.sample(), check.method());
+        List<Object> arguments = SampleJson.read(token.sample(), check);
         try (RunRecorder recorder = new RunRecorder()) {
+            if (check.isPlain()) {
+                PlainRun run = new PlainRun(check, SuiteSettings.explaining().shrinkTriesMax(), recorder);
+                Optional<Diagnosis> diagnosis = run.on(subject, token.seed(), killSwitch);
+                Run story = run.story().orElseGet(recorder::finish);
+                return result(check, new Ran(diagnosis, story, run.prints(), Optional.empty()))
+                        .withToken(token);
+            }
             Binding.bind(subject, token.seed(), recorder);
             Ran ran = killSwitch.call(() -> Ran.of(invoke(check, arguments), recorder));
             subject.endRun();

@@ -15,7 +15,8 @@ import java.util.function.Function;
 /**
  * The marking table. Without its essential check an item is worth nothing. With it, it is worth a quarter of its
  * points, and each of its rules that no failed check blames earns an equal share of the rest. Full points are for items
- * of which every check passes, and only for these.
+ * of which every check passes, and only for these. A check that names no rule counts as a rule of its own. An item
+ * without an essential check, as in an imported lab, has no such quarter.
  */
 public final class Rubric {
 
@@ -88,17 +89,21 @@ public final class Rubric {
     }
 
     private static Points points(Points full, List<CheckReport> checks) {
-        if (!checks.stream().filter(CheckReport::essential).allMatch(CheckReport::passed)
-                || checks.stream().noneMatch(CheckReport::essential)) {
+        if (!checks.stream().filter(CheckReport::essential).allMatch(CheckReport::passed) || checks.isEmpty()) {
             return Points.ZERO;
         }
         if (checks.stream().allMatch(CheckReport::passed)) {
             return full;
         }
-        int rules = count(checks, CheckReport::rules);
-        int kept = rules - count(checks, CheckReport::broken);
-        int earned = rules + (QUARTERS - 1) * kept;
-        int possible = QUARTERS * rules;
+        List<CheckReport> withoutRules =
+                checks.stream().filter(check -> check.rules().isEmpty()).toList();
+        int shares = count(checks, CheckReport::rules) + withoutRules.size();
+        int kept = shares
+                - count(checks, CheckReport::broken)
+                - (int) withoutRules.stream().filter(check -> !check.passed()).count();
+        boolean hasEssential = checks.stream().anyMatch(CheckReport::essential);
+        int earned = hasEssential ? shares + (QUARTERS - 1) * kept : QUARTERS * kept;
+        int possible = QUARTERS * shares;
         int halfUp = (2 * full.tenths() * earned + possible) / (2 * possible);
         return new Points(Math.min(halfUp, full.tenths() - 1));
     }

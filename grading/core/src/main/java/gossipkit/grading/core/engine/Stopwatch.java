@@ -22,9 +22,17 @@ public final class Stopwatch {
         try {
             return run.get();
         } finally {
-            if (!started.compareAndSet(start, IDLE)) {
+            if (started.getAndUpdate(last -> last == EXPIRED ? EXPIRED : IDLE) == EXPIRED) {
                 sleepForEver();
             }
+        }
+    }
+
+    /** The run under way has made progress: its time begins anew. It never returns if the run was given up. */
+    void lap() {
+        long run = started.get();
+        if (run == EXPIRED || run != IDLE && !started.compareAndSet(run, run + 2)) {
+            sleepForEver();
         }
     }
 

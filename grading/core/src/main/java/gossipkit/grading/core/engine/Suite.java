@@ -10,15 +10,19 @@ import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.LoadedSubject;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Runs the checks on one subject after another. It is cheap to run again, and not for several threads. */
 public final class Suite {
 
+    private static final String HAD_ENOUGH = "three earlier calls did not return";
+
     private final SuiteSettings settings;
     private final KillSwitch killSwitch;
     private final Replay replay;
-    private final JqwikLauncher launcher = new JqwikLauncher();
 
     /**
      * @param catalogue all checks that it may be asked for
@@ -73,18 +77,55 @@ public final class Suite {
 
     /** As {@link #run}, on the same subject as before. */
     public SuiteResult runMore(LoadedSubject subject, long seed, List<CheckInfo> checks, Progress progress) {
+        Map<CheckInfo, CheckResult> results = new HashMap<>();
+        List<Sample> passed = new ArrayList<>();
+        try (PrintedOutput printed = new PrintedOutput()) {
+            for (CheckInfo check : checks.stream().filter(CheckInfo::isPlain).toList()) {
+                long calls = GuardedObject.calls();
+                results.put(check, runPlain(subject, seed, check));
+                if (settings.explain() && results.get(check).passed()) {
+                    passed.add(new Sample(check, List.of(), GuardedObject.calls() - calls));
+                }
+                progress.ended(results.size(), checks.size());
+            }
+            List<CheckInfo> rest =
+                    checks.stream().filter(check -> !check.isPlain()).toList();
+            int before = results.size();
+            SuiteResult together =
+                    runTogether(subject, seed, rest, (done, total) -> progress.ended(before + done, checks.size()));
+            together.checks().forEach(result -> results.put(result.check(), result));
+            passed.addAll(together.passed());
+            return new SuiteResult(checks.stream().map(results::get).toList(), printed.text(), passed);
+        }
+    }
+
+    private CheckResult runPlain(LoadedSubject subject, long seed, CheckInfo check) {
+        if (killSwitch.hasHadEnough()) {
+            return CheckResult.of(check, Outcome.NOT_RUN, Failure.of(HAD_ENOUGH));
+        }
+        Token token = token(check, seed, List.of());
+        try {
+            return new PlainRun(check, 0, null)
+                    .on(subject, seed, killSwitch)
+                    .map(first -> failed(subject, check, first, token))
+                    .orElseGet(() -> CheckResult.passed(check));
+        } catch (TimedOut e) {
+            subject.abandonRun();
+            return settings.explain() ? timedOut(check, e).withToken(token) : timedOut(check, e);
+        }
+    }
+
+    private SuiteResult runTogether(LoadedSubject subject, long seed, List<CheckInfo> checks, Progress progress) {
         OtherOrderRun otherOrder = new OtherOrderRun(subject, checks, killSwitch);
         SuiteRun run = new SuiteRun(checks, settings, progress, subject::endRun, otherOrder.sample());
-        try (PrintedOutput printed = new PrintedOutput()) {
-            Binding binding = Binding.bind(subject, seed, otherOrder.sample());
-            SuccessListener successes = new SuccessListener();
-            run.during(() -> launch(subject, checks, run, successes));
-            binding.requireNoFault();
-            List<CheckResult> results = checks.stream()
-                    .map(check -> result(subject, seed, check, run.runOf(check), successes.has(check)))
-                    .toList();
-            return new SuiteResult(otherOrder.judge(results), printed.text(), run.passed());
-        }
+        Binding binding = Binding.bind(subject, seed, otherOrder.sample());
+        SuccessListener successes = new SuccessListener();
+        run.during(() -> launch(subject, checks, run, successes));
+        binding.requireNoFault();
+        List<CheckResult> results = checks.stream()
+                .map(check -> result(subject, seed, check, run.runOf(check), successes.has(check)))
+                .toList();
+        return new SuiteResult(otherOrder.judge(results), "", run.passed());
     }
 
     /** A check that hangs takes its thread, and jqwik on it, out of use: the others go on in a new launch. */
@@ -94,7 +135,7 @@ public final class Suite {
             try {
                 over = killSwitch.watch(
                         () -> {
-                            launcher.run(rest, successes);
+                            CheckLauncher.run(rest, successes);
                             return true;
                         },
                         run.begin());
@@ -119,8 +160,7 @@ public final class Suite {
                     .withSample(run.sample());
         }
         requireJqwikDidNotBreak(check, run);
-        String why =
-                killSwitch.hasHadEnough() ? "three earlier calls did not return" : "the check was skipped or gave up";
+        String why = killSwitch.hasHadEnough() ? HAD_ENOUGH : "the check was skipped or gave up";
         return CheckResult.of(check, Outcome.NOT_RUN, Failure.of(why));
     }
 

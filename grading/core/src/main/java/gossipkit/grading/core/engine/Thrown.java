@@ -5,6 +5,7 @@ import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.Todo;
 import gossipkit.grading.remote.client.SubjectThrew;
+import gossipkit.grading.remote.objects.ThrownCopy;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Arrays;
 import java.util.List;
@@ -43,6 +44,7 @@ record Thrown(String type, Optional<String> message, Optional<Place> place) {
     /** Whether the subject's own code was running when it was thrown. */
     static boolean comesFromSubject(Throwable thrown) {
         return thrown instanceof SubjectThrew
+                || ThrownCopy.originalType(thrown).isPresent()
                 || subjectFrames(asThrown(thrown)).findAny().isPresent();
     }
 
@@ -51,7 +53,7 @@ record Thrown(String type, Optional<String> message, Optional<Place> place) {
         Throwable thrown = asThrown(arrived);
         return thrown instanceof SubjectThrew elsewhere
                 ? elsewhere.type()
-                : thrown.getClass().getName();
+                : ThrownCopy.originalType(thrown).orElse(thrown.getClass().getName());
     }
 
     /** Its cause, or null. */

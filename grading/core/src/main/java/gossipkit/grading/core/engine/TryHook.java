@@ -1,6 +1,7 @@
 package gossipkit.grading.core.engine;
 
 import java.util.List;
+import java.util.Optional;
 import net.jqwik.api.lifecycle.AroundTryHook;
 import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.lifecycle.TryExecutionResult;
@@ -14,6 +15,10 @@ public final class TryHook implements AroundTryHook {
 
     @Override
     public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor executor, List<Object> sample) {
+        Optional<PlainRun> plain = PlainRun.current();
+        if (plain.isPresent()) {
+            return plain.get().tryOnce(executor, sample);
+        }
         SuiteRun suite = SuiteRun.current().orElse(null);
         CheckRun check =
                 suite == null ? null : suite.runOf(context.targetMethod()).orElse(null);

@@ -3,6 +3,8 @@ package gossipkit.grading.core.lab;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -10,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -117,10 +121,35 @@ public final class CheckCatalogue {
                 .or(() -> Optional.of(Item.GUARANTEES).filter(none -> none.id().equals(checks.value())))
                 .orElseThrow(() -> new GraderFault(type.getName() + " is about the item " + checks.value()
                         + ", which the card of " + lab + " does not have"));
-        return ReflectionSupport.findMethods(
-                        type, method -> method.isAnnotationPresent(Check.class), HierarchyTraversalMode.TOP_DOWN)
-                .stream()
-                .map(method -> CheckInfo.of(lab, item, hidden, type, method));
+        Set<String> leftOut =
+                lab.exercise().imported().map(Part.Imported::leftOut).orElse(Set.of());
+        return checksIn(item, hidden, type, List.of()).filter(check -> !leftOut.contains(check.id()));
+    }
+
+    private Stream<CheckInfo> checksIn(Item item, boolean hidden, Class<?> type, List<Class<?>> nested) {
+        Class<?> inner = nested.isEmpty() ? type : nested.get(nested.size() - 1);
+        Stream<CheckInfo> own =
+                ReflectionSupport.findMethods(inner, CheckCatalogue::isCheck, HierarchyTraversalMode.TOP_DOWN).stream()
+                        .map(method -> CheckInfo.of(lab, item, hidden, type, nested, method));
+        Stream<CheckInfo> deeper = ReflectionSupport.findNestedClasses(inner, CheckCatalogue::mayHoldChecks).stream()
+                .filter(one -> one != type && !nested.contains(one))
+                .flatMap(one -> checksIn(
+                        item,
+                        hidden,
+                        type,
+                        Stream.concat(nested.stream(), Stream.of(one)).toList()));
+        return Stream.concat(own, deeper);
+    }
+
+    /** Whether a method is a check, if its class is marked {@link Checks}. */
+    public static boolean isCheck(Method method) {
+        return method.isAnnotationPresent(Check.class) || AnnotationSupport.isAnnotated(method, Testable.class);
+    }
+
+    private static boolean mayHoldChecks(Class<?> nested) {
+        return !Modifier.isAbstract(nested.getModifiers())
+                && !nested.isAnnotationPresent(Checks.class)
+                && nested.getClassLoader() != null;
     }
 
     /** Whose checks they are. */

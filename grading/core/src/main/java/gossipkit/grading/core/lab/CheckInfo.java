@@ -3,9 +3,15 @@ package gossipkit.grading.core.lab;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.tests.Check;
 import java.lang.reflect.Method;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.jqwik.api.Property;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * A check, as reports name it.
@@ -17,8 +23,9 @@ import java.util.stream.Stream;
  * @param essential whether the item is worth nothing without it
  * @param hidden whether learners are not to know more of it than its outcome
  * @param hints from a question to nearly the answer
- * @param type the class that declares it
- * @param method the property or example
+ * @param type the class that is marked {@code @Checks}
+ * @param method the property, example or test
+ * @param nested the classes inside {@code type} that lead to the method, the outermost first
  */
 public record CheckInfo(
         Lab lab,
@@ -29,12 +36,16 @@ public record CheckInfo(
         boolean hidden,
         List<String> hints,
         Class<?> type,
-        Method method) {
+        Method method,
+        List<Class<?>> nested) {
 
-    static CheckInfo of(Lab lab, Item item, boolean hidden, Class<?> type, Method method) {
-        String id = item.id() + "." + kebab(method.getName());
-        Check check = method.getAnnotation(Check.class);
-        List<Rule> rules = Stream.of(check.rules())
+    static CheckInfo of(Lab lab, Item item, boolean hidden, Class<?> type, List<Class<?>> nested, Method method) {
+        String id = Stream.concat(nested.stream().map(Class::getSimpleName), Stream.of(method.getName()))
+                .map(CheckInfo::kebab)
+                .collect(Collectors.joining("-", item.id() + ".", ""));
+        Optional<Check> check = Optional.ofNullable(method.getAnnotation(Check.class));
+        List<Rule> rules = check.stream()
+                .flatMap(one -> Stream.of(one.rules()))
                 .map(rule -> lab.rule(rule)
                         .orElseThrow(() -> new GraderFault("the check " + id + " names the rule " + rule
                                 + ", which the card of " + lab + " does not have")))
@@ -44,11 +55,29 @@ public record CheckInfo(
                 id,
                 item,
                 rules,
-                lab.essential().contains(id) || check.essential(),
+                lab.essential().contains(id) || check.filter(Check::essential).isPresent(),
                 hidden,
-                lab.hints().getOrDefault(id, List.of(check.hints())),
+                lab.hints()
+                        .getOrDefault(id, check.map(one -> List.of(one.hints())).orElse(List.of())),
                 type,
-                method);
+                method,
+                nested);
+    }
+
+    /** Whether it is a property or an example of jqwik. */
+    public boolean isOfJqwik() {
+        return AnnotationSupport.isAnnotated(method, Property.class);
+    }
+
+    /**
+     * Whether it is an ordinary test, which only its own engine can run: with fixtures, and with any arguments. So its
+     * token holds the seed alone, and a replay runs all of it.
+     */
+    public boolean isPlain() {
+        return lab.isImported()
+                || !nested.isEmpty()
+                || !method.isAnnotationPresent(Check.class)
+                || !isOfJqwik() && AnnotationSupport.isAnnotated(method, Testable.class);
     }
 
     /** Whether it is about a guarantee, and so decides the pass but no points. */
@@ -56,10 +85,18 @@ public record CheckInfo(
         return item.equals(Item.GUARANTEES);
     }
 
-    private static String kebab(String camel) {
-        return camel.replaceAll("([a-z0-9])([A-Z])", "$1-$2")
+    /** That name of a method or class as a part of an id: small letters, digits and hyphens. */
+    public static String kebab(String camel) {
+        return Normalizer.normalize(camel, Normalizer.Form.NFD)
+                .replaceAll("\\p{M}", "")
+                .replaceAll("([a-z0-9])([A-Z])", "$1-$2")
                 .replaceAll("([A-Z])([A-Z][a-z])", "$1-$2")
                 .replace('_', '-')
-                .toLowerCase(Locale.ROOT);
+                .toLowerCase(Locale.ROOT)
+                .chars()
+                .mapToObj(letter -> letter == '-' || letter <= 'z' && Character.isLetterOrDigit(letter)
+                        ? Character.toString(letter)
+                        : Integer.toHexString(letter))
+                .collect(Collectors.joining());
     }
 }

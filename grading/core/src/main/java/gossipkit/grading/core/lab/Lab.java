@@ -88,7 +88,16 @@ public record Lab(
      * @param pass until it is passed
      * @param all for all of its points, without the bonus
      */
-    public record Hours(int pass, int all) {}
+    public record Hours(int pass, int all) {
+
+        /** Of a lab whose card does not say. */
+        public static final Hours UNKNOWN = new Hours(0, 0);
+
+        /** {@code 4 to 6}, for a table. */
+        public String text() {
+            return equals(UNKNOWN) ? "-" : pass + " to " + all;
+        }
+    }
 
     /** The same as a course sets it. What is dropped is not in it. */
     Lab with(int mark, ToIntFunction<Item> points, List<ClassicMistake> mistakes, CourseTerms others) {
@@ -133,6 +142,11 @@ public record Lab(
     /** The learner's class, and that of the bonus if there is one. */
     public List<Part> parts() {
         return Stream.concat(Stream.of(exercise), bonus.stream()).toList();
+    }
+
+    /** Whether {@code lab import} has made it of an ordinary exercise. */
+    public boolean isImported() {
+        return exercise.imported().isPresent();
     }
 
     /** The package of what the learner's class speaks of. */

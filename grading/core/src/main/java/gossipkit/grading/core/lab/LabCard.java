@@ -1,6 +1,7 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.remote.host.Contract;
 import gossipkit.tests.RuleBroken;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -36,12 +37,14 @@ final class LabCard {
     private Lab lab() {
         Part exercise = part(card.get("exercise"), false);
         Optional<Part> bonus = card.find("bonus").map(node -> part(node, true));
-        CardNode hours = card.get("hours");
+
         return new Lab(
                 card.get("id").text(),
                 card.find("place").map(CardNode::number).orElse(LAST),
                 card.get("title").text(),
-                new Lab.Hours(hours.get("pass").number(), hours.get("all").number()),
+                exercise.imported().isPresent() && card.find("hours").isEmpty()
+                        ? Lab.Hours.UNKNOWN
+                        : hours(card.get("hours")),
                 card.get("passMark").percent(),
                 exercise,
                 bonus,
@@ -54,8 +57,13 @@ final class LabCard {
                 Collections.unmodifiableMap(clauses));
     }
 
+    private static Lab.Hours hours(CardNode hours) {
+        return new Lab.Hours(hours.get("pass").number(), hours.get("all").number());
+    }
+
     private Part part(CardNode part, boolean bonus) {
-        List<Rule> rules = part.get("rules").entries().entrySet().stream()
+        Optional<Part.Imported> imported = part.find("imported").map(LabCard::imported);
+        List<Rule> rules = part.find("rules").map(CardNode::entries).orElse(Map.of()).entrySet().stream()
                 .map(rule ->
                         new Rule(rule.getKey(), ++rulesSoFar, rule.getValue().text()))
                 .toList();
@@ -63,26 +71,39 @@ final class LabCard {
         List<Item> items = new ArrayList<>();
         part.get("items").entries().forEach((id, item) -> {
             items.add(new Item(id, bonus, items.size() + 1, item.get("category").text(), points(item.get("points"))));
-            essential.add(id + "." + item.get("essential").text());
+            (imported.isPresent() ? item.find("essential") : Optional.of(item.get("essential")))
+                    .ifPresent(check -> essential.add(id + "." + check.text()));
             item.find("hints")
                     .map(CardNode::entries)
                     .orElse(Map.of())
                     .forEach((check, texts) -> hints.put(id + "." + check, texts.oneOrMoreTexts()));
         });
-        CardNode constructor = part.get("constructor");
+
         Class<?> type = type(part.get("implements"), part.get("implements").text());
         return new Part(
                 part.get("class").text(),
                 type,
-                constructor.texts().stream()
-                        .<Class<?>>map(name -> type(constructor, name))
-                        .toList(),
+                imported.isPresent() ? List.of() : parameters(part.get("constructor")),
                 rules,
                 List.copyOf(items),
                 part.find("queries").map(node -> methods(node, type)).orElse(List.of()),
                 part.find("calls").map(CardNode::texts).orElse(List.of()),
                 part.find("view").map(CardNode::text),
-                part.find("determinism").map(node -> determinism(node, rules)));
+                part.find("determinism").map(node -> determinism(node, rules)),
+                imported);
+    }
+
+    private static List<Class<?>> parameters(CardNode constructor) {
+        return constructor.texts().stream()
+                .<Class<?>>map(name -> type(constructor, name))
+                .toList();
+    }
+
+    private static Part.Imported imported(CardNode node) {
+        return new Part.Imported(
+                type(node.get("standIn"), node.get("standIn").text()),
+                node.find("packages").map(CardNode::texts).orElse(List.of()),
+                new TreeSet<>(node.find("leftOut").map(CardNode::texts).orElse(List.of())));
     }
 
     private static int points(CardNode points) {
@@ -129,7 +150,7 @@ final class LabCard {
 
     private static Class<?> type(CardNode node, String name) {
         try {
-            return Class.forName(name, false, LabCard.class.getClassLoader());
+            return Contract.typeNamed(name);
         } catch (ClassNotFoundException e) {
             throw node.wrong("names a class that does not exist: " + name);
         }
@@ -146,7 +167,7 @@ final class LabCard {
     }
 
     private List<ClassicMistake> mistakes(Part exercise) {
-        return card.get("classicMistakes").entries().entrySet().stream()
+        return card.find("classicMistakes").map(CardNode::entries).orElse(Map.of()).entrySet().stream()
                 .map(mistake -> mistake(mistake.getKey(), mistake.getValue(), exercise))
                 .toList();
     }

@@ -1,8 +1,10 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.remote.host.Contract;
+import gossipkit.grading.remote.objects.Crossing;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
@@ -17,6 +19,7 @@ import java.util.function.ToIntFunction;
  * @param queries the names of the methods that only read an object's state
  * @param calls the ids of those items that call what only this part of the lab has
  * @param determinism empty if no rule demands equal answers in every JVM
+ * @param imported empty unless the checks use the class directly, as ordinary tests do
  */
 public record Part(
         String className,
@@ -27,7 +30,17 @@ public record Part(
         List<String> queries,
         List<String> calls,
         Optional<String> view,
-        Optional<Determinism> determinism) {
+        Optional<Determinism> determinism,
+        Optional<Imported> imported) {
+
+    /**
+     * What {@code lab import} has made of an exercise.
+     *
+     * @param standIn the class that the checks call {@code new} on; it declares all that they may call
+     * @param packages where the exercise was before: submissions may be there too
+     * @param leftOut the ids of the tests that are no checks
+     */
+    public record Imported(Class<?> standIn, List<String> packages, Set<String> leftOut) {}
 
     /**
      * What it costs if answers depend on an order or a hash code that the JVM chooses.
@@ -43,12 +56,18 @@ public record Part(
                 .filter(item -> !terms.drops(item.id()))
                 .map(item -> new Item(item.id(), item.bonus(), item.number(), item.category(), points.applyAsInt(item)))
                 .toList();
-        return new Part(className, type, constructor, rules, set, queries, calls, view, determinism);
+        return new Part(className, type, constructor, rules, set, queries, calls, view, determinism, imported);
     }
 
     /** What can be called on the class, as both ends of a pipe know it. */
     public Contract contract() {
-        return new Contract(type, constructor, view.orElse(null));
+        return imported.isPresent() ? Contract.ofWholeClass(type) : new Contract(type, constructor, view.orElse(null));
+    }
+
+    /** A sentence for each constructor and method that uses what cannot go over a pipe. */
+    public List<String> whatCannotCross() {
+        return imported.map(one -> Crossing.problems(type, one.standIn()))
+                .orElseGet(() -> Contract.problems(type, constructor));
     }
 
     /** The file that the class is in. */

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckInfo;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -51,6 +52,11 @@ public final class SampleJson {
         } catch (JsonProcessingException e) {
             throw new GraderFault("a check takes an argument that no token can hold: " + e.getOriginalMessage(), e);
         }
+    }
+
+    /** As {@link #read(String, Method)}. An ordinary test makes its own arguments. */
+    public static List<Object> read(String sample, CheckInfo check) {
+        return check.isPlain() ? List.of() : read(sample, check.method());
     }
 
     /**

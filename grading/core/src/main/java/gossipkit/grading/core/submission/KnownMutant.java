@@ -10,8 +10,8 @@ import gossipkit.grading.core.lab.Labs;
  * @param lab whose reference it changes
  * @param id as in {@code mutant:ID}
  * @param title the mistake in a few words
- * @param rule the rule that it breaks
- * @param origin {@code sheet} or {@code kit}
+ * @param rule the rule that it breaks; empty if it names none
+ * @param origin {@code sheet}, {@code kit} or {@code pit}
  * @param declared the item that must catch it
  * @param belief what its author believed
  * @param wrong why that is wrong

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -20,11 +21,12 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
     FileSelection selection(UsedFiles used, Map<String, String> copies) {
         Map<String, String> reasons = new LinkedHashMap<>(copies);
         inventory.problems().forEach((path, why) -> reasons.put(path, why.reason()));
+        Optional<Relocation> relocation = Relocation.of(wanted.lab());
         Set<String> mentioned = new HashSet<>();
         used.texts().values().forEach(text -> mentioned.addAll(new References(text).simple()));
         inventory.sources().stream()
                 .filter(file -> !cameWithTheKit(file))
-                .forEach(file -> reasons.putIfAbsent(file.path(), reason(file, mentioned)));
+                .forEach(file -> reasons.putIfAbsent(file.path(), reason(file, mentioned, relocation)));
         inventory.closed().forEach(path -> reasons.put(path, "not opened, since the class was found outside of it"));
         used.paths().forEach(reasons::remove);
         List<String> helpers =
@@ -42,11 +44,14 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
                 || path.contains("/exercise/src/") && !path.contains("/" + KitFolder.placeOf(wanted.lab()) + "/");
     }
 
-    private String reason(SourceFile file, Set<String> mentioned) {
+    private String reason(SourceFile file, Set<String> mentioned, Optional<Relocation> relocation) {
         String own = file.outline().packageName();
         String expected = main.outline().packageName();
         if (own.equals(wanted.lab().vocabulary()) || own.equals(SubmissionLoader.SHARED)) {
             return "the grader has its own " + own;
+        }
+        if (relocation.filter(old -> old.isCopy(file.outline())).isPresent()) {
+            return "the grader has its own copy";
         }
         if (SubjectPackage.isProvided(own)) {
             return "it is not in the package " + expected + " or below it";

@@ -52,6 +52,14 @@ public interface MutantModule {
     SortedMap<String, String> sources(KnownMutant mutant, Path solution) throws IOException;
 
     /**
+     * The text of the diff that turns a reference into those edited files.
+     *
+     * @param header the lines that say what the mutant is
+     * @throws UsageError if no diff can be made of it
+     */
+    String diff(String id, List<String> header, SortedMap<String, String> reference, SortedMap<String, String> edited);
+
+    /**
      * Lays out {@code mutants/drafts/ID}; or, if it lies there, makes the diff out of it.
      *
      * @throws UsageError if no diff can be made of it yet

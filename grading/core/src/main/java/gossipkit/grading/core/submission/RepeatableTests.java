@@ -24,7 +24,7 @@ import org.objectweb.asm.tree.MethodNode;
  * Makes tests take their time and their random numbers from {@link RepeatableJdk}. The gate runs afterwards and still
  * forbids the originals, so whatever is missed here becomes a trap.
  */
-final class RepeatableTests {
+public final class RepeatableTests {
 
     private static final String JDK = Type.getInternalName(RepeatableJdk.class);
     private static final String RANDOM = "java/util/Random";
@@ -52,7 +52,7 @@ final class RepeatableTests {
     }
 
     /** The same class with the replacements in it. */
-    static byte[] of(byte[] classFile) {
+    public static byte[] of(byte[] classFile) {
         ClassNode type = new ClassNode();
         new ClassReader(classFile).accept(new ClassRemapper(type, new SimpleRemapper(Opcodes.ASM9, TYPES)), 0);
         type.methods.forEach(RepeatableTests::rewrite);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,7 +61,14 @@ final class SourceSearch {
         used = withBonus(wanted, main, helpers).orElse(used);
         passedOver.putAll(used.passedOver());
         FileSelection selection = new LeftOutFiles(inventory, wanted, main).selection(used, passedOver);
-        return new SubjectSources(name, wanted.lab(), used.texts(), Optional.of(selection));
+        SortedMap<String, String> texts = used.texts();
+        return new SubjectSources(
+                name,
+                wanted.lab(),
+                Relocation.of(wanted.lab())
+                        .map(old -> old.move(texts, SubjectPackage.ofLearners(wanted.lab())))
+                        .orElse(texts),
+                Optional.of(selection));
     }
 
     /** The labs whose class somebody has worked on, or else those whose class is there. */
@@ -112,8 +120,11 @@ final class SourceSearch {
     /** Copies of the kit's types are no helpers: the grader has its own. Neither are other copies of the class. */
     private TypeIndex<SourceFile> helpersOf(WantedClass wanted) {
         String below = SubjectPackage.ofLearners(wanted.lab()) + ".";
+        Optional<Relocation> relocation = Relocation.of(wanted.lab());
         TypeIndex<SourceFile> helpers = new TypeIndex<>();
         inventory.sources().stream()
+                .filter(file ->
+                        relocation.filter(old -> old.isCopy(file.outline())).isEmpty())
                 .filter(file -> !file.declares(wanted.name())
                         || file.outline().packageName().startsWith(below))
                 .filter(file -> !SubjectPackage.isProvided(file.outline().packageName()))

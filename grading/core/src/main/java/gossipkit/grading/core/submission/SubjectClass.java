@@ -28,14 +28,17 @@ final class SubjectClass {
      * @throws Ungradable if there is no such class, or it is not public and concrete, does not implement the
      *     interface of the lab, or lacks the constructor
      */
-    SubjectConstructor load() throws Ungradable {
+    Instances load() throws Ungradable {
         Class<?> type = find();
-        require(Modifier.isPublic(type.getModifiers()), type + " is not public");
+        require(part.imported().isPresent() || Modifier.isPublic(type.getModifiers()), type + " is not public");
         require(!type.isInterface(), type + " must be a class");
         require(!Modifier.isAbstract(type.getModifiers()), type + " is abstract: no object can be made of it");
         require(
                 part.type().isAssignableFrom(type),
                 type + " does not implement " + part.type().getName());
+        if (part.imported().isPresent()) {
+            return new WholeClass(part.type(), type);
+        }
         try {
             return new SubjectConstructor(constructor(type));
         } catch (IllegalAccessException e) {

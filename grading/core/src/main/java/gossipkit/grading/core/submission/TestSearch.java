@@ -61,13 +61,22 @@ final class TestSearch {
             texts.put(pathOf(file), TextFile.decode(reader.bytes(file.tree(), file.path())));
         }
         texts.values().removeIf(text -> text.contains(OF_TASKS));
-        return new SubjectSources(name, lab, testsAndHelpers(texts));
+        SortedMap<String, String> tests = testsAndHelpers(texts);
+        return new SubjectSources(
+                name,
+                lab,
+                Relocation.of(lab)
+                        .map(old -> old.move(tests, SubjectPackage.ofLearners(lab)))
+                        .orElse(tests));
     }
 
     private List<SourceFile> candidates(Lab lab) {
         List<Lab> others = Labs.all().stream().filter(one -> !one.equals(lab)).toList();
+        Optional<Relocation> relocation = Relocation.of(lab);
         return inventory.sources().stream()
                 .filter(file -> !("/" + file.path()).contains("/src/main/"))
+                .filter(file ->
+                        relocation.filter(old -> old.isCopy(file.outline())).isEmpty())
                 .filter(file -> !SubjectPackage.isProvided(file.outline().packageName()))
                 .filter(file -> lab.parts().stream().noneMatch(part -> file.declares(part.className())))
                 .filter(file -> others.stream().noneMatch(other -> isIn(file, other)))

@@ -45,7 +45,10 @@ class RubricTest {
         "E s1, 3.8",
         "E E s2, 9.4",
         "E e S2, 0.0",
-        "S1, 0.0",
+        // Without an essential check, as in an imported lab, there is no quarter.
+        "S1, 15.0",
+        "S1 s2, 7.5",
+        "s1, 0.0",
         "'', 0.0"
     })
     void theEssentialCheckIsWorthAQuarterAndEachRuleAnEqualShareOfTheRest(String checks, String points) {
@@ -162,7 +165,16 @@ class RubricTest {
     private static CheckInfo check(String id, Item item, boolean essential, Rule... rules) {
         Method method = RubricTest.class.getDeclaredMethods()[0];
         return new CheckInfo(
-                Swim.LAB, id, item, List.of(rules), essential, false, List.of("hint"), RubricTest.class, method);
+                Swim.LAB,
+                id,
+                item,
+                List.of(rules),
+                essential,
+                false,
+                List.of("hint"),
+                RubricTest.class,
+                method,
+                List.of());
     }
 
     @Test

@@ -149,7 +149,8 @@ class PassTest {
                 false,
                 List.of(),
                 PassTest.class,
-                PassTest.class.getDeclaredMethods()[0]);
+                PassTest.class.getDeclaredMethods()[0],
+                List.of());
     }
 
     private static Lab lab(ClassicMistake... mistakes) {

@@ -11,7 +11,6 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungated;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.remote.client.SubjectThrew;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.net.Address;
 import gossipkit.swim.AdvancedMembershipProtocol;
@@ -96,9 +95,7 @@ class RemoteAdvancedMemberTest {
     void whatTheVocabularyRefusesIsTheSubjectsOwnException() throws Ungradable {
         try (LoadedSubject there = where("convergenceStats", "return new ConvergenceStats(0.0 / 0, 0, 0);")) {
             assertThatThrownBy(() -> BonusSources.member(there).convergenceStats())
-                    .isInstanceOfSatisfying(
-                            SubjectThrew.class,
-                            thrown -> assertThat(thrown.type()).isEqualTo(IllegalArgumentException.class.getName()))
+                    .isExactlyInstanceOf(IllegalArgumentException.class)
                     .hasMessage("avgRoundsToConverge must be finite and not negative: NaN");
         }
     }

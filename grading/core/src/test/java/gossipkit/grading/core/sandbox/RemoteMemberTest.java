@@ -8,7 +8,6 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Sources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.remote.client.SubjectThrew;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipAction;
@@ -88,9 +87,7 @@ class RemoteMemberTest {
     void whatItThrowsComesWithItsClassMessageAndLine() throws Ungradable {
         try (LoadedSubject there = ticking("throw new IllegalStateException(\"lost\");")) {
             assertThatThrownBy(() -> member(there).tick())
-                    .isInstanceOfSatisfying(
-                            SubjectThrew.class,
-                            thrown -> assertThat(thrown.type()).isEqualTo("java.lang.IllegalStateException"))
+                    .isExactlyInstanceOf(IllegalStateException.class)
                     .hasMessage("lost")
                     .satisfies(thrown ->
                             assertThat(thrown.getStackTrace()[0].getFileName()).isEqualTo("GossipProtocol.java"));

@@ -54,6 +54,12 @@ class KnownMutantsTest {
         }
 
         @Override
+        public String diff(
+                String id, List<String> header, SortedMap<String, String> reference, SortedMap<String, String> edited) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public Opened openOrWrite(KitFolder kit, Lab lab, String id) {
             throw new UnsupportedOperationException();
         }

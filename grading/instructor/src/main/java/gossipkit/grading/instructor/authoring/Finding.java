@@ -10,8 +10,19 @@ import java.util.List;
  * @param kept whether it is so
  * @param detail what was found, in one line
  * @param flaws the places to change, as far as they are known
+ * @param isAdvice whether it is only about something optional that a lab lacks
  */
-public record Finding(String promise, boolean kept, String detail, List<Flaw> flaws) {
+public record Finding(String promise, boolean kept, String detail, List<Flaw> flaws, boolean isAdvice) {
+
+    /** A finding about a promise. */
+    public Finding(String promise, boolean kept, String detail, List<Flaw> flaws) {
+        this(promise, kept, detail, flaws, false);
+    }
+
+    /** That the lab would be better with something that it lacks. */
+    public static Finding advice(String lack, String benefit) {
+        return new Finding(lack, true, benefit, List.of(), true);
+    }
 
     /** A finding that blames no file. */
     public Finding(String promise, boolean kept, String detail) {

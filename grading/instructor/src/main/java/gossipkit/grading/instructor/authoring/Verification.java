@@ -83,19 +83,19 @@ public final class Verification {
      * @throws GraderFault if a promise could not be examined
      */
     public boolean run(Consumer<Finding> listener, Consumer<String> progress) {
-        return run(
-                List.of(
-                        this::reference,
-                        this::starter,
-                        this::trivialSubjects,
-                        () -> rightSolutions.variants(doing),
-                        () -> killed(mutants, "each mutant"),
-                        this::classicMistakes,
-                        this::reportsAgree,
-                        this::sameBytesElsewhere,
-                        this::sameInBothIsolations),
-                listener,
-                progress);
+        List<Supplier<Finding>> all = new ArrayList<>(List.of(this::reference, this::starter));
+        if (!Samples.trivial(lab, subjects.kit(), subjects).isEmpty()) {
+            all.add(this::trivialSubjects);
+        }
+        if (!Samples.variants(lab, subjects.kit(), subjects).isEmpty()) {
+            all.add(() -> rightSolutions.variants(doing));
+        }
+        all.add(() -> killed(mutants, "each mutant"));
+        if (!lab.classicMistakes().isEmpty()) {
+            all.add(this::classicMistakes);
+        }
+        all.addAll(List.of(this::reportsAgree, this::sameBytesElsewhere, this::sameInBothIsolations));
+        return run(all, listener, progress);
     }
 
     /**
@@ -268,7 +268,7 @@ public final class Verification {
 
     /** One whose report has failures in it. */
     private Subject mutant(int number) {
-        return subjects.mutant(mutants.get(number % mutants.size()));
+        return mutants.isEmpty() ? starter : subjects.mutant(mutants.get(number % mutants.size()));
     }
 
     private LoadedSubject load(Subject subject) {

@@ -2,12 +2,20 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.LabTemplate;
 import gossipkit.grading.instructor.authoring.NewLab;
+import gossipkit.grading.instructor.importing.LabImport;
+import gossipkit.grading.instructor.importing.LabTrial;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -16,10 +24,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code kit lab new}. */
+/** {@code kit lab new} and {@code kit lab import}. */
 @Command(
         name = "lab",
-        description = "Write a new lab: kit lab new NAME.",
+        description = "Add a lab: kit lab import NAME DIR takes your own exercise, kit lab new NAME writes a new one.",
         exitCodeListHeading = "Exit status:%n",
         exitCodeList = {"0:written", "2:wrong usage", "4:the grader itself failed"})
 final class LabCommand implements Callable<Integer> {
@@ -35,7 +43,45 @@ final class LabCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new UsageError("what about a lab? " + KitCommand.of("lab", "new", "NAME") + " writes one");
+        throw new UsageError("what about a lab? " + KitCommand.of("lab", "import", "NAME", "DIR")
+                + " takes your own exercise, and " + KitCommand.of("lab", "new", "NAME") + " writes a new one");
+    }
+
+    @Command(
+            name = "import",
+            description = {
+                "Make a lab of an interface, a reference and its JUnit 5 or jqwik tests, and put it into the course that --course names.",
+                "Each test class becomes an item. See grading/docs/IMPORTING.md."
+            })
+    int importFrom(
+            @Parameters(index = "0", paramLabel = "NAME", description = "One word of small letters.") String name,
+            @Parameters(index = "1", paramLabel = "DIR", description = "The folder with the Java files, in any layout.")
+                    Path folder,
+            @Option(
+                            names = "--class",
+                            paramLabel = "CLASS",
+                            description = "The class that learners write, if the tests use several.")
+                    Optional<String> className) {
+        CourseFolder course = ActiveCourse.folder()
+                .orElseThrow(() -> new UsageError("an imported lab belongs to a course: add --course DIR. "
+                        + KitCommand.of("course", "new", "DIR") + " writes one"));
+        String summary;
+        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), name)) {
+            summary = new LabImport(course, name, progress::show).from(folder, className);
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(summary + "\nNext: " + KitCommand.of("verify", "--lab", name, "--course", course.root()));
+        out.flush();
+        return ExitStatus.OK.code();
+    }
+
+    @Command(
+            name = "try",
+            hidden = true,
+            description = "The second half of lab import, with the new lab on the class path.")
+    int tryImported(@Parameters(index = "0") String name, @Parameters(index = "1") Path result) throws IOException {
+        new LabTrial(equipment, Labs.of(name)).run(result);
+        return ExitStatus.OK.code();
     }
 
     @Command(

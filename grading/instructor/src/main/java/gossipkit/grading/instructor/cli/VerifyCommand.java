@@ -114,7 +114,8 @@ final class VerifyCommand implements Callable<Integer> {
 
     private void show(Finding finding) {
         Paint paint = Terminal.paint(spec);
-        String mark = finding.kept() ? paint.good("ok    ") : paint.bad("BROKEN");
+        String mark =
+                finding.isAdvice() ? paint.weak("advice") : finding.kept() ? paint.good("ok    ") : paint.bad("BROKEN");
         spec.commandLine().getOut().println(mark + "  " + finding.promise() + ": " + finding.detail());
         finding.flaws()
                 .forEach(flaw -> spec.commandLine()

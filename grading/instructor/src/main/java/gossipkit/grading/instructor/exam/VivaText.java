@@ -59,7 +59,8 @@ public final class VivaText {
                 .flatMap(answer -> answer.mutant().stream()
                         .map(mutant -> choice(
                                 question.letter(answer),
-                                "is the known mistake: " + mutant.title() + " (" + mutant.rule() + ")")))
+                                "is the known mistake: " + mutant.title()
+                                        + (mutant.rule().isEmpty() ? "" : " (" + mutant.rule() + ")"))))
                 .collect(Collectors.joining());
         return "  Right: " + question.key() + "\n" + wrong + "\n"
                 + question.truth().run().text().indent(2) + "\n  Decided at " + question.deciding()

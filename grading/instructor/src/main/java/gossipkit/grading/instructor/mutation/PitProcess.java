@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.JavaOptions;
@@ -7,9 +8,11 @@ import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.engine.CheckLoader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.remote.testrunner.RepeatableJdk;
 import gossipkit.sim.Simulation;
 import gossipkit.tests.Check;
 import gossipkit.tests.SharedRuns;
@@ -138,11 +141,25 @@ final class PitProcess {
                     if (!file.getKey().startsWith("META-INF/")) {
                         Path copy = folder.resolve(CHECKS).resolve(file.getKey());
                         Files.createDirectories(copy.getParent());
-                        Files.copy(file.getValue(), copy);
+                        Files.write(copy, forPit(file.getKey(), Files.readAllBytes(file.getValue())));
                     }
                 }
             });
         }
+    }
+
+    /** The tests of an imported lab call the mutated class itself, in place of the stand-in. */
+    private byte[] forPit(String path, byte[] content) {
+        String name = target.lab().exercise().className();
+        String tests = "gossipkit/tests/" + target.lab() + "/";
+        return target.lab().isImported()
+                        && path.startsWith(tests)
+                        && path.endsWith(".class")
+                        && !path.equals(tests + name + ".class")
+                ? ClassFiles.renamed(
+                        CheckLoader.repeatable(content),
+                        Map.of(tests + name, packageName().replace('.', '/') + "/" + name))
+                : content;
     }
 
     /** The mutated classes come first, because the kit may contain a starter of the same name. */
@@ -153,6 +170,7 @@ final class PitProcess {
                 CodeSources.of(Check.class),
                 CodeSources.of(Simulation.class)));
         places.addAll(ActiveCourse.classes());
+        places.addAll(List.of(CodeSources.of(CheckLoader.class), CodeSources.of(RepeatableJdk.class)));
         // PIT does not follow the manifest by which the kit's jar names its libraries.
         for (URL manifest : Collections.list(PitProcess.class.getClassLoader().getResources(JarFile.MANIFEST_NAME))) {
             if (manifest.openConnection() instanceof JarURLConnection jar) {
@@ -177,7 +195,8 @@ final class PitProcess {
         command.add("--threads=" + Runtime.getRuntime().availableProcessors());
         String collector = JavaOptions.inherited().tuning().isEmpty() ? "-XX:+UseSerialGC," : "";
         command.add("--jvmArgs=" + collector
-                + "-XX:TieredStopAtLevel=1,-Xmx512m,-Djqwik.shrinking.default=OFF,-Djqwik.database=,-D"
+                + "-XX:TieredStopAtLevel=1,-Xmx512m,-Djqwik.shrinking.default=OFF,-Djqwik.database=,"
+                + "-Djunit.jupiter.execution.timeout.mode=disabled,-D"
                 + SharedRuns.MUTATING + "=true");
         return command;
     }

@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 /** PIT's {@code mutations.xml}, about any number of labs. The package of a mutated class tells its lab. */
 final class PitXml {
 
-    private static final Pattern TEST = Pattern.compile("\\[class:[^\\]]*?(\\w+)\\]/\\[\\w+:(\\w+)");
+    private static final Pattern TEST =
+            Pattern.compile("\\[class:[^\\]]*?(\\w+)\\]((?:/\\[nested-class:\\w+\\])*)/\\[[\\w-]+:(\\w+)");
     private static final Pattern NO_CODE = Pattern.compile("(//|/\\*|\\*/|\\* @|import |package ).*|\\*?");
 
     private final PitFile file;
@@ -60,7 +61,11 @@ final class PitXml {
         Map<String, String> checkIds = checks.stream()
                 .collect(Collectors.toMap(
                         check -> testName(
-                                check.type().getSimpleName(), check.method().getName()),
+                                check.type().getSimpleName(),
+                                check.nested().stream()
+                                                .map(type -> "/[nested-class:" + type.getSimpleName() + "]")
+                                                .collect(Collectors.joining())
+                                        + check.method().getName()),
                         CheckInfo::id,
                         (one, other) -> one));
         List<PitMutation> mutations = new ArrayList<>();
@@ -104,7 +109,7 @@ final class PitXml {
         return Arrays.stream(tests.split("\\|"))
                 .map(TEST::matcher)
                 .filter(Matcher::find)
-                .map(found -> checkIds.get(testName(found.group(1), found.group(2))))
+                .map(found -> checkIds.get(testName(found.group(1), found.group(2) + found.group(3))))
                 .filter(Objects::nonNull)
                 .distinct()
                 .sorted()

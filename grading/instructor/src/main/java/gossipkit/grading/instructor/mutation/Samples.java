@@ -51,6 +51,9 @@ public final class Samples {
 
     private static List<SubjectSources> in(Path samples, Subjects subjects) {
         List<SubjectSources> found = new ArrayList<>();
+        if (Files.notExists(samples)) {
+            return found;
+        }
         try (Stream<Path> folders = Files.list(samples)) {
             for (Path folder : folders.filter(Files::isDirectory)
                     .sorted(PathOrder.PORTABLE)

@@ -2,11 +2,14 @@ package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.cluster.simulation.ClusterRunner;
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.remote.host.Host;
@@ -56,7 +59,7 @@ public final class BuiltGrader {
     private final SortedMap<String, SortedMap<String, byte[]>> modules = new TreeMap<>();
     private final SortedMap<String, byte[]> libraries;
 
-    /** For {@code grade-tests} at home. The learner's own build names these libraries itself. */
+    /** For {@code grade-tests} at home, and for checks that use them. The learner's own build names these libraries itself. */
     private final SortedMap<String, byte[]> testLibraries = new TreeMap<>();
 
     private final String version;
@@ -75,6 +78,9 @@ public final class BuiltGrader {
                         Fingerprint.RESOURCE,
                         Fingerprint.resourceFor(labs, withHiddenChecks).getBytes(StandardCharsets.UTF_8));
         libraries = contents(new KitFolder(kit).learnersLibraries(), path -> path.endsWith(".jar"));
+        if (labs.stream().anyMatch(lab -> needsTestLibraries(lab, withHiddenChecks))) {
+            addTestLibraries(kit);
+        }
         // Maven keeps what it has once fetched: other classes need another version.
         version = KitVersion.text() + "-" + hash().substring(0, 8);
     }
@@ -92,9 +98,23 @@ public final class BuiltGrader {
     /** The same with all that learners' own tests run with. */
     static BuiltGrader forHandout(Path kit, Collection<Lab> labs) throws IOException {
         BuiltGrader grader = forLearners(kit, labs);
-        grader.testLibraries.putAll(
-                contents(new KitFolder(kit).learnersTestLibraries(), path -> path.endsWith(".jar")));
+        grader.addTestLibraries(kit);
         return grader;
+    }
+
+    private void addTestLibraries(Path kit) throws IOException {
+        testLibraries.putAll(contents(new KitFolder(kit).learnersTestLibraries(), path -> path.endsWith(".jar")));
+    }
+
+    /** Whether a check of the lab names a class of JUnit Jupiter or AssertJ, or may do so in code that it calls. */
+    private static boolean needsTestLibraries(Lab lab, boolean withHiddenChecks) {
+        return lab.isImported()
+                || ActiveCourse.owns(lab.id())
+                || withHiddenChecks && !CheckCatalogue.hiddenClasses(lab).isEmpty()
+                || CheckCatalogue.shownClasses(lab).stream()
+                        .map(type -> new String(
+                                ClassFiles.read(type.getClassLoader(), type.getName()), StandardCharsets.ISO_8859_1))
+                        .anyMatch(bytes -> bytes.contains("org/junit/jupiter/") || bytes.contains("org/assertj/"));
     }
 
     /**

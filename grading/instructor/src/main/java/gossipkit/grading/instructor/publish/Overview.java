@@ -41,13 +41,12 @@ final class Overview {
 
     private static String row(Lab lab) {
         String file = lab.exercise().file();
-        return "| `%s` | [%s](exercise/%1$s/README.md)%6$s | [`%s`](exercise/src/main/java/gossipkit/exercise/%1$s/%3$s) | %d to %d |"
+        return "| `%s` | [%s](exercise/%1$s/README.md)%5$s | [`%s`](exercise/src/main/java/gossipkit/exercise/%1$s/%3$s) | %4$s |"
                 .formatted(
                         lab,
                         lab.title(),
                         file,
-                        lab.hours().pass(),
-                        lab.hours().all(),
+                        lab.hours().text(),
                         lab.terms()
                                 .deadline()
                                 .map(time -> ", due **" + CourseInstructions.asText(time) + "**")

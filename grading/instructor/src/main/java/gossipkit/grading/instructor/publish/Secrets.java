@@ -50,6 +50,7 @@ public record Secrets(SortedSet<String> lines, SortedSet<String> words) {
                 .forEach(words::add);
         words.removeIf(known);
         mutants.forEach(one -> words.addAll(List.of(one.id(), one.title(), one.belief(), one.wrong())));
+        words.remove("");
         hidden.forEach(check -> words.addAll(wordsOf(check)));
         return new Secrets(lines, words);
     }

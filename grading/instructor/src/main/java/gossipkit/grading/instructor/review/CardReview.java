@@ -67,7 +67,10 @@ final class CardReview {
             flaws.add(card.flaw("the items have " + part.points() + " points, not " + POINTS, section, " items:"));
         }
         for (Item item : part.items()) {
-            if (checks.of(item).stream().noneMatch(check -> lab.essential().contains(check.id()))) {
+            boolean namesOne = lab.essential().stream().anyMatch(id -> id.startsWith(item.id() + "."));
+            if (namesOne
+                    && checks.of(item).stream()
+                            .noneMatch(check -> lab.essential().contains(check.id()))) {
                 String what = "the item " + item.id() + " has no such check. It has " + namesOfChecks(item);
                 flaws.add(card.flaw(what, key(item), " essential:"));
             }
@@ -81,6 +84,7 @@ final class CardReview {
                         part.items().stream().flatMap(item -> checks.of(item).stream()),
                         checks.guarantees().stream().filter(check -> part.equals(lab.exercise())))
                 .toList();
+        deciding = deciding.stream().filter(check -> !check.isPlain()).toList();
         double falseAlarm = deciding.stream()
                 .mapToDouble(check -> falseAlarmInAGrade(check.method()))
                 .sum();
@@ -123,7 +127,7 @@ final class CardReview {
 
     private void reviewHints() {
         for (CheckInfo check : checks.checks()) {
-            if (!check.hidden()) {
+            if (!check.hidden() && !lab.isImported()) {
                 problemOfOwnHints(check)
                         .ifPresent(what -> flaws.add(card.flaw(
                                 name(check.id()) + " " + what,
@@ -208,7 +212,7 @@ final class CardReview {
     }
 
     private void reviewClassicMistakes() {
-        if (lab.classicMistakes().isEmpty()) {
+        if (lab.classicMistakes().isEmpty() && !lab.isImported()) {
             flaws.add(card.flaw("name at least one classic mistake", "\nclassicMistakes:"));
         }
         for (ClassicMistake mistake : lab.classicMistakes()) {

@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import net.jqwik.api.Property;
+import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -79,11 +79,9 @@ final class CheckClasses {
         if (lab.item(item).isEmpty() && !ofGuarantees) {
             flaws.add(source(kit, type).flaw("the card has no item " + item, "@Checks("));
         }
-        List<Method> methods = ReflectionSupport.findMethods(
-                type,
-                method -> method.isAnnotationPresent(Check.class) || isProperty(method),
-                HierarchyTraversalMode.TOP_DOWN);
-        if (methods.isEmpty()) {
+        List<Method> methods =
+                ReflectionSupport.findMethods(type, CheckCatalogue::isCheck, HierarchyTraversalMode.TOP_DOWN);
+        if (methods.isEmpty() && type.getDeclaredClasses().length == 0) {
             flaws.add(source(kit, type).flaw("this class has no check", "@Checks("));
         }
         methods.stream()
@@ -92,20 +90,25 @@ final class CheckClasses {
                         problemOf(method, ofGuarantees).ifPresent(what -> flaws.add(flawIn(kit, method, what))));
     }
 
-    private static boolean isProperty(Method method) {
-        return AnnotationSupport.isAnnotated(method, Property.class);
+    private static boolean isTest(Method method) {
+        return AnnotationSupport.isAnnotated(method, Testable.class);
     }
 
     private Optional<String> problemOf(Method method, boolean ofGuarantee) {
         Check check = method.getAnnotation(Check.class);
+        boolean isHidden = method.getDeclaringClass().getPackageName().endsWith(".hidden");
+        boolean needsRules = !lab.isImported() && !isHidden;
+        if (check == null && !needsRules) {
+            return Optional.empty();
+        }
         if (ofGuarantee && (check == null || check.rules().length > 0)) {
             return Optional.of("a guarantee names no rules: @Check(rules = {})");
         }
-        if (check == null || check.rules().length == 0 && !ofGuarantee) {
+        if (check == null || check.rules().length == 0 && !ofGuarantee && needsRules) {
             return Optional.of("name the rules that it checks: @Check(rules = ...)");
         }
-        if (!isProperty(method)) {
-            return Optional.of("a check needs @Example or @Property");
+        if (!isTest(method)) {
+            return Optional.of("a check needs @Example, @Property, @Test or @ParameterizedTest");
         }
         return Stream.of(check.rules())
                 .filter(rule -> lab.rule(rule).isEmpty())

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
@@ -38,13 +39,24 @@ final class ClassesReview {
                 "starter and reference fit the interface", lab.exercise().type().getName(), flaws);
     }
 
+    /** Whether a submission in a process of its own can be called as one at home is. */
+    Finding crossing() {
+        List<Flaw> flaws = new ArrayList<>();
+        for (Part part : lab.parts()) {
+            Path file = kit.rootOf(lab)
+                    .resolve("exercise/src/main/java/" + part.type().getName().replace('.', '/') + ".java");
+            part.whatCannotCross().forEach(problem -> flaws.add(new Flaw(file, problem)));
+        }
+        return Finding.of("all arguments and results can be sent to the sandbox", "their types fit", flaws);
+    }
+
     /** The variants and the trivial classes. */
     Finding samples() {
         List<Flaw> flaws = new ArrayList<>();
         int count = 0;
         for (Path parent : List.of(kit.variants(lab), kit.trivial(lab))) {
             List<Path> folders = foldersIn(parent);
-            if (folders.isEmpty()) {
+            if (folders.isEmpty() && !lab.isImported()) {
                 flaws.add(new Flaw(
                         parent,
                         "it needs at least one folder with a " + lab.exercise().file()));

@@ -68,6 +68,11 @@ final class InstructionsReview {
         if (!page.exists()) {
             return List.of(page.flaw("this file is missing"));
         }
+        if (lab.isImported()) {
+            requireLines(ROW, part.items(), InstructionsReview::row);
+            requireNumbers(PASS_MARK, "the pass mark", lab.passMark());
+            return flaws;
+        }
         requireLines(RULE, part.rules(), rule -> "- <a id=\"%s\"></a>**%s**".formatted(anchor(rule.id()), rule.id()));
         requireLines(HEADING, part.items(), InstructionsReview::heading);
         requireLines(ROW, part.items(), InstructionsReview::row);

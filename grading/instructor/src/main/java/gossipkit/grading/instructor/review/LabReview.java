@@ -8,6 +8,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Verification;
+import gossipkit.grading.quiz.Quiz;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -46,16 +47,24 @@ public final class LabReview {
         checks.ifPresent(all -> tell(CardReview.review(kit, all)));
         tell(InstructionsReview.review(kit, lab, checks));
         tell(StarterReview.review(kit, lab));
-        tell(QuizReview.review(kit, lab));
+        if (!lab.isImported() || new Quiz(kit, lab).exists()) {
+            tell(QuizReview.review(kit, lab));
+        }
         ClassesReview classes = new ClassesReview(equipment.subjects(), lab);
+        boolean crosses = tell(classes.crossing());
         boolean compiles = tell(classes.starterAndReference());
-        boolean samplesCompile = tell(classes.samples());
+        Finding samples = classes.samples();
+        boolean samplesCompile = lab.isImported() && samples.kept() || tell(samples);
         boolean mutantsApply =
                 compiles && tell(new MutantsReview(equipment.subjects(), lab).review(equipment.mutants(), progress));
-        if (checks.isEmpty() || !samplesCompile || !mutantsApply) {
+        if (checks.isEmpty() || !samplesCompile || !mutantsApply || !crosses) {
             return stop();
         }
         kept &= verification(checks.get(), seeds).run(listener, progress);
+        if (lab.isImported()) {
+            OptionalParts.missing(kit, checks.get()).forEach(this::tell);
+            return kept;
+        }
         progress.accept("the unit tests");
         tell(UnitTestsReview.review(kit, lab));
         progress.accept("the example test");
@@ -71,7 +80,9 @@ public final class LabReview {
     /** As {@link #run}, but only what shows that the kit works on this machine. */
     public boolean runQuickly(int seeds) {
         Optional<CheckCatalogue> checks = checks();
-        if (!tell(new ClassesReview(equipment.subjects(), lab).starterAndReference()) || checks.isEmpty()) {
+        ClassesReview classes = new ClassesReview(equipment.subjects(), lab);
+        Finding crossing = classes.crossing();
+        if (!crossing.kept() && !tell(crossing) || !tell(classes.starterAndReference()) || checks.isEmpty()) {
             return stop();
         }
         return verification(checks.get(), seeds).runQuickly(listener, progress);

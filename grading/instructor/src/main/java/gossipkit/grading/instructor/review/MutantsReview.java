@@ -45,7 +45,7 @@ final class MutantsReview {
         }
         List<KnownMutant> mutants = KnownMutants.of(lab, all);
         List<Flaw> flaws = new ArrayList<>();
-        if (mutants.isEmpty()) {
+        if (mutants.isEmpty() && !lab.isImported()) {
             flaws.add(new Flaw(
                     kit.diffs(lab), "write a mutant: " + KitCommand.of("mutants", "--lab", lab, "--new", "ID")));
         }
@@ -63,7 +63,8 @@ final class MutantsReview {
         all.stream()
                 .filter(other -> other.id().equals(mutant.id()) && !other.lab().equals(lab))
                 .forEach(other -> flaws.add(diff.flaw("the lab " + other.lab() + " has this id too", "id:")));
-        if (lab.rule(mutant.rule()).isEmpty()) {
+        boolean mayNameNone = mutant.rule().isEmpty() && lab.isImported();
+        if (!mayNameNone && lab.rule(mutant.rule()).isEmpty()) {
             flaws.add(diff.flaw("the card has no rule " + mutant.rule(), "\nrule:"));
         }
         if (lab.item(mutant.declared()).isEmpty()) {

@@ -155,7 +155,8 @@ class StaleLabTest {
                 part.queries(),
                 part.calls(),
                 part.view(),
-                part.determinism());
+                part.determinism(),
+                part.imported());
 
         assertThat(flaws(CheckClasses.review(kit, changed(withoutTheFirstRule, LAB.hints()))))
                 .anyMatch(flaw -> flaw.matches(".*/CompareChecks.java:\\d+: the card has no rule C1"));

@@ -173,10 +173,11 @@ public final class RemoteObject implements InvocationHandler {
         return place.pipe()
                 .exchange(whole, answer -> {
                     place.recording().add(text, request, start, answer);
-                    Result<T> result = Result.of(answer, whole, value);
+                    Result<T> result = Result.of(answer, contract, whole, value);
                     if (withView) {
                         view = Result.of(
                                 answer,
+                                contract,
                                 () -> contract.view().method().getName() + "() of " + name,
                                 this::viewThatCameAlong);
                         viewAsOf = time();

@@ -1,6 +1,7 @@
 package gossipkit.grading.remote.client;
 
 import gossipkit.grading.remote.host.AsItIs;
+import gossipkit.grading.remote.host.Contract;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.Protocol;
@@ -16,10 +17,11 @@ import java.util.function.Supplier;
 record Result<T>(T value, Throwable thrown) {
 
     /** @param call what it is, in words: {@code tick() of node2} */
-    static <T> Result<T> of(Decoder answer, Supplier<String> call, Pipe.Results<T> value) throws IOException {
+    static <T> Result<T> of(Decoder answer, Contract contract, Supplier<String> call, Pipe.Results<T> value)
+            throws IOException {
         return switch (answer.u8()) {
             case Protocol.RETURNED -> new Result<>(value.read(answer), null);
-            case Protocol.THREW -> new Result<>(null, SubjectThrew.read(answer));
+            case Protocol.THREW -> new Result<>(null, SubjectThrew.read(answer, contract.type()));
             case Protocol.ENDLESS ->
                 new Result<>(null, EndlessCall.stopped(answer.text()).of(call.get()));
             default -> throw new IOException("neither returned nor thrown");

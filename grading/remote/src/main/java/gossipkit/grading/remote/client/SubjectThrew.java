@@ -3,9 +3,10 @@ package gossipkit.grading.remote.client;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.ThrownKind;
+import gossipkit.grading.remote.objects.ThrownCopy;
 import java.io.IOException;
 
-/** What a call on a member threw in another process, as far as it can be told here. */
+/** What a call on a member threw in another process, if no copy of it can be made here. */
 public final class SubjectThrew extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -22,18 +23,24 @@ public final class SubjectThrew extends RuntimeException {
         return type;
     }
 
-    /** Reads it from an answer; those that a check may want to catch are of their own type. */
-    static Throwable read(Decoder answer) throws IOException {
+    /**
+     * Reads what was thrown from an answer. An exception has its own class, or else the nearest one of the JDK or the
+     * vocabulary.
+     */
+    static Throwable read(Decoder answer, Class<?> vocabulary) throws IOException {
         ThrownKind kind = kind(answer.u8());
         String type = answer.text();
         String message = Lists.nullable(answer, Decoder::text);
         StackTraceElement frame = Lists.nullable(answer, SubjectThrew::frame);
-        Throwable thrown = switch (kind) {
-            case NULL_POINTER -> new NullPointerException(message);
-            case UNSUPPORTED_OPERATION -> new UnsupportedOperationException(message);
-            case STACK_OVERFLOW -> new StackOverflowError();
-            case ERROR, OTHER -> new SubjectThrew(type, message);
-        };
+        byte[] copy = Lists.nullable(answer, Decoder::blob);
+        Throwable thrown = copy != null
+                ? ThrownCopy.read(copy, vocabulary)
+                : switch (kind) {
+                    case NULL_POINTER -> new NullPointerException(message);
+                    case UNSUPPORTED_OPERATION -> new UnsupportedOperationException(message);
+                    case STACK_OVERFLOW -> new StackOverflowError();
+                    case ERROR, OTHER -> new SubjectThrew(type, message);
+                };
         thrown.setStackTrace(frame == null ? new StackTraceElement[0] : new StackTraceElement[] {frame});
         return thrown;
     }

@@ -3,6 +3,9 @@ package gossipkit.grading.remote.disguise;
 import gossipkit.grading.remote.host.Contract;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.Wrapper;
+import gossipkit.grading.remote.objects.ObjectServer;
+import java.lang.reflect.Constructor;
+import java.util.NoSuchElementException;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -11,6 +14,7 @@ import java.util.random.RandomGenerator;
 public final class DisguisingWrapper implements Wrapper {
 
     private final LongSupplier secret;
+    private String vocabulary = "";
 
     /** @param secret gives the secret number of the run that is under way */
     public DisguisingWrapper(LongSupplier secret) {
@@ -20,6 +24,10 @@ public final class DisguisingWrapper implements Wrapper {
     /** A member's random numbers follow from the secret and the test's own: equal arguments give equal members. */
     @Override
     public Object create(Contract contract, Constructor constructor, Object[] arguments) throws Throwable {
+        if (contract.isOfWholeClass()) {
+            return ((ObjectServer) constructor.call(arguments)).withoutLines();
+        }
+        vocabulary = contract.type().getPackageName();
         SplittableRandom chance = new SplittableRandom(secret.getAsLong());
         Object[] secretArguments = arguments.clone();
         for (int i = 0; i < arguments.length; i++) {
@@ -31,7 +39,7 @@ public final class DisguisingWrapper implements Wrapper {
         return Disguise.of(contract.type(), constructor.call(secretArguments), chance);
     }
 
-    /** Only what the rules speak of: null was refused, or a list cannot be changed. A message could name the class. */
+    /** Only what rules speak of: an exception of the vocabulary, or the kind of one of the JDK. A message could name the class. */
     @Override
     public Throwable shown(Throwable thrown) {
         if (thrown instanceof OutOfMemoryError) {
@@ -39,7 +47,17 @@ public final class DisguisingWrapper implements Wrapper {
             return new EndlessCall("ran out of memory");
         }
         Throwable kind = new IllegalStateException("the call threw an exception");
-        if (thrown instanceof NullPointerException) {
+        if (thrown.getClass().getPackageName().equals(vocabulary)) {
+            kind = thrown;
+        } else if (thrown instanceof IllegalArgumentException) {
+            kind = new IllegalArgumentException();
+        } else if (thrown instanceof NoSuchElementException) {
+            kind = new NoSuchElementException();
+        } else if (thrown instanceof IndexOutOfBoundsException) {
+            kind = new IndexOutOfBoundsException();
+        } else if (thrown instanceof ArithmeticException) {
+            kind = new ArithmeticException();
+        } else if (thrown instanceof NullPointerException) {
             kind = new NullPointerException();
         } else if (thrown instanceof UnsupportedOperationException) {
             kind = new UnsupportedOperationException();

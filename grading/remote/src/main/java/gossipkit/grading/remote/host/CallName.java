@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.objects.Port;
 import java.lang.reflect.Method;
 
 /** How calls are named in messages. */
@@ -12,6 +13,9 @@ public final class CallName {
 
     /** {@code tick()}, {@code handleMessage(Ping)}, {@code write(...)}. */
     public static String of(Method method, Object[] arguments) {
+        if (method.getDeclaringClass() == Port.class) {
+            return (String) arguments[0];
+        }
         if (arguments == null || arguments.length == 0) {
             return method.getName() + "()";
         }

@@ -1,6 +1,7 @@
 package gossipkit.grading.remote.host;
 
 import gossipkit.grading.remote.host.Contract.Operation;
+import gossipkit.grading.remote.objects.ObjectServer;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -21,6 +22,7 @@ final class Calls {
     private static final Codec INSTANT = Codec.of(Instant.class);
 
     private final Contract contract;
+    private final Class<?> type;
     private final MethodHandle constructor;
     private final List<MethodHandle> methods;
     private final SubmissionLoader submission;
@@ -44,12 +46,15 @@ final class Calls {
     Calls(Class<?> type, Contract contract, SubmissionLoader submission, Wrapper wrapper)
             throws ReflectiveOperationException {
         MethodHandles.Lookup lookup = MethodHandles.publicLookup();
+        this.type = type;
         this.contract = contract;
         this.submission = submission;
         this.wrapper = wrapper;
-        this.constructor = lookup.findConstructor(type, MethodType.methodType(void.class, contract.constructor()))
-                .asSpreader(Object[].class, contract.constructor().size())
-                .asType(ANY_CONSTRUCTOR);
+        this.constructor = contract.isOfWholeClass()
+                ? null
+                : lookup.findConstructor(type, MethodType.methodType(void.class, contract.constructor()))
+                        .asSpreader(Object[].class, contract.constructor().size())
+                        .asType(ANY_CONSTRUCTOR);
         this.methods = new ArrayList<>();
         for (Operation operation : contract.operations()) {
             methods.add(lookup.unreflect(operation.method())
@@ -66,6 +71,7 @@ final class Calls {
     void next(Decoder request, Encoder answer) throws IOException {
         int call = request.u8();
         if (call == Protocol.END_RUN) {
+            objects.values().forEach(Hosted::close);
             objects.clear();
             return;
         }
@@ -130,7 +136,10 @@ final class Calls {
         Object[] arguments = contract.readNew(from, clock);
         Statics statics = submission.newMember(otherOrder);
         statics.enter();
-        return to -> objects.put(number, new Hosted(wrapper.create(contract, this::construct, arguments), statics));
+        Wrapper.Constructor construct = contract.isOfWholeClass()
+                ? name -> new ObjectServer(contract.type(), type, statics::enter)
+                : this::construct;
+        return to -> objects.put(number, new Hosted(wrapper.create(contract, construct, arguments), statics));
     }
 
     private Object construct(Object[] arguments) throws Throwable {

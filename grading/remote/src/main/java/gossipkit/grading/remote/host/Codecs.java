@@ -1,8 +1,13 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.objects.PackedArrays;
 import java.io.IOException;
+import java.lang.reflect.Array;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.AbstractMap.SimpleEntry;
@@ -11,6 +16,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,12 +30,21 @@ final class Codecs {
 
     private static final Map<Type, Codec> KNOWN = new HashMap<>();
 
+    /** Those whose codecs are being made. A type that contains itself has none. */
+    private static final Set<Type> BEGUN = new HashSet<>();
+
     static {
         add((to, value) -> to.bool((Boolean) value), Decoder::bool, boolean.class, Boolean.class);
         add((to, value) -> to.i32((Integer) value), Decoder::i32, int.class, Integer.class);
         add((to, value) -> to.i64((Long) value), Decoder::i64, long.class, Long.class);
         add((to, value) -> to.f64((Double) value), Decoder::f64, double.class, Double.class);
         add((to, value) -> to.text((String) value), Decoder::text, String.class);
+        add((to, value) -> to.u8((Byte) value), from -> (byte) from.u8(), byte.class, Byte.class);
+        add((to, value) -> to.i32((Short) value), from -> (short) from.i32(), short.class, Short.class);
+        add((to, value) -> to.i32((Character) value), from -> (char) from.i32(), char.class, Character.class);
+        add((to, value) -> to.f64((Float) value), from -> (float) from.f64(), float.class, Float.class);
+        add((to, value) -> to.text(value.toString()), from -> new BigInteger(from.text()), BigInteger.class);
+        add((to, value) -> to.text(value.toString()), from -> new BigDecimal(from.text()), BigDecimal.class);
         add(
                 (to, value) -> time(to, ((Duration) value).getSeconds(), ((Duration) value).getNano()),
                 from -> Duration.ofSeconds(from.i64(), from.i32()),
@@ -69,10 +84,29 @@ final class Codecs {
     static synchronized Codec of(Type type) {
         Codec known = KNOWN.get(type);
         if (known == null) {
-            known = make(type);
+            if (!BEGUN.add(type)) {
+                throw refused(type);
+            }
+            try {
+                known = make(type);
+            } finally {
+                BEGUN.remove(type);
+            }
             KNOWN.put(type, known);
         }
         return known;
+    }
+
+    static boolean exists(Type type) {
+        try {
+            return of(type) != null;
+        } catch (IllegalArgumentException refused) {
+            return false;
+        }
+    }
+
+    private static IllegalArgumentException refused(Type type) {
+        return new IllegalArgumentException("no value of this type can be sent to another process: " + type);
     }
 
     /** For an argument, which may be null. A set arrives as in the grader's own process: in its order, and unmodifiable. */
@@ -92,6 +126,8 @@ final class Codecs {
                     .map(Codec::nullable)
                     .toArray(Codec[]::new);
             return collection((Class<?>) generic.getRawType(), elements);
+        } else if (type instanceof Class<?> one && one.isArray()) {
+            return array(one.getComponentType());
         } else if (type instanceof Class<?> one && one.isEnum()) {
             return enumeration(one.getEnumConstants());
         } else if (type instanceof Class<?> one && one.isRecord()) {
@@ -99,7 +135,19 @@ final class Codecs {
         } else if (type instanceof Class<?> one && one.isSealed()) {
             return new SealedCodec(one);
         }
-        throw new IllegalArgumentException("no value of this type can be sent to another process: " + type);
+        throw refused(type);
+    }
+
+    private static Codec array(Class<?> type) {
+        if (type.isPrimitive()) {
+            return new Simple(
+                    (to, array) -> to.blob(PackedArrays.pack(array).array()),
+                    from -> PackedArrays.unpack(ByteBuffer.wrap(from.blob()), type));
+        }
+        Codec element = of(type);
+        return new Simple(
+                (to, array) -> Lists.write(to, Arrays.asList((Object[]) array), element::write),
+                from -> Lists.read(from, element::read).toArray((Object[]) Array.newInstance(type, 0)));
     }
 
     private static Codec enumeration(Object[] constants) {
@@ -118,11 +166,11 @@ final class Codecs {
             return new Simple(
                     (to, value) -> element.write(to, ((Optional<?>) value).orElse(null)),
                     from -> Optional.ofNullable(element.read(from)));
-        } else if (type == List.class) {
+        } else if (type == List.class || type == Collection.class || type == Iterable.class) {
             BiConsumer<Encoder, Object> writer = element::write;
             Lists.Reader<Object> reader = element::read;
             return new Simple(
-                    (to, value) -> Lists.write(to, (List<?>) value, writer), from -> Lists.read(from, reader));
+                    (to, value) -> Lists.write(to, (Iterable<?>) value, writer), from -> Lists.read(from, reader));
         } else if (type == Set.class) {
             return new Simple(
                     (to, value) -> writeSet(to, (Set<?>) value, element),
@@ -130,7 +178,7 @@ final class Codecs {
         } else if (type == Map.class) {
             return map(element, elements[1]);
         }
-        throw new IllegalArgumentException("no value of this type can be sent to another process: " + type);
+        throw refused(type);
     }
 
     /** A set has no order: equal ones become equal bytes, also where Java shows them in another order each time. */

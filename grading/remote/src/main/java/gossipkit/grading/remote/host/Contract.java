@@ -1,5 +1,7 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.objects.Crossing;
+import gossipkit.grading.remote.objects.Port;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -28,6 +30,7 @@ public final class Contract {
     private final List<Operation> operations;
     private final Map<Method, Operation> byMethod = new HashMap<>();
     private final Operation view;
+    private final boolean wholeClass;
 
     /**
      * A method, with the codecs for what it takes and returns.
@@ -41,11 +44,12 @@ public final class Contract {
 
         private static final Set<Class<?>> COLLECTIONS = Set.of(List.class, Set.class, Map.class);
 
-        static Operation of(int number, Method method) {
+        static Operation of(int number, Method method, TypeArguments known) {
             Codec[] arguments = Arrays.stream(method.getGenericParameterTypes())
+                    .map(known::resolve)
                     .map(Codecs::ofArgument)
                     .toArray(Codec[]::new);
-            Type returned = method.getGenericReturnType();
+            Type returned = known.resolve(method.getGenericReturnType());
             return new Operation(
                     number,
                     method,
@@ -72,15 +76,21 @@ public final class Contract {
      * @throws IllegalArgumentException if something of it cannot go over the pipe
      */
     public Contract(Class<?> type, List<Class<?>> constructor, String view) {
+        this(type, constructor, view, false);
+    }
+
+    private Contract(Class<?> type, List<Class<?>> constructor, String view, boolean wholeClass) {
         this.type = type;
+        this.wholeClass = wholeClass;
+        TypeArguments known = new TypeArguments(type);
         this.constructor = List.copyOf(constructor);
-        Method[] methods = Stream.of(type.getMethods())
+        Method[] methods = Stream.of((wholeClass ? Port.class : type).getMethods())
                 .filter(method -> !Modifier.isStatic(method.getModifiers()))
                 .sorted(Comparator.comparing(Method::getName).thenComparing(Method::toGenericString))
                 .toArray(Method[]::new);
         Operation[] all = new Operation[methods.length];
         for (int number = 0; number < methods.length; number++) {
-            all[number] = Operation.of(number, methods[number]);
+            all[number] = Operation.of(number, methods[number], known);
         }
         this.operations = List.of(all);
         operations.forEach(operation -> byMethod.put(operation.method(), operation));
@@ -90,26 +100,74 @@ public final class Contract {
                 .orElse(null);
     }
 
+    /**
+     * For a class that tests use directly, with all its constructors and methods. Its one member is a {@link Port},
+     * which is made with the name of the class.
+     *
+     * @param type the interface that the class implements
+     */
+    public static Contract ofWholeClass(Class<?> type) {
+        return new Contract(type, List.of(String.class), null, true);
+    }
+
+    /** A sentence for each method of the interface, and for the constructor, that uses what cannot go over the pipe. */
+    public static List<String> problems(Class<?> type, List<Class<?>> constructor) {
+        TypeArguments known = new TypeArguments(type);
+        Stream<String> ofMethods = Stream.of(type.getMethods())
+                .filter(method -> !Modifier.isStatic(method.getModifiers()))
+                .flatMap(method -> Stream.concat(
+                                Stream.of(method.getGenericParameterTypes()), Stream.of(method.getGenericReturnType()))
+                        .map(known::resolve)
+                        .filter(used -> used != void.class && !Codecs.exists(used))
+                        .limit(1)
+                        .map(used -> Crossing.sentence(Crossing.nameOf(method), used)));
+        Stream<String> ofConstructor = constructor.stream()
+                .filter(used -> used != RandomGenerator.class && used != InstantSource.class && !Codecs.exists(used))
+                .map(used -> Crossing.sentence("the constructor", used));
+        return Stream.concat(ofConstructor, ofMethods.sorted()).toList();
+    }
+
+    /** Whether it is one of {@link #ofWholeClass}. */
+    public boolean isOfWholeClass() {
+        return wholeClass;
+    }
+
     /** Writes what {@link #read} reads. */
     public void write(Encoder to) {
         to.text(type.getName());
-        Lists.write(to, constructor, (frame, parameter) -> frame.text(parameter.getName()));
+        Lists.write(to, constructor, (frame, parameter) -> frame.text(parameter.getTypeName()));
         Lists.nullable(
                 to, view, (frame, operation) -> frame.text(operation.method().getName()));
+        to.bool(wholeClass);
     }
 
     /** The contract that another process has written. */
     static Contract read(Decoder from) throws IOException {
-        return new Contract(type(from), Lists.read(from, Contract::type), Lists.nullable(from, Decoder::text));
+        return new Contract(
+                type(from), Lists.read(from, Contract::type), Lists.nullable(from, Decoder::text), from.bool());
     }
 
     private static Class<?> type(Decoder from) throws IOException {
         String name = from.text();
         try {
-            return Class.forName(name);
+            return typeNamed(name);
         } catch (ClassNotFoundException e) {
             throw new IOException("no class " + name, e);
         }
+    }
+
+    /** The type with that full name, which may be a primitive or end with {@code []}. It is not initialised. */
+    public static Class<?> typeNamed(String name) throws ClassNotFoundException {
+        if (name.endsWith("[]")) {
+            return typeNamed(name.substring(0, name.length() - 2)).arrayType();
+        }
+        for (Class<?> primitive : List.of(
+                boolean.class, byte.class, short.class, char.class, int.class, long.class, float.class, double.class)) {
+            if (primitive.getName().equals(name)) {
+                return primitive;
+            }
+        }
+        return Class.forName(name, false, Contract.class.getClassLoader());
     }
 
     /** The interface. */

@@ -3,11 +3,13 @@ package gossipkit.grading.remote.host;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.GeneratorAdapter;
 
 /**
  * A record: its components, one after another. None of them is null, since no vocabulary allows it.
@@ -37,6 +39,9 @@ abstract class RecordCodec implements Codec {
         Codec[] codecs = new Codec[components.length];
         for (int i = 0; i < codecs.length; i++) {
             codecs[i] = Codec.of(components[i].getGenericType());
+        }
+        if (!Modifier.isPublic(type.getModifiers())) {
+            throw new IllegalArgumentException(type + " cannot be sent to another process: it is not public");
         }
         try {
             MethodHandles.Lookup here = MethodHandles.lookup();
@@ -81,6 +86,7 @@ abstract class RecordCodec implements Codec {
             code.visitMethodInsn(
                     Opcodes.INVOKEVIRTUAL, type, components[i].getName(), "()" + Type.getDescriptor(component), false);
             if (direct == null) {
+                new GeneratorAdapter(code, Opcodes.ACC_STATIC, "write", "()V").valueOf(Type.getType(component));
                 code.visitMethodInsn(
                         Opcodes.INVOKEINTERFACE, CODEC, "write", "(L" + ENCODER + ";L" + OBJECT + ";)V", true);
             } else {
@@ -109,7 +115,7 @@ abstract class RecordCodec implements Codec {
                 code.visitVarInsn(Opcodes.ALOAD, 1);
                 code.visitMethodInsn(
                         Opcodes.INVOKEINTERFACE, CODEC, "read", "(L" + DECODER + ";)L" + OBJECT + ";", true);
-                code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(component));
+                new GeneratorAdapter(code, Opcodes.ACC_STATIC, "read", "()V").unbox(Type.getType(component));
             } else {
                 code.visitVarInsn(Opcodes.ALOAD, 1);
                 code.visitMethodInsn(

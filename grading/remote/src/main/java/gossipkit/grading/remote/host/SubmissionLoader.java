@@ -35,6 +35,7 @@ public final class SubmissionLoader extends ClassLoader {
 
     private final Map<String, byte[]> classes;
     private final ClassLoader kit;
+    private final Class<?> labInterface;
     private final String vocabulary;
     private final StateFields unshared;
     private volatile Observations observations = Observations.NONE;
@@ -49,6 +50,7 @@ public final class SubmissionLoader extends ClassLoader {
         this.classes = Map.copyOf(classes);
         this.unshared = new StateFields(classes.values());
         this.kit = type.getClassLoader();
+        this.labInterface = type;
         this.vocabulary = type.getPackageName() + ".";
         DefaultZone.fix();
         // An editor starts Java with -ea, and a host does not. The grade must be the same in both.
@@ -89,6 +91,10 @@ public final class SubmissionLoader extends ClassLoader {
 
     private synchronized void observe(UnaryOperator<Observations> change) {
         observations = change.apply(observations);
+    }
+
+    Class<?> labInterface() {
+        return labInterface;
     }
 
     boolean defines(String className) {

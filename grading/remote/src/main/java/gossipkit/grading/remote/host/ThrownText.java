@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.objects.ThrownCopy;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,7 +12,7 @@ final class ThrownText {
 
     private ThrownText() {}
 
-    /** Kind, class, message or null, and the newest stack frame of the submission or null. */
+    /** Kind, class, message or null, the newest stack frame of the submission or null, and a copy or null. */
     static void write(Encoder to, Throwable thrown, SubmissionLoader submission) {
         FailedInitialiser.in(thrown, submission)
                 .ifPresentOrElse(
@@ -27,6 +28,18 @@ final class ThrownText {
                                 thrown.getClass().getName(),
                                 messageOf(thrown),
                                 newestFrame(stackOf(thrown), submission).map(frame -> repeatable(thrown, frame))));
+        Lists.nullable(to, copyOf(thrown, submission), Encoder::blob);
+    }
+
+    /** Of the errors, only a failed assertion is copied: no check expects another. */
+    private static byte[] copyOf(Throwable thrown, SubmissionLoader submission) {
+        try {
+            return thrown instanceof Exception || thrown instanceof AssertionError
+                    ? ThrownCopy.write(thrown, submission.labInterface())
+                    : null;
+        } catch (Throwable hostile) {
+            return null;
+        }
     }
 
     /** Where the stack ends is chance, and would be elsewhere when the member runs again: only the package is told. */

@@ -44,7 +44,7 @@ public final class RepeatableJdk {
     private RepeatableJdk() {}
 
     /** A run begins. */
-    static void reset(long seed) {
+    public static void reset(long seed) {
         seeds = new SplittableRandom(seed);
         now = START;
     }

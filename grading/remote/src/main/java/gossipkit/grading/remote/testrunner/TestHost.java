@@ -107,6 +107,7 @@ public final class TestHost {
         TestLoader loader = new TestLoader(classes);
         GraderPipe pipe = new GraderPipe(frames);
         StandIn.places = new MemberPlaces(pipe);
+        Forward.to(pipe);
         RepeatableJdk.reset(SeedHook.seed);
         Trap.take();
         Thread thread = new Thread(

@@ -70,7 +70,10 @@ class DisguiseTest {
                 .isExactlyInstanceOf(NullPointerException.class)
                 .hasMessage(null)
                 .satisfies(thrown -> assertThat(thrown.getStackTrace()).isEmpty());
-        for (Throwable thrown : List.of(new ArithmeticException("mine"), new StackOverflowError())) {
+        assertThat(host.shown(new NumberFormatException("mine")))
+                .isExactlyInstanceOf(IllegalArgumentException.class)
+                .hasMessage(null);
+        for (Throwable thrown : List.of(new ClassCastException("mine"), new StackOverflowError())) {
             assertThat(host.shown(thrown))
                     .isExactlyInstanceOf(IllegalStateException.class)
                     .hasMessage("the call threw an exception")

@@ -1,0 +1,178 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.diagram.Print;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.testrunner.RepeatableJdk;
+import gossipkit.tests.Run;
+import gossipkit.tests.Subject;
+import java.util.List;
+import java.util.Optional;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.lifecycle.PropertyAttributes;
+import net.jqwik.api.lifecycle.TryExecutionResult;
+import net.jqwik.api.lifecycle.TryExecutor;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+
+/** One run of an ordinary test by its own engine, JUnit Jupiter or jqwik: with its fixtures, and all its arguments. */
+final class PlainRun implements TestExecutionListener {
+
+    private static volatile PlainRun current;
+
+    private final CheckInfo check;
+    private final int shrinkTriesMax;
+    private final RunRecorder recorder;
+    private final CheckLoader loader;
+    private final Stopwatch stopwatch = new Stopwatch();
+    private final long callsBefore = GuardedObject.calls();
+    private Binding binding;
+    private long callsBeforeTry = callsBefore;
+    private int triesSinceFailure;
+    private boolean held;
+    private boolean gaveUp;
+    private Diagnosis failure;
+    private Run story;
+    private List<Print> prints = List.of();
+
+    /**
+     * @param shrinkTriesMax how many tries a failing property gets to find a smaller sample
+     * @param recorder null if nobody wants to know of the calls
+     */
+    PlainRun(CheckInfo check, int shrinkTriesMax, RunRecorder recorder) {
+        this.check = check;
+        this.shrinkTriesMax = shrinkTriesMax;
+        this.recorder = recorder;
+        this.loader = new CheckLoader(check);
+    }
+
+    /** The one that is under way, for jqwik's hooks. */
+    static Optional<PlainRun> current() {
+        return Optional.ofNullable(current);
+    }
+
+    /**
+     * Runs it.
+     *
+     * @return why it did not pass; empty if it did
+     */
+    Optional<Diagnosis> on(LoadedSubject subject, long seed, KillSwitch killSwitch) throws TimedOut {
+        binding = Binding.forPlainRun(subject, seed, recorder, stopwatch::lap);
+        RepeatableJdk.reset(Subject.seedFor(check.id()));
+        current = this;
+        try {
+            killSwitch.watch(() -> stopwatch.timed(this::launch), stopwatch);
+        } finally {
+            current = null;
+        }
+        subject.endRun();
+        binding.requireNoFault();
+        return Optional.ofNullable(failure)
+                .or(() -> held && !gaveUp ? Optional.empty() : Optional.of(TestFailure.SKIPPED));
+    }
+
+    /** The calls of the try that failed, or else of the first. */
+    Optional<Run> story() {
+        return Optional.ofNullable(story);
+    }
+
+    /** What those calls printed. */
+    List<Print> prints() {
+        return prints;
+    }
+
+    private boolean launch() {
+        Thread worker = Thread.currentThread();
+        ClassLoader before = worker.getContextClassLoader();
+        // The engines look for classes, and for their own parts, by it.
+        worker.setContextClassLoader(loader);
+        try {
+            CheckLauncher.run(check, loader.selector(), this);
+        } catch (ClassNotFoundException | RuntimeException | Error pastTheEngine) {
+            ended(pastTheEngine, "");
+        } finally {
+            worker.setContextClassLoader(before);
+        }
+        return true;
+    }
+
+    @Override
+    public void executionSkipped(TestIdentifier test, String reason) {
+        gaveUp = true;
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        boolean aborted = result.getStatus() == TestExecutionResult.Status.ABORTED;
+        gaveUp |= aborted;
+        held |= test.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL;
+        if (failure == null) {
+            boolean isOneOfMany = test.isTest()
+                    && test.getUniqueIdObject().getLastSegment().getValue().startsWith("#");
+            ended(
+                    aborted ? null : result.getThrowable().orElse(null),
+                    isOneOfMany ? "in the case " + test.getDisplayName() : "");
+        }
+    }
+
+    /** A property is about to run. It keeps a seed that it names. */
+    void prepare(PropertyAttributes attributes) {
+        if (attributes.seed().isEmpty()) {
+            attributes.setSeed(Long.toString(Subject.seedFor(check.id())));
+        }
+        attributes.setShrinking(shrinkTriesMax > 0 ? ShrinkingMode.FULL : ShrinkingMode.OFF);
+    }
+
+    /** One try of a property, or none any more once the tries for shrinking are used up. */
+    TryExecutionResult tryOnce(TryExecutor executor, List<Object> sample) {
+        if (failure != null && (failure.isCostly() || triesSinceFailure++ >= shrinkTriesMax)) {
+            return TryExecutionResult.satisfied();
+        }
+        TryExecutionResult result;
+        try {
+            binding.standIn().ifPresent(StandInCalls::beginTry);
+            result = executor.execute(sample);
+            if (!result.isFalsified()) {
+                binding.standIn().ifPresent(StandInCalls::endTry);
+            }
+        } catch (Throwable thrown) {
+            result = TryExecutionResult.falsified(thrown);
+        }
+        Throwable thrown = result.isFalsified()
+                ? result.throwable().orElseGet(() -> new AssertionError("the property is false"))
+                : null;
+        return ended(thrown, "").map(DiagnosedTry::falsified).orElse(result);
+    }
+
+    /**
+     * A try, a test or the code around it has ended.
+     *
+     * @param thrown null if it has not failed
+     */
+    private Optional<Diagnosis> ended(Throwable thrown, String which) {
+        stopwatch.lap();
+        int calls = (int) (GuardedObject.calls() - callsBeforeTry);
+        Optional<Diagnosis> found = GuardedObject.takeStop()
+                // The harness of a lab may put up with the TODO of a later task.
+                .filter(stop ->
+                        check.lab().isImported() || thrown != null || !(stop instanceof UnsupportedOperationException))
+                .map(Diagnosis::of)
+                .or(() -> Optional.ofNullable(thrown)
+                        .map(one -> TestFailure.of(one, which, loader::defines, GuardedObject.calls() > callsBefore)))
+                .map(diagnosis -> diagnosis.after(calls));
+        boolean counts = found.filter(one -> failure == null || one.kind().equals(failure.kind()))
+                .isPresent();
+        failure = counts ? found.get() : failure;
+        if (recorder != null) {
+            if (counts || story == null) {
+                story = recorder.finish();
+                prints = recorder.prints();
+            }
+            recorder.restart();
+        }
+        binding.standIn().ifPresent(StandInCalls::restart);
+        callsBeforeTry = GuardedObject.calls();
+        return found;
+    }
+}

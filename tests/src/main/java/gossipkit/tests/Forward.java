@@ -1,0 +1,36 @@
+package gossipkit.tests;
+
+/**
+ * Where the stand-in of an imported lab's class hands its calls. The checks of such a lab call {@code new} on the
+ * stand-in, and the grader makes each call on the implementation under test.
+ */
+public final class Forward {
+
+    private Forward() {}
+
+    /** A {@link Subject.Maker} that serves a stand-in. */
+    @FunctionalInterface
+    public interface Receiver {
+
+        /** Makes the call, and throws what it throws. */
+        Object call(Object target, String signature, Object[] arguments) throws Throwable;
+    }
+
+    /**
+     * Makes one call, and throws what it throws, even a checked exception.
+     *
+     * @param target the stand-in object, also in a constructor; null in a static method
+     * @param signature such as {@code put(java.lang.Object,int)}; a constructor is called {@code new}, and the type of the
+     *     class itself {@code this}
+     */
+    public static Object call(Class<?> standIn, Object target, String signature, Object[] arguments) {
+        if (!(Subject.maker() instanceof Receiver receiver)) {
+            throw new IllegalStateException(standIn.getSimpleName() + " is a stand-in: run its tests with kit grade");
+        }
+        try {
+            return receiver.call(target, signature, arguments);
+        } catch (Throwable thrown) {
+            throw NamedSubject.<RuntimeException>unwrapped(thrown);
+        }
+    }
+}
