@@ -21,6 +21,9 @@ record TamerInputs(Input input) {
         List<Input> inputs = new ArrayList<>();
         if (input.kind() == Kind.PASS) {
             Tame.fewer(input.millis(), 1).forEach(millis -> inputs.add(new Input(Kind.PASS, input.peer(), 0, millis)));
+        } else if (input.kind() == Kind.GOSSIP) {
+            // A duplicate that only serves to make its sender lazy.
+            inputs.add(new Input(Kind.PRUNE, input.peer(), 0, 0));
         } else if (input.kind() == Kind.I_HAVE_ALL) {
             inputs.add(new Input(Kind.I_HAVE, input.peer(), input.message(), 0));
         }
