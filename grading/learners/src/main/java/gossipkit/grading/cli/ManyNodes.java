@@ -1,5 +1,6 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.cluster.node.Stranger;
 import gossipkit.grading.cluster.node.ChaosTrial;
 import gossipkit.grading.cluster.node.LocalCluster;
 import gossipkit.grading.core.base.ShutdownHook;
@@ -38,7 +39,7 @@ final class ManyNodes {
     }
 
     /** Starts so many, and stays until it is ended; or until all that should go wrong has. */
-    ExitStatus start(Optional<Integer> size) throws IOException, InterruptedException, Ungradable {
+    ExitStatus start(Optional<Integer> size, Optional<Stranger> stranger) throws IOException, InterruptedException, Ungradable {
         int least = chaos ? ChaosTrial.MEMBERS_MIN : 1;
         int members = size.filter(given -> given >= least && given <= MEMBERS_MAX)
                 .orElseThrow(() -> new UsageError(
@@ -50,7 +51,7 @@ final class ManyNodes {
         try (LocalCluster cluster = new LocalCluster(members, ownCommand());
                 ShutdownHook stopped = new ShutdownHook(cluster::close)) {
             if (chaos) {
-                return new ChaosTrial(cluster, this::say).run() ? ExitStatus.OK : ExitStatus.BELOW;
+                return new ChaosTrial(cluster, stranger, this::say).run() ? ExitStatus.OK : ExitStatus.BELOW;
             }
             boolean agreed = LocalCluster.await(cluster::agrees).isPresent();
             say(cluster.pages()

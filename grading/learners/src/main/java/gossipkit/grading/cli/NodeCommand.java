@@ -1,5 +1,9 @@
 package gossipkit.grading.cli;
 
+import java.time.Instant;
+import gossipkit.grading.cluster.node.Stranger;
+import gossipkit.grading.cluster.tls.MutualTls;
+import picocli.CommandLine.Mixin;
 import gossipkit.grading.cluster.memberlist.Encryption;
 import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.grading.cluster.memberlist.IpAddress;
@@ -87,15 +91,8 @@ final class NodeCommand implements Callable<Integer> {
             description = "Serve a page that shows the cluster, and /health, /metrics and /events there.")
     private String http;
 
-    @Option(names = "--encrypt", paramLabel = "KEY", description = "The cluster's key, as serf keygen prints it.")
-    private String key;
-
-    @Option(
-            names = "--label",
-            paramLabel = "LABEL",
-            description = "The cluster's label, such as Alertmanager's --cluster.label (at most "
-                    + Envelope.LABEL_BYTES_MAX + " bytes).")
-    private String label = "";
+    @Mixin
+    private final AdmissionOptions admission = new AdmissionOptions();
 
     @Option(names = "--trace", paramLabel = "FILE", description = "At the end, write an HTML page that plays it all.")
     private Path traceFile;
@@ -126,31 +123,36 @@ final class NodeCommand implements Callable<Integer> {
             throw new UsageError(
                     "a node has no sandbox, so it only runs your own class: put it into the exercise folder");
         }
-        Envelope envelope = envelope();
+        Envelope envelope = admission.envelope();
+        Optional<MutualTls> tls = admission.tls();
         subject = equipment.subjects().parse(argument);
         if (!subject.lab().id().equals(Labs.FLAGSHIP)) {
             throw new UsageError("only members of the lab " + Labs.FLAGSHIP + " can join a real cluster");
         }
         try {
+            if (clusterSize != null) {
+                tls.flatMap(own -> own.flaw(InetAddress.getLoopbackAddress(), Instant.now())).ifPresent(flaw -> {
+                    throw new UsageError("--tls-cert: the members would refuse each other, since " + flaw);
+                });
+            }
             return clusterSize != null || chaos
-                    ? new ManyNodes(spec, equipment, subject, chaos, envelopeOptions())
-                            .start(Optional.ofNullable(clusterSize))
+                    ? new ManyNodes(spec, equipment, subject, chaos, admission.arguments())
+                            .start(Optional.ofNullable(clusterSize), tls.map(own -> new Stranger(envelope, own)))
                             .code()
-                    : one(envelope).code();
+                    : one(settings(envelope, tls)).code();
         } catch (Ungradable why) {
             return NotLoaded.tell(spec, why).code();
         }
     }
 
-    private ExitStatus one(Envelope envelope) throws InterruptedException, Ungradable {
-        NodeSettings settings = settings(envelope);
+    private ExitStatus one(NodeSettings settings) throws InterruptedException, Ungradable {
         Optional<Address> pages = Optional.ofNullable(http).map(text -> address("--http", text));
         try (LoadedSubject loaded = equipment.loader().load(subject.sources())) {
             return new OneNode(spec, settings, pages, Optional.ofNullable(traceFile)).run(loaded);
         }
     }
 
-    private NodeSettings settings(Envelope envelope) {
+    private NodeSettings settings(Envelope envelope, Optional<MutualTls> tls) {
         try {
             Node.requireFit(tags);
             return new NodeSettings(
@@ -159,39 +161,12 @@ final class NodeCommand implements Callable<Integer> {
                     join.stream().map(text -> resolved("--join", text)).toList(),
                     tags,
                     envelope,
+                    tls,
                     GossipConfig.defaults());
         } catch (UnknownHostException e) {
             throw new UsageError("this computer has no name: choose one with --name");
         } catch (IllegalArgumentException e) {
             throw new UsageError(e.getMessage());
-        }
-    }
-
-    private Envelope envelope() {
-        Optional<Encryption> encryption = Optional.ofNullable(key).map(NodeCommand::encryption);
-        try {
-            return new Envelope(label, encryption);
-        } catch (IllegalArgumentException e) {
-            throw new UsageError("--label: " + e.getMessage());
-        }
-    }
-
-    private List<String> envelopeOptions() {
-        List<String> options = new ArrayList<>();
-        if (!label.isEmpty()) {
-            options.add("--label=" + label);
-        }
-        if (key != null) {
-            options.add("--encrypt=" + key);
-        }
-        return options;
-    }
-
-    private static Encryption encryption(String key) {
-        try {
-            return Encryption.of(key);
-        } catch (IllegalArgumentException e) {
-            throw new UsageError("--encrypt: no key: take 16, 24 or 32 bytes in base64, as serf keygen prints them");
         }
     }
 

@@ -1,5 +1,7 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.cluster.memberlist.IpAddress;
+import java.time.Instant;
 import gossipkit.grading.cluster.node.Change;
 import gossipkit.grading.cluster.node.Node;
 import gossipkit.grading.cluster.node.NodeServer;
@@ -59,6 +61,9 @@ final class OneNode {
             screen.server = server;
             screen.say(settings.name() + " at " + settings.address()
                     + pages.map(address -> ", http://" + address + "/").orElse(""));
+            settings.tls()
+                    .flatMap(tls -> tls.flaw(IpAddress.socket(settings.address()).getAddress(), Instant.now()))
+                    .ifPresent(flaw -> screen.say("other members will refuse the certificate of --tls-cert: " + flaw));
             try (ShutdownHook stopped = new ShutdownHook(() -> finish(node, screen))) {
                 node.start(SwimMembers.of(loaded));
                 new TypedCommands(node, screen::say, end::countDown).start();

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class NodeCommandTest {
 
+    private static final String TLS = "../cluster/src/test/resources/tls/";
     private static final InputStream TYPED = System.in;
 
     private final StringWriter out = new StringWriter();
@@ -52,6 +53,8 @@ class NodeCommandTest {
                 "--open --bind 0.0.0.0:7946|--bind: others cannot send anything to 0.0.0.0:7946",
                 "--join nowhere|--join: not host:port: 'nowhere'",
                 "--encrypt short|--encrypt: no key: take 16, 24 or 32 bytes in base64",
+                "--tls-cert a.pem|TLS needs all three of --tls-cert, --tls-key and --tls-ca",
+                "--tls-cert a.pem --tls-key b --tls-ca c|--tls-cert a.pem: it cannot be read",
                 "--chaos|--cluster: 4 to 20 members for --chaos",
                 "--cluster 21|--cluster: 1 to 20 members",
                 "broadcast|only members of the lab swim can join a real cluster",
@@ -73,11 +76,12 @@ class NodeCommandTest {
     @Test
     @Tag("exhaustive")
     void aClusterWhereThingsGoWrongAgreesAgain() {
-        assertThat(kit("node", "solution", "--cluster", "4", "--chaos", "--label", "blue"))
+        assertThat(kit("node", "solution", "--cluster", "4", "--chaos", "--label", "blue", "--tls-cert", TLS + "member.pem", "--tls-key", TLS + "member.key", "--tls-ca", TLS + "ca.pem"))
                 .as("%s", out)
                 .isZero();
         assertThat(out.toString().lines().skip(1))
-                .hasSize(7)
+                .hasSize(8)
+                .anyMatch(line -> line.matches("ok +a stranger tries to join +refused by all.*"))
                 .allMatch(line -> line.startsWith("ok "))
                 .anyMatch(line -> line.matches("ok +node3 crashes +suspected after .* s, dead to all after .* s"));
     }

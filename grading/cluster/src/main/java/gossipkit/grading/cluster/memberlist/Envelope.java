@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.memberlist;
 
+import gossipkit.grading.cluster.tls.Handshakes;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -73,7 +74,13 @@ public record Envelope(String label, Optional<Encryption> encryption) {
     }
 
     InputStream openRequest(InputStream from) throws IOException {
-        return openReply(afterLabel(from));
+        PushbackInputStream stream = new PushbackInputStream(from);
+        int first = readByte(stream);
+        if (first == Handshakes.FIRST_BYTE) {
+            throw Mismatch.ofTls(Handshakes.USES_TLS);
+        }
+        stream.unread(first);
+        return openReply(afterLabel(stream));
     }
 
     /** @param from must be limited in length: the sender says how much to read */

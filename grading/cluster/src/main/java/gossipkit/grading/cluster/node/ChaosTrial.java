@@ -1,5 +1,7 @@
 package gossipkit.grading.cluster.node;
 
+import java.util.Optional;
+import java.util.List;
 import gossipkit.swim.MemberState;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,10 +24,15 @@ public final class ChaosTrial {
 
     private final LocalCluster cluster;
     private final Consumer<String> screen;
+    private final Optional<Stranger> stranger;
     private boolean fine = true;
 
-    /** @param screen gets a line for each thing that went wrong */
-    public ChaosTrial(LocalCluster cluster, Consumer<String> screen) {
+    /**
+     * @param stranger tries to join, if the cluster should keep strangers out
+     * @param screen gets a line for each thing that went wrong
+     */
+    public ChaosTrial(LocalCluster cluster, Optional<Stranger> stranger, Consumer<String> screen) {
+        this.stranger = stranger;
         this.cluster = cluster;
         this.screen = screen;
     }
@@ -38,6 +45,7 @@ public final class ChaosTrial {
         MemberProcess last = cluster.members().get(cluster.members().size() - 1);
         if (agree("all start", "agreed")) {
             leaveAlone();
+            stranger.ifPresent(this::keepOut);
             crash(third);
             cluster.restart(third);
             agree(third.name() + " starts again", "alive to all");
@@ -67,6 +75,19 @@ public final class ChaosTrial {
 
     private long refutations() {
         return cluster.members().stream().mapToLong(MemberProcess::refutations).sum();
+    }
+
+    private void keepOut(Stranger intruder) {
+        List<String> deceived = cluster.members().stream()
+                .filter(member -> intruder.joins(member.address()) || member.beliefOf(Stranger.NAME).isPresent())
+                .map(MemberProcess::name)
+                .toList();
+        line(
+                deceived.isEmpty(),
+                "a stranger tries to join",
+                deceived.isEmpty()
+                        ? "refused by all, without TLS and without a certificate"
+                        : "let in by " + String.join(", ", deceived));
     }
 
     private void crash(MemberProcess member) throws InterruptedException {

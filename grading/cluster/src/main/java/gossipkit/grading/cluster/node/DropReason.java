@@ -6,6 +6,8 @@ import java.util.Locale;
 enum DropReason {
     MALFORMED,
     WRONG_LABEL_OR_KEY,
+    /** Only one side uses TLS, or a certificate is refused. */
+    TLS_MISMATCH,
     /** The connection ended or timed out in the middle of a message. */
     BROKEN_OFF,
     LIMITED_IN,

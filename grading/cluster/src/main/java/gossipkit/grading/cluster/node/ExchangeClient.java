@@ -1,5 +1,8 @@
 package gossipkit.grading.cluster.node;
 
+import gossipkit.grading.cluster.memberlist.Frame;
+import gossipkit.grading.cluster.tls.MutualTls;
+import gossipkit.grading.cluster.tls.Handshakes;
 import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.grading.cluster.memberlist.IpAddress;
 import gossipkit.grading.cluster.memberlist.Malformed;
@@ -21,11 +24,14 @@ final class ExchangeClient {
     private static final String CHECK_PORT = "Check that this is its gossip port, not its HTTP or RPC port.";
 
     private final Envelope envelope;
+    private final Optional<MutualTls> tls;
     private final Traffic traffic;
     private final Duration timeout;
+    private final Connections open = new Connections(Integer.MAX_VALUE);
 
-    ExchangeClient(Envelope envelope, Traffic traffic, Duration timeout) {
+    ExchangeClient(Envelope envelope, Optional<MutualTls> tls, Traffic traffic, Duration timeout) {
         this.envelope = envelope;
+        this.tls = tls;
         this.traffic = traffic;
         this.timeout = timeout;
     }
@@ -33,8 +39,10 @@ final class ExchangeClient {
     /** @throws IOException with a message that names the likely cause; "it" is the other member */
     Exchange exchange(Address to, Exchange mine) throws IOException {
         try (Socket stream = new Socket()) {
+            open.add(stream);
+            open.closeAfter(stream, 3 * timeout.toMillis());
             connect(stream, to);
-            Packet reply = ask(stream, mine).orElse(null);
+            Packet reply = ask(tls.isPresent() ? secured(stream, to) : stream, to, mine).orElse(null);
             if (reply instanceof Exchange theirs) {
                 traffic.receive(theirs);
                 return theirs;
@@ -57,8 +65,25 @@ final class ExchangeClient {
         }
     }
 
-    private Optional<Packet> ask(Socket stream, Exchange mine) throws IOException {
+    private Socket secured(Socket stream, Address to) throws IOException {
         try {
+            return tls.orElseThrow().connect(stream, to);
+        } catch (SocketTimeoutException e) {
+            throw silence(e);
+        } catch (IOException e) {
+            throw new IOException(Handshakes.explain(e).orElse(Handshakes.USES_NO_TLS), e);
+        }
+    }
+
+    private IOException silence(SocketTimeoutException cause) {
+        return new IOException("it did not answer within " + timeout.toSeconds() + " s. " + CHECK_PORT, cause);
+    }
+
+    private Optional<Packet> ask(Socket stream, Address to, Exchange mine) throws IOException {
+        try {
+            if (tls.isPresent()) {
+                stream.getOutputStream().write(Frame.STREAM.bytes());
+            }
             stream.getOutputStream().write(new PacketWriter(envelope).request(mine));
             traffic.send(mine);
             return new PacketReader(envelope).reply(stream.getInputStream());
@@ -67,10 +92,28 @@ final class ExchangeClient {
         } catch (Malformed e) {
             throw new IOException("its answer is not a memberlist message (" + e.getMessage() + "). " + CHECK_PORT, e);
         } catch (SocketTimeoutException e) {
-            throw new IOException("it did not answer within " + timeout.toSeconds() + " s. " + CHECK_PORT, e);
+            throw silence(e);
         } catch (IOException e) {
-            // memberlist reports a wrong key, but hangs up on a wrong label. That arrives as an end or as a reset.
-            throw new IOException("it closed the connection without an answer. " + labelAdvice(), e);
+            throw new IOException(whyClosed(to, e), e);
+        }
+    }
+
+    /** memberlist reports a wrong key, but hangs up on a wrong label, and on a request without TLS. */
+    private String whyClosed(Address to, IOException failure) {
+        String closed = "it closed the connection without an answer. ";
+        if (tls.isEmpty()) {
+            return usesTls(to) ? Handshakes.USES_TLS : closed + labelAdvice();
+        }
+        // TLS 1.3 refuses a certificate after the handshake, and a reset may overtake that message.
+        return Handshakes.explain(failure).orElse(closed + "Check --tls-cert and --label.");
+    }
+
+    private boolean usesTls(Address to) {
+        try (Socket probe = new Socket()) {
+            connect(probe, to);
+            return Handshakes.answersHello(probe);
+        } catch (IOException hungUp) {
+            return false;
         }
     }
 

@@ -4,7 +4,7 @@ import gossipkit.net.Address;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Limits the datagrams that are read: from each peer, and in total. Not thread-safe. */
+/** Limits the datagrams that are read: from each peer, and in total. */
 final class InboundLimit {
 
     /** What a cluster of a thousand members sends each of them. */
@@ -23,7 +23,7 @@ final class InboundLimit {
         }
     };
 
-    boolean allows(Address peer, long nowNanos) {
+    synchronized boolean allows(Address peer, long nowNanos) {
         RateLimit own = byPeer.computeIfAbsent(
                 peer, fresh -> new RateLimit(PER_SECOND_OF_PEER, 2.0 * PER_SECOND_OF_PEER, nowNanos));
         return own.allows(nowNanos) && total.allows(nowNanos);

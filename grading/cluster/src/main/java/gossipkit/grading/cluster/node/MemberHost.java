@@ -61,7 +61,7 @@ final class MemberHost {
         protocol = new GuardedProtocol(settings.name().value(), listener::failed);
         hearsay = new Hearsay(settings.name().value(), settings.address(), application::versions);
         bridge = new Bridge(settings.name(), settings.address(), hearsay);
-        network = new Network(settings.address(), settings.envelope(), traffic, new Incoming());
+        network = new Network(settings, traffic, new Incoming());
         trace = new NodeTrace(settings, hearsay);
         view = new View(settings.name(), List.of());
     }

@@ -30,23 +30,20 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** A port for datagrams and the same one for streams, with limits on what goes in and out. */
-final class Network implements AutoCloseable {
+/** Reads and writes the messages that a {@link Transport} carries, with limits on what goes in and out. */
+final class Network implements Transport.Inbound, AutoCloseable {
 
     private static final int OUT_PER_SECOND = 50;
     private static final int OUT_BURST = 200;
     private static final int STREAMS_MAX = 8;
     private static final int STREAMS_WAITING_MAX = 64;
-    private static final int DATAGRAM_BYTES_MAX = 1 << 16;
-    private static final int PATIENCE_MILLIS = 5_000;
 
     private final Receiver receiver;
     private final Traffic traffic;
     private final PacketReader reader;
     private final PacketWriter writer;
     private final ExchangeClient client;
-    private final DatagramSocket datagrams;
-    private final ServerSocket streams;
+    private final Transport transport;
     private final ExecutorService streamThreads;
     private final InboundLimit in = new InboundLimit();
     private final RateLimit out = new RateLimit(OUT_PER_SECOND, OUT_BURST, System.nanoTime());
@@ -65,7 +62,7 @@ final class Network implements AutoCloseable {
          */
         Optional<Packet> answer(Address from, Packet packet);
 
-        /** A message was dropped because of its label or key. */
+        /** A message was dropped because of its label, its key or TLS. */
         void mismatch(String host, Mismatch why);
     }
 
@@ -74,38 +71,26 @@ final class Network implements AutoCloseable {
      *
      * @throws IOException if it cannot be had
      */
-    Network(Address bind, Envelope envelope, Traffic traffic, Receiver receiver) throws IOException {
+    Network(NodeSettings settings, Traffic traffic, Receiver receiver) throws IOException {
         this.receiver = receiver;
         this.traffic = traffic;
-        reader = new PacketReader(envelope);
-        writer = new PacketWriter(envelope);
-        client = new ExchangeClient(envelope, traffic, Duration.ofMillis(PATIENCE_MILLIS));
-        InetSocketAddress socket = IpAddress.socket(bind);
-        datagrams = new DatagramSocket(socket);
-        try {
-            streams = new ServerSocket(bind.port(), STREAMS_WAITING_MAX, socket.getAddress());
-        } catch (IOException e) {
-            datagrams.close();
-            throw e;
-        }
+        reader = new PacketReader(settings.envelope());
+        writer = new PacketWriter(settings.envelope());
+        client = new ExchangeClient(settings.envelope(), settings.tls(), traffic, Duration.ofMillis(Transport.PATIENCE_MILLIS));
         streamThreads = new ThreadPoolExecutor(
                 STREAMS_MAX,
                 STREAMS_MAX,
                 1,
                 TimeUnit.MINUTES,
                 new LinkedBlockingQueue<>(STREAMS_WAITING_MAX),
-                work -> daemon("stream", work));
+                work -> Transport.daemon("stream", work));
+        transport = settings.tls().isPresent()
+                ? new TlsTransport(settings.address(), settings.tls().get(), traffic)
+                : new PlainTransport(settings.address(), traffic, streamThreads);
     }
 
     void start() {
-        daemon("datagrams", this::readDatagrams).start();
-        daemon("streams", this::acceptStreams).start();
-    }
-
-    private static Thread daemon(String name, Runnable work) {
-        Thread thread = new Thread(work, "node-" + name);
-        thread.setDaemon(true);
-        return thread;
+        transport.start(this);
     }
 
     /** From now on nothing goes to those or comes from them, as if the network were broken. */
@@ -113,34 +98,26 @@ final class Network implements AutoCloseable {
         cut = Set.copyOf(others);
     }
 
-    private void readDatagrams() {
-        DatagramPacket datagram = new DatagramPacket(new byte[DATAGRAM_BYTES_MAX], DATAGRAM_BYTES_MAX);
-        while (!datagrams.isClosed()) {
-            try {
-                datagram.setLength(DATAGRAM_BYTES_MAX);
-                datagrams.receive(datagram);
-                read(datagram);
-            } catch (Mismatch e) {
-                drop(datagram.getAddress(), e);
-            } catch (Malformed | IllegalArgumentException e) {
-                // The second: somebody claims to send from port 0.
-                traffic.refuse(DropReason.MALFORMED);
-            } catch (IOException e) {
-                // Closed, or a message that an earlier one of ours found nobody: both are no concern of the next one.
-            }
-        }
-    }
-
-    private void read(DatagramPacket datagram) throws Malformed {
-        Address from = IpAddress.of((InetSocketAddress) datagram.getSocketAddress());
+    @Override
+    public void datagram(Address from, byte... bytes) {
         if (cut.contains(from)) {
             traffic.refuse(DropReason.CUT);
         } else if (!in.allows(from, System.nanoTime())) {
             traffic.refuse(DropReason.LIMITED_IN);
         } else {
-            List<Packet> packets = reader.datagram(Arrays.copyOf(datagram.getData(), datagram.getLength()));
+            read(from, bytes);
+        }
+    }
+
+    private void read(Address from, byte... datagram) {
+        try {
+            List<Packet> packets = reader.datagram(datagram);
             packets.forEach(traffic::receive);
             receiver.receive(from, packets);
+        } catch (Mismatch e) {
+            mismatch(IpAddress.socket(from).getAddress(), e);
+        } catch (Malformed e) {
+            traffic.refuse(DropReason.MALFORMED);
         }
     }
 
@@ -156,7 +133,7 @@ final class Network implements AutoCloseable {
                 return;
             }
             try {
-                datagrams.send(new DatagramPacket(datagram, datagram.length, IpAddress.socket(to)));
+                transport.send(to, datagram);
             } catch (IOException | IllegalArgumentException e) {
                 traffic.refuse(DropReason.UNREACHABLE);
                 return;
@@ -165,28 +142,10 @@ final class Network implements AutoCloseable {
         packets.forEach(traffic::send);
     }
 
-    private void acceptStreams() {
-        while (!streams.isClosed()) {
-            try {
-                begin(streams.accept());
-            } catch (IOException e) {
-                // Closed, or somebody who went away again.
-            }
-        }
-    }
-
-    private void begin(Socket stream) throws IOException {
-        try {
-            streamThreads.execute(() -> serve(stream));
-        } catch (RejectedExecutionException e) {
-            traffic.refuse(DropReason.LIMITED_IN);
-            stream.close();
-        }
-    }
-
-    private void serve(Socket stream) {
+    @Override
+    public void stream(Socket stream) {
         try (stream) {
-            stream.setSoTimeout(PATIENCE_MILLIS);
+            stream.setSoTimeout(Transport.PATIENCE_MILLIS);
             Optional<Packet> answer = answer(stream);
             if (answer.isPresent()) {
                 stream.getOutputStream().write(writer.reply(answer.get()));
@@ -208,14 +167,15 @@ final class Network implements AutoCloseable {
             packet.ifPresent(traffic::receive);
             return packet.flatMap(one -> receiver.answer(from, one));
         } catch (Mismatch e) {
-            drop(stream.getInetAddress(), e);
+            mismatch(stream.getInetAddress(), e);
             // Like memberlist: another cluster gets no answer, a member with the wrong key gets an error.
-            return e.isOfLabel() ? Optional.empty() : Optional.of(new Packet.Refusal("the encryption keys differ"));
+            return e.layer() == Mismatch.Layer.KEY ? Optional.of(new Packet.Refusal("the encryption keys differ")) : Optional.empty();
         }
     }
 
-    private void drop(InetAddress sender, Mismatch why) {
-        traffic.refuse(DropReason.WRONG_LABEL_OR_KEY);
+    @Override
+    public void mismatch(InetAddress sender, Mismatch why) {
+        traffic.refuse(why.layer() == Mismatch.Layer.TLS ? DropReason.TLS_MISMATCH : DropReason.WRONG_LABEL_OR_KEY);
         receiver.mismatch(sender.getHostAddress(), why);
     }
 
@@ -248,10 +208,9 @@ final class Network implements AutoCloseable {
 
     @Override
     public void close() {
-        datagrams.close();
         streamThreads.shutdown();
         try {
-            streams.close();
+            transport.close();
         } catch (IOException e) {
             throw new UncheckedIOException("a port cannot be given back", e);
         }

@@ -1,5 +1,7 @@
 package gossipkit.grading.cluster.node;
 
+import gossipkit.grading.cluster.tls.MutualTls;
+import java.util.Optional;
 import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;
@@ -15,6 +17,7 @@ import java.util.Map;
  * @param seeds some members of the cluster; none if it is the first
  * @param tags what it says about itself
  * @param envelope the cluster's label and key
+ * @param tls empty if the cluster uses none
  * @param protocol the settings of the protocol
  */
 public record NodeSettings(
@@ -23,6 +26,7 @@ public record NodeSettings(
         List<Address> seeds,
         Map<String, String> tags,
         Envelope envelope,
+        Optional<MutualTls> tls,
         GossipConfig protocol) {
 
     /** Copies the collections. */

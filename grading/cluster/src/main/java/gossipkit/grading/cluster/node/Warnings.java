@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.node;
 
+import gossipkit.grading.cluster.tls.Handshakes;
 import gossipkit.grading.cluster.memberlist.Mismatch;
 import gossipkit.net.Address;
 import gossipkit.swim.MemberId;
@@ -40,8 +41,12 @@ final class Warnings {
     }
 
     void mismatch(String host, Mismatch why) {
-        String warning = "ignoring a sender on " + host + ": " + why.getMessage();
-        if (mismatches.size() < MISMATCHES_MAX && mismatches.add(warning)) {
+        String sender = "ignoring a sender on " + host + ": ";
+        String warning = sender + why.getMessage();
+        // A node of the kit that gets no answer for its label goes on to ask whether this one uses TLS.
+        boolean isThatQuestion = why.getMessage().equals(Handshakes.USES_TLS)
+                && mismatches.stream().anyMatch(earlier -> earlier.startsWith(sender));
+        if (!isThatQuestion && mismatches.size() < MISMATCHES_MAX && mismatches.add(warning)) {
             user.accept(warning);
         }
     }

@@ -47,6 +47,11 @@ final class Agent implements AutoCloseable {
         assertThat(line).as("%s in the log: %s", List.of(parts), others).isNotNull();
     }
 
+    /** The lines that no call has read yet. */
+    List<String> logSoFar() {
+        return List.copyOf(log);
+    }
+
     /** Ends it without a goodbye. */
     void kill() {
         process.destroyForcibly().onExit().join();

@@ -1,5 +1,8 @@
 package gossipkit.grading.cluster.node;
 
+import gossipkit.grading.cluster.tls.TestCertificates;
+import gossipkit.swim.MemberState;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cluster.memberlist.Envelope;
@@ -75,6 +78,72 @@ class AlertmanagerTest {
         }
     }
 
+    @Test
+    void overTlsAMemberJoinsGossipsAndLeaves() throws Exception {
+        try (Agent alertmanager = withTls();
+                TestNode web = new TestNode("web-1", "member", alertmanager.address())) {
+            alertmanager.awaitLog("NotifyJoin", "node=web-1");
+
+            web.node().tag("role", "db");
+            alertmanager.awaitLog("NotifyUpdate", "node=web-1");
+            web.node().leave();
+            alertmanager.awaitLog("NotifyLeave", "node=web-1");
+        }
+    }
+
+    @Test
+    void overTlsAMemberIsJoinedAndGetsAcks() throws Exception {
+        try (TestNode web = new TestNode("web-1", "member");
+                Agent alertmanager = withTls("--cluster.peer=" + web.address())) {
+            alertmanager.awaitLog("NotifyJoin", "node=web-1");
+
+            assertThat(LocalCluster.await(() -> acks(web) > 0)).isPresent();
+        }
+    }
+
+    @Test
+    void aMissingOrRefusedCertificateIsNamed() throws Exception {
+        try (Agent alertmanager = withTls();
+                TestNode plain = new TestNode("web-1", alertmanager.address());
+                TestNode expired = new TestNode("web-2", "expired", alertmanager.address())) {
+            assertThat(plain.awaitReport("no view")).contains("it uses TLS");
+            assertThat(expired.awaitReport("no view")).contains("--tls-cert");
+        }
+    }
+
+    /** It sends one Ping a second, so sixty Acks take a minute. */
+    @Test
+    @Tag("weekly")
+    void overTlsAMemberStaysAliveForAMinuteAndSeesADeath() throws Exception {
+        try (Agent first = withTls();
+                Agent second = withTls("--cluster.peer=" + first.address());
+                TestNode web = new TestNode("web-1", "member", first.address())) {
+            assertThat(LocalCluster.await(() -> acks(web) >= 60, Duration.ofMinutes(5))).isPresent();
+            assertThat(first.logSoFar()).anyMatch(line -> line.contains("node=web-1")).noneMatch(line -> line.contains("NotifyLeave"));
+            assertThat(web.node().view().others()).hasSize(2);
+
+            second.kill();
+            assertThat(LocalCluster.await(() -> web.node().view().members().stream()
+                            .anyMatch(one -> one.address().equals(second.address()) && one.state() == MemberState.DEAD)))
+                    .isPresent();
+        }
+    }
+
+    private static long acks(TestNode node) {
+        return node.node().counts().received().getOrDefault("Ack", 0L);
+    }
+
+    private Agent withTls(String... more) throws IOException, InterruptedException {
+        String own = "cert_file: '%s', key_file: '%s'".formatted(TestCertificates.file("member.pem"), TestCertificates.file("member.key"));
+        Path config = Files.writeString(folder.resolve("tls.yml"), """
+                tls_server_config: {%1$s, client_ca_file: '%2$s', client_auth_type: RequireAndVerifyClientCert}
+                tls_client_config: {%1$s, ca_file: '%2$s'}
+                """.formatted(own, TestCertificates.file("ca.pem")));
+        List<String> options = new ArrayList<>(List.of(more));
+        options.add("--cluster.tls-config=" + config);
+        return start(program(), options.toArray(String[]::new));
+    }
+
     private static TestNode member(String label, Address... seeds) throws IOException {
         return new TestNode("web-1", TestNode.REFERENCE, new Envelope(label, Optional.empty()), seeds);
     }
@@ -103,7 +172,7 @@ class AlertmanagerTest {
         List<String> command = new ArrayList<>(List.of(
                 program.toString(),
                 "--config.file=" + config,
-                "--storage.path=" + folder.resolve("data"),
+                "--storage.path=" + Files.createTempDirectory(folder, "data"),
                 "--web.listen-address=" + LocalCluster.freeAddress(),
                 "--cluster.listen-address=" + address,
                 "--cluster.advertise-address=" + address,

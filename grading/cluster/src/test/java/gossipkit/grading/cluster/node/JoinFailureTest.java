@@ -109,7 +109,7 @@ class JoinFailureTest {
     }
 
     private static ExchangeClient client(Duration timeout) {
-        return new ExchangeClient(Envelope.PLAIN, new Traffic(), timeout);
+        return new ExchangeClient(Envelope.PLAIN, Optional.empty(), new Traffic(), timeout);
     }
 
     private static Address addressOf(ServerSocket socket) {

@@ -1,5 +1,8 @@
 package gossipkit.grading.cluster.node;
 
+import gossipkit.grading.cluster.tls.TestCertificates;
+import gossipkit.grading.cluster.tls.MutualTls;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cluster.memberlist.Envelope;
@@ -40,12 +43,22 @@ public final class TestNode implements Node.Listener, AutoCloseable {
     }
 
     TestNode(String name, ProtocolFactory protocol, Envelope envelope, Address... seeds) throws IOException {
+        this(name, protocol, envelope, Optional.empty(), seeds);
+    }
+
+    /** One with the reference, and that certificate of {@link TestCertificates}. */
+    TestNode(String name, String certificate, Address... seeds) throws IOException {
+        this(name, REFERENCE, Envelope.PLAIN, Optional.of(TestCertificates.of(certificate)), seeds);
+    }
+
+    private TestNode(String name, ProtocolFactory protocol, Envelope envelope, Optional<MutualTls> tls, Address... seeds) throws IOException {
         NodeSettings settings = new NodeSettings(
                 new MemberId(name),
                 LocalCluster.freeAddress(),
                 List.of(seeds),
                 Map.of("role", name),
                 envelope,
+                tls,
                 GossipConfig.defaults());
         node = new Node(settings, this);
         node.start(protocol);

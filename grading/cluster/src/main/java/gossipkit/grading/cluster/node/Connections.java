@@ -1,0 +1,53 @@
+package gossipkit.grading.cluster.node;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** A limited number of open connections. The oldest makes room for a new one, so that idle ones keep nobody out. */
+final class Connections {
+
+    private final int limit;
+    private final Set<Socket> open = new LinkedHashSet<>();
+
+    Connections(int limit) {
+        this.limit = limit;
+    }
+
+    /** @param connection the TCP connection itself: closing its TLS could wait for the other end */
+    synchronized void add(Socket connection) {
+        open.add(connection);
+        if (open.size() > limit) {
+            close(open.iterator().next());
+        }
+    }
+
+    /** It stays open. */
+    synchronized void remove(Socket connection) {
+        open.remove(connection);
+    }
+
+    /** Closes it then, unless it was removed. A time-out of each read would not stop a peer that sends byte by byte. */
+    void closeAfter(Socket connection, long millis) {
+        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run).execute(() -> close(connection));
+    }
+
+    synchronized void closeAll() {
+        List.copyOf(open).forEach(this::close);
+    }
+
+    /** Closes it, if it is one of these. */
+    synchronized void close(Socket connection) {
+        try {
+            if (open.remove(connection)) {
+                connection.close();
+            }
+        } catch (IOException e) {
+            // It is released all the same, and nothing more was to be sent.
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package gossipkit.grading.cluster.node;
+
+import gossipkit.grading.cluster.memberlist.Envelope;
+import gossipkit.grading.cluster.memberlist.Packet;
+import gossipkit.grading.cluster.tls.MutualTls;
+import gossipkit.net.Address;
+import gossipkit.net.Bytes;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Somebody who knows a cluster's label, key and authority, but has no certificate. */
+public final class Stranger {
+
+    static final String NAME = "stranger";
+
+    private final Envelope envelope;
+    private final MutualTls tls;
+
+    /** @param ofMembers only its authority is taken */
+    public Stranger(Envelope envelope, MutualTls ofMembers) {
+        this.envelope = envelope;
+        this.tls = ofMembers.withoutCertificate();
+    }
+
+    /** Asks that member to let it in, with TLS and without. Returns whether it got the member's view. */
+    boolean joins(Address member) {
+        return joins(member, Optional.of(tls)) || joins(member, Optional.empty());
+    }
+
+    private boolean joins(Address member, Optional<MutualTls> way) {
+        try {
+            Packet.Alive self = new Packet.Alive(NAME, 1, LocalCluster.freeAddress(), Bytes.of(), new Application().versions());
+            new ExchangeClient(envelope, way, new Traffic(), Duration.ofMillis(Transport.PATIENCE_MILLIS))
+                    .exchange(member, new Packet.Exchange(List.of(new Packet.Entry(self, Packet.State.ALIVE)), true, Bytes.of()));
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+}

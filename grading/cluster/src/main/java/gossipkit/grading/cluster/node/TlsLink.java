@@ -1,0 +1,92 @@
+package gossipkit.grading.cluster.node;
+
+import gossipkit.grading.cluster.memberlist.Frame;
+import gossipkit.grading.cluster.memberlist.IpAddress;
+import gossipkit.grading.cluster.tls.MutualTls;
+import gossipkit.net.Address;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** The lasting connection to one member, with its own thread. What it cannot deliver is lost, as a datagram would be. */
+final class TlsLink {
+
+    private static final int WAITING_MAX = 64;
+
+    private final Address to;
+    private final MutualTls tls;
+    private final Traffic traffic;
+    private final Connections connecting = new Connections(1);
+    private final Connections connected = new Connections(1);
+    private final ThreadPoolExecutor writer = new ThreadPoolExecutor(
+            0, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(WAITING_MAX), work -> Transport.daemon("tls-out", work));
+
+    /** Only the writer's thread uses it. */
+    private Socket secure;
+
+    TlsLink(Address to, MutualTls tls, Traffic traffic) {
+        this.to = to;
+        this.tls = tls;
+        this.traffic = traffic;
+    }
+
+    /** @throws IOException if too many frames are waiting */
+    void send(Frame frame) throws IOException {
+        try {
+            writer.execute(() -> write(frame));
+        } catch (RejectedExecutionException e) {
+            // The member reads nothing. Only closing ends a write that waits for it.
+            connected.closeAll();
+            throw new IOException(to + " is too slow", e);
+        }
+    }
+
+    private void write(Frame frame) {
+        try {
+            if (!isOpen()) {
+                secure = connect();
+            }
+            secure.getOutputStream().write(frame.bytes());
+        } catch (IOException | IllegalArgumentException e) {
+            secure = null;
+            connecting.closeAll();
+            connected.closeAll();
+            // Each of them would wait as long, and be too old when it arrives.
+            writer.getQueue().clear();
+            traffic.refuse(DropReason.UNREACHABLE);
+        }
+    }
+
+    /** Nothing comes back on this connection, so only a read shows that a member has closed it, or restarted. */
+    private boolean isOpen() {
+        try {
+            return secure != null && secure.getInputStream().read() >= 0;
+        } catch (SocketTimeoutException nothingHasCome) {
+            return true;
+        } catch (IOException broken) {
+            return false;
+        }
+    }
+
+    private Socket connect() throws IOException {
+        Socket connection = new Socket();
+        connecting.add(connection);
+        connecting.closeAfter(connection, Transport.PATIENCE_MILLIS);
+        connection.connect(IpAddress.socket(to));
+        Socket opened = tls.connect(connection, to);
+        connecting.remove(connection);
+        connected.add(connection);
+        opened.setSoTimeout(1);
+        return opened;
+    }
+
+    void close() {
+        writer.shutdownNow();
+        connecting.closeAll();
+        connected.closeAll();
+    }
+}

@@ -1,0 +1,166 @@
+package gossipkit.grading.cluster.node;
+
+import gossipkit.grading.cluster.memberlist.Frame;
+import gossipkit.grading.cluster.memberlist.IpAddress;
+import gossipkit.grading.cluster.memberlist.Malformed;
+import gossipkit.grading.cluster.memberlist.Mismatch;
+import gossipkit.grading.cluster.tls.Handshakes;
+import gossipkit.grading.cluster.tls.MutualTls;
+import gossipkit.net.Address;
+import gossipkit.net.Bytes;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Everything over mutual TLS, as Alertmanager does it: datagrams are {@link Frame}s on a lasting connection in each
+ * direction. Each connection has its own thread, so a slow member holds up no other.
+ */
+final class TlsTransport implements Transport {
+
+    /** Anybody can begin one, so these have their own limit and take no room from members. */
+    static final int HANDSHAKES_MAX = 64;
+
+    /** In each direction. */
+    private static final int CONNECTIONS_MAX = 256;
+
+    /** Alertmanager loses a datagram when it finds its connection closed, so this is long. */
+    private static final int IDLE_MILLIS = (int) TimeUnit.MINUTES.toMillis(10);
+
+    private final Address own;
+    private final MutualTls tls;
+    private final Traffic traffic;
+    private final ServerSocket server;
+    private final Connections handshakes = new Connections(HANDSHAKES_MAX);
+    private final Connections members = new Connections(CONNECTIONS_MAX);
+    private final Map<Address, TlsLink> links = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** @throws IOException if the port cannot be had */
+    TlsTransport(Address bind, MutualTls tls, Traffic traffic) throws IOException {
+        this.own = bind;
+        this.tls = tls;
+        this.traffic = traffic;
+        server = new ServerSocket(bind.port(), HANDSHAKES_MAX, IpAddress.socket(bind).getAddress());
+    }
+
+    @Override
+    public void start(Inbound inbound) {
+        Transport.daemon("tls", () -> acceptAll(inbound)).start();
+    }
+
+    private void acceptAll(Inbound inbound) {
+        while (!server.isClosed()) {
+            try {
+                Socket connection = server.accept();
+                handshakes.add(connection);
+                handshakes.closeAfter(connection, PATIENCE_MILLIS);
+                Transport.daemon("tls-in", () -> serve(connection, inbound)).start();
+            } catch (IOException e) {
+                // Closed, or somebody who went away again.
+            }
+        }
+    }
+
+    private void serve(Socket connection, Inbound inbound) {
+        try (connection) {
+            Optional<Socket> secure = admit(connection, inbound);
+            if (secure.isPresent()) {
+                handshakes.remove(connection);
+                members.add(connection);
+                readFrames(connection, secure.get(), inbound);
+            }
+        } catch (Malformed e) {
+            traffic.refuse(DropReason.MALFORMED);
+        } catch (IOException e) {
+            traffic.refuse(DropReason.BROKEN_OFF);
+        } finally {
+            handshakes.remove(connection);
+            members.remove(connection);
+        }
+    }
+
+    private Optional<Socket> admit(Socket connection, Inbound inbound) throws IOException {
+        try {
+            return Optional.of(shakeHands(connection));
+        } catch (Mismatch e) {
+            inbound.mismatch(connection.getInetAddress(), e);
+            hangUp(connection);
+            return Optional.empty();
+        }
+    }
+
+    /** Closing with unread bytes resets the connection, and the other side might never read why it was refused. */
+    private static void hangUp(Socket connection) {
+        try {
+            connection.shutdownOutput();
+            connection.getInputStream().readNBytes(Frame.BYTES_MAX);
+        } catch (IOException e) {
+            // It has gone already, or its time for the handshake is over.
+        }
+    }
+
+    private Socket shakeHands(Socket connection) throws IOException {
+        byte[] first = connection.getInputStream().readNBytes(1);
+        if (first.length == 1 && first[0] != Handshakes.FIRST_BYTE) {
+            throw Mismatch.ofTls(Handshakes.USES_NO_TLS);
+        }
+        try {
+            return tls.accept(connection, new ByteArrayInputStream(first));
+        } catch (IOException e) {
+            throw Handshakes.explain(e).<IOException>map(Mismatch::ofTls).orElse(e);
+        }
+    }
+
+    private void readFrames(Socket connection, Socket secure, Inbound inbound) throws IOException {
+        secure.setSoTimeout(IDLE_MILLIS);
+        Optional<Frame> frame = Frame.read(secure.getInputStream());
+        while (frame.filter(Frame::isPacket).isPresent()) {
+            inbound.datagram(sender(frame.get(), connection.getInetAddress()), frame.get().datagram().toArray());
+            frame = Frame.read(secure.getInputStream());
+        }
+        if (frame.isPresent()) {
+            members.closeAfter(connection, 3L * PATIENCE_MILLIS);
+            inbound.stream(secure);
+        }
+    }
+
+    /** A member that listens on all its addresses names none of them. */
+    private static Address sender(Frame frame, InetAddress connectedFrom) throws Malformed {
+        try {
+            Address named = Address.parse(frame.sender());
+            InetAddress host = IpAddress.socket(named).getAddress();
+            if (host == null) {
+                throw new Malformed("a frame without the IP address of its sender");
+            }
+            return new Address((host.isAnyLocalAddress() ? connectedFrom : host).getHostAddress(), named.port());
+        } catch (IllegalArgumentException e) {
+            throw new Malformed("a frame without the address of its sender");
+        }
+    }
+
+    @Override
+    public synchronized void send(Address to, byte... datagram) throws IOException {
+        if (server.isClosed()) {
+            throw new IOException("the node has ended");
+        }
+        links.computeIfAbsent(to, first -> new TlsLink(to, tls, traffic))
+                .send(new Frame(true, own.toString(), Bytes.of(datagram)));
+        if (links.size() > CONNECTIONS_MAX) {
+            links.remove(links.keySet().iterator().next()).close();
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        server.close();
+        handshakes.closeAll();
+        members.closeAll();
+        links.values().forEach(TlsLink::close);
+    }
+}

@@ -1,0 +1,160 @@
+package gossipkit.grading.cluster.tls;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.net.Address;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+
+/** TLS 1.3 in which both sides show a certificate, and trust only the cluster's authority. */
+public final class MutualTls {
+
+    /** The options that name its files, for messages. */
+    public static final String OPTIONS = "--tls-cert, --tls-key and --tls-ca";
+
+    private static final String[] PROTOCOLS = {"TLSv1.3"};
+    private static final int IP_ADDRESS = 7;
+
+    /** The key store never leaves the memory. */
+    private static final char[] NO_PASSWORD = {};
+
+    private final List<X509Certificate> chain;
+    private final List<X509Certificate> authorities;
+    private final SSLSocketFactory sockets;
+
+    private MutualTls(List<X509Certificate> chain, KeyManager[] keys, List<X509Certificate> authorities)
+            throws GeneralSecurityException, IOException {
+        this.chain = chain;
+        this.authorities = authorities;
+        KeyStore trusted = emptyStore();
+        for (X509Certificate authority : authorities) {
+            trusted.setCertificateEntry("authority " + trusted.size(), authority);
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(trusted);
+        SSLContext context = SSLContext.getInstance(PROTOCOLS[0]);
+        context.init(keys, trust.getTrustManagers(), null);
+        sockets = context.getSocketFactory();
+    }
+
+    /**
+     * Reads those PEM files.
+     *
+     * @throws UsageError if one cannot be used
+     */
+    public static MutualTls read(String certificateFile, String keyFile, String authorityFile) {
+        PemFile certificate = new PemFile("--tls-cert", certificateFile);
+        PemFile secret = new PemFile("--tls-key", keyFile);
+        List<X509Certificate> chain = certificate.certificates();
+        PrivateKey key = secret.privateKey(chain.get(0).getPublicKey());
+        List<X509Certificate> authorities = new PemFile("--tls-ca", authorityFile).certificates();
+        try {
+            if (!belongTogether(key, chain.get(0))) {
+                throw secret.wrong("the key does not belong to the first certificate of --tls-cert");
+            }
+            KeyStore own = emptyStore();
+            own.setKeyEntry("node", key, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
+            KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+            keys.init(own, NO_PASSWORD);
+            return new MutualTls(chain, keys.getKeyManagers(), authorities);
+        } catch (GeneralSecurityException | IOException e) {
+            throw certificate.wrong("Java cannot use it: " + e.getMessage());
+        }
+    }
+
+    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        return store;
+    }
+
+    private static boolean belongTogether(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
+        Signature signature = Signature.getInstance(
+                switch (key.getAlgorithm()) {
+                    case "RSA" -> "SHA256withRSA";
+                    case "EC" -> "SHA256withECDSA";
+                    default -> key.getAlgorithm();
+                });
+        signature.initSign(key);
+        byte[] signed = signature.sign();
+        signature.initVerify(certificate.getPublicKey());
+        return signature.verify(signed);
+    }
+
+    /** What a stranger can have: the authority's certificate is public, but no key is. */
+    public MutualTls withoutCertificate() {
+        try {
+            return new MutualTls(List.of(), new KeyManager[0], authorities);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new GraderFault("TLS cannot be set up: " + e.getMessage(), e);
+        }
+    }
+
+    /** Why others will refuse this node at that address, if its own certificate shows that. */
+    public Optional<String> flaw(InetAddress address, Instant now) {
+        X509Certificate own = chain.get(0);
+        if (now.isAfter(own.getNotAfter().toInstant())) {
+            return Optional.of("it expired at " + own.getNotAfter().toInstant());
+        }
+        if (now.isBefore(own.getNotBefore().toInstant())) {
+            return Optional.of("it is valid only from " + own.getNotBefore().toInstant());
+        }
+        return Optional.of("it does not name IP:" + address.getHostAddress() + " as a subjectAltName")
+                .filter(words -> !names(own, address));
+    }
+
+    private static boolean names(X509Certificate certificate, InetAddress address) {
+        try {
+            return Optional.ofNullable(certificate.getSubjectAlternativeNames()).orElse(List.of()).stream()
+                    .anyMatch(List.of(IP_ADDRESS, address.getHostAddress())::equals);
+        } catch (CertificateParsingException damaged) {
+            return false;
+        }
+    }
+
+    /** Shakes hands as the side that has connected. The other's certificate must name its address. */
+    public SSLSocket connect(Socket connected, Address to) throws IOException {
+        SSLSocket socket = (SSLSocket) sockets.createSocket(connected, to.host(), to.port(), true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        return shakeHands(socket, parameters);
+    }
+
+    /**
+     * Shakes hands as the side that has accepted. The caller closes that connection, whatever happens.
+     *
+     * @param consumed what was read from it already
+     */
+    public SSLSocket accept(Socket accepted, InputStream consumed) throws IOException {
+        SSLSocket socket = (SSLSocket) sockets.createSocket(accepted, consumed, false);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setNeedClientAuth(true);
+        return shakeHands(socket, parameters);
+    }
+
+    private static SSLSocket shakeHands(SSLSocket socket, SSLParameters parameters) throws IOException {
+        parameters.setProtocols(PROTOCOLS);
+        socket.setSSLParameters(parameters);
+        socket.setTcpNoDelay(true);
+        socket.startHandshake();
+        return socket;
+    }
+}
