@@ -24,13 +24,19 @@ final class AdmissionOptions {
                     + Envelope.LABEL_BYTES_MAX + " bytes).")
     private String label = "";
 
-    @Option(names = "--tls-cert", paramLabel = "FILE", description = "For a cluster with mutual TLS: this node's certificate, in PEM.")
+    @Option(
+            names = "--tls-cert",
+            paramLabel = "FILE",
+            description = "For a cluster with mutual TLS: this node's certificate, in PEM.")
     private String certificate;
 
     @Option(names = "--tls-key", paramLabel = "FILE", description = "The private key of that certificate, in PEM.")
     private String privateKey;
 
-    @Option(names = "--tls-ca", paramLabel = "FILE", description = "The certificate of the authority that signs those of all members, in PEM.")
+    @Option(
+            names = "--tls-ca",
+            paramLabel = "FILE",
+            description = "The certificate of the authority that signs those of all members, in PEM.")
     private String authority;
 
     Envelope envelope() {
@@ -43,7 +49,9 @@ final class AdmissionOptions {
     }
 
     Optional<MutualTls> tls() {
-        long given = Stream.of(certificate, privateKey, authority).filter(Objects::nonNull).count();
+        long given = Stream.of(certificate, privateKey, authority)
+                .filter(Objects::nonNull)
+                .count();
         if (given == 1 || given == 2) {
             throw new UsageError("TLS needs all three of " + MutualTls.OPTIONS);
         }

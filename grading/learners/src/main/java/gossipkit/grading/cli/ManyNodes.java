@@ -1,8 +1,8 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.cluster.node.Stranger;
 import gossipkit.grading.cluster.node.ChaosTrial;
 import gossipkit.grading.cluster.node.LocalCluster;
+import gossipkit.grading.cluster.node.Stranger;
 import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.base.UsageError;
@@ -39,7 +39,8 @@ final class ManyNodes {
     }
 
     /** Starts so many, and stays until it is ended; or until all that should go wrong has. */
-    ExitStatus start(Optional<Integer> size, Optional<Stranger> stranger) throws IOException, InterruptedException, Ungradable {
+    ExitStatus start(Optional<Integer> size, Optional<Stranger> stranger)
+            throws IOException, InterruptedException, Ungradable {
         int least = chaos ? ChaosTrial.MEMBERS_MIN : 1;
         int members = size.filter(given -> given >= least && given <= MEMBERS_MAX)
                 .orElseThrow(() -> new UsageError(

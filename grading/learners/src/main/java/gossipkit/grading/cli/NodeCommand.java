@@ -1,15 +1,12 @@
 package gossipkit.grading.cli;
 
-import java.time.Instant;
-import gossipkit.grading.cluster.node.Stranger;
-import gossipkit.grading.cluster.tls.MutualTls;
-import picocli.CommandLine.Mixin;
-import gossipkit.grading.cluster.memberlist.Encryption;
 import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.grading.cluster.memberlist.IpAddress;
 import gossipkit.grading.cluster.node.Node;
 import gossipkit.grading.cluster.node.NodeSettings;
+import gossipkit.grading.cluster.node.Stranger;
 import gossipkit.grading.cluster.node.TypedCommands;
+import gossipkit.grading.cluster.tls.MutualTls;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -22,13 +19,14 @@ import gossipkit.swim.MemberId;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -131,9 +129,10 @@ final class NodeCommand implements Callable<Integer> {
         }
         try {
             if (clusterSize != null) {
-                tls.flatMap(own -> own.flaw(InetAddress.getLoopbackAddress(), Instant.now())).ifPresent(flaw -> {
-                    throw new UsageError("--tls-cert: the members would refuse each other, since " + flaw);
-                });
+                tls.flatMap(own -> own.flaw(InetAddress.getLoopbackAddress(), Instant.now()))
+                        .ifPresent(flaw -> {
+                            throw new UsageError("--tls-cert: the members would refuse each other, since " + flaw);
+                        });
             }
             return clusterSize != null || chaos
                     ? new ManyNodes(spec, equipment, subject, chaos, admission.arguments())

@@ -1,7 +1,6 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.cluster.memberlist.IpAddress;
-import java.time.Instant;
 import gossipkit.grading.cluster.node.Change;
 import gossipkit.grading.cluster.node.Node;
 import gossipkit.grading.cluster.node.NodeServer;
@@ -25,6 +24,7 @@ import gossipkit.sim.Trace;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
@@ -62,7 +62,8 @@ final class OneNode {
             screen.say(settings.name() + " at " + settings.address()
                     + pages.map(address -> ", http://" + address + "/").orElse(""));
             settings.tls()
-                    .flatMap(tls -> tls.flaw(IpAddress.socket(settings.address()).getAddress(), Instant.now()))
+                    .flatMap(
+                            tls -> tls.flaw(IpAddress.socket(settings.address()).getAddress(), Instant.now()))
                     .ifPresent(flaw -> screen.say("other members will refuse the certificate of --tls-cert: " + flaw));
             try (ShutdownHook stopped = new ShutdownHook(() -> finish(node, screen))) {
                 node.start(SwimMembers.of(loaded));

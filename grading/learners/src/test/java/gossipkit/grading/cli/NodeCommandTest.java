@@ -76,7 +76,20 @@ class NodeCommandTest {
     @Test
     @Tag("exhaustive")
     void aClusterWhereThingsGoWrongAgreesAgain() {
-        assertThat(kit("node", "solution", "--cluster", "4", "--chaos", "--label", "blue", "--tls-cert", TLS + "member.pem", "--tls-key", TLS + "member.key", "--tls-ca", TLS + "ca.pem"))
+        assertThat(kit(
+                        "node",
+                        "solution",
+                        "--cluster",
+                        "4",
+                        "--chaos",
+                        "--label",
+                        "blue",
+                        "--tls-cert",
+                        TLS + "member.pem",
+                        "--tls-key",
+                        TLS + "member.key",
+                        "--tls-ca",
+                        TLS + "ca.pem"))
                 .as("%s", out)
                 .isZero();
         assertThat(out.toString().lines().skip(1))

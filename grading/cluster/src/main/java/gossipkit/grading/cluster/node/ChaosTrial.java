@@ -1,11 +1,11 @@
 package gossipkit.grading.cluster.node;
 
-import java.util.Optional;
-import java.util.List;
 import gossipkit.swim.MemberState;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -79,7 +79,8 @@ public final class ChaosTrial {
 
     private void keepOut(Stranger intruder) {
         List<String> deceived = cluster.members().stream()
-                .filter(member -> intruder.joins(member.address()) || member.beliefOf(Stranger.NAME).isPresent())
+                .filter(member -> intruder.joins(member.address())
+                        || member.beliefOf(Stranger.NAME).isPresent())
                 .map(MemberProcess::name)
                 .toList();
         line(

@@ -33,7 +33,8 @@ final class Connections {
 
     /** Closes it then, unless it was removed. A time-out of each read would not stop a peer that sends byte by byte. */
     void closeAfter(Socket connection, long millis) {
-        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run).execute(() -> close(connection));
+        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(() -> close(connection));
     }
 
     synchronized void closeAll() {

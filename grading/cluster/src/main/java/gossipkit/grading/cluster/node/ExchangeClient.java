@@ -1,9 +1,7 @@
 package gossipkit.grading.cluster.node;
 
-import gossipkit.grading.cluster.memberlist.Frame;
-import gossipkit.grading.cluster.tls.MutualTls;
-import gossipkit.grading.cluster.tls.Handshakes;
 import gossipkit.grading.cluster.memberlist.Envelope;
+import gossipkit.grading.cluster.memberlist.Frame;
 import gossipkit.grading.cluster.memberlist.IpAddress;
 import gossipkit.grading.cluster.memberlist.Malformed;
 import gossipkit.grading.cluster.memberlist.Mismatch;
@@ -11,6 +9,8 @@ import gossipkit.grading.cluster.memberlist.Packet;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.memberlist.PacketReader;
 import gossipkit.grading.cluster.memberlist.PacketWriter;
+import gossipkit.grading.cluster.tls.Handshakes;
+import gossipkit.grading.cluster.tls.MutualTls;
 import gossipkit.net.Address;
 import java.io.IOException;
 import java.net.Socket;
@@ -42,7 +42,8 @@ final class ExchangeClient {
             open.add(stream);
             open.closeAfter(stream, 3 * timeout.toMillis());
             connect(stream, to);
-            Packet reply = ask(tls.isPresent() ? secured(stream, to) : stream, to, mine).orElse(null);
+            Packet reply = ask(tls.isPresent() ? secured(stream, to) : stream, to, mine)
+                    .orElse(null);
             if (reply instanceof Exchange theirs) {
                 traffic.receive(theirs);
                 return theirs;

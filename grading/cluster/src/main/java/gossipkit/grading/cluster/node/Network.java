@@ -1,6 +1,5 @@
 package gossipkit.grading.cluster.node;
 
-import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.grading.cluster.memberlist.IpAddress;
 import gossipkit.grading.cluster.memberlist.Malformed;
 import gossipkit.grading.cluster.memberlist.Mismatch;
@@ -12,14 +11,10 @@ import gossipkit.net.Address;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -76,7 +71,8 @@ final class Network implements Transport.Inbound, AutoCloseable {
         this.traffic = traffic;
         reader = new PacketReader(settings.envelope());
         writer = new PacketWriter(settings.envelope());
-        client = new ExchangeClient(settings.envelope(), settings.tls(), traffic, Duration.ofMillis(Transport.PATIENCE_MILLIS));
+        client = new ExchangeClient(
+                settings.envelope(), settings.tls(), traffic, Duration.ofMillis(Transport.PATIENCE_MILLIS));
         streamThreads = new ThreadPoolExecutor(
                 STREAMS_MAX,
                 STREAMS_MAX,
@@ -169,7 +165,9 @@ final class Network implements Transport.Inbound, AutoCloseable {
         } catch (Mismatch e) {
             mismatch(stream.getInetAddress(), e);
             // Like memberlist: another cluster gets no answer, a member with the wrong key gets an error.
-            return e.layer() == Mismatch.Layer.KEY ? Optional.of(new Packet.Refusal("the encryption keys differ")) : Optional.empty();
+            return e.layer() == Mismatch.Layer.KEY
+                    ? Optional.of(new Packet.Refusal("the encryption keys differ"))
+                    : Optional.empty();
         }
     }
 

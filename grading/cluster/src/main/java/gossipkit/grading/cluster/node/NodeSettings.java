@@ -1,13 +1,13 @@
 package gossipkit.grading.cluster.node;
 
-import gossipkit.grading.cluster.tls.MutualTls;
-import java.util.Optional;
 import gossipkit.grading.cluster.memberlist.Envelope;
+import gossipkit.grading.cluster.tls.MutualTls;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.MemberId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * How a node takes part in its cluster.

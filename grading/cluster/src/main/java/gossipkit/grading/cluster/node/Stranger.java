@@ -31,9 +31,12 @@ public final class Stranger {
 
     private boolean joins(Address member, Optional<MutualTls> way) {
         try {
-            Packet.Alive self = new Packet.Alive(NAME, 1, LocalCluster.freeAddress(), Bytes.of(), new Application().versions());
+            Packet.Alive self =
+                    new Packet.Alive(NAME, 1, LocalCluster.freeAddress(), Bytes.of(), new Application().versions());
             new ExchangeClient(envelope, way, new Traffic(), Duration.ofMillis(Transport.PATIENCE_MILLIS))
-                    .exchange(member, new Packet.Exchange(List.of(new Packet.Entry(self, Packet.State.ALIVE)), true, Bytes.of()));
+                    .exchange(
+                            member,
+                            new Packet.Exchange(List.of(new Packet.Entry(self, Packet.State.ALIVE)), true, Bytes.of()));
             return true;
         } catch (IOException refused) {
             return false;

@@ -23,7 +23,12 @@ final class TlsLink {
     private final Connections connecting = new Connections(1);
     private final Connections connected = new Connections(1);
     private final ThreadPoolExecutor writer = new ThreadPoolExecutor(
-            0, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(WAITING_MAX), work -> Transport.daemon("tls-out", work));
+            0,
+            1,
+            1,
+            TimeUnit.MINUTES,
+            new ArrayBlockingQueue<>(WAITING_MAX),
+            work -> Transport.daemon("tls-out", work));
 
     /** Only the writer's thread uses it. */
     private Socket secure;

@@ -46,7 +46,8 @@ final class TlsTransport implements Transport {
         this.own = bind;
         this.tls = tls;
         this.traffic = traffic;
-        server = new ServerSocket(bind.port(), HANDSHAKES_MAX, IpAddress.socket(bind).getAddress());
+        server = new ServerSocket(
+                bind.port(), HANDSHAKES_MAX, IpAddress.socket(bind).getAddress());
     }
 
     @Override
@@ -121,7 +122,9 @@ final class TlsTransport implements Transport {
         secure.setSoTimeout(IDLE_MILLIS);
         Optional<Frame> frame = Frame.read(secure.getInputStream());
         while (frame.filter(Frame::isPacket).isPresent()) {
-            inbound.datagram(sender(frame.get(), connection.getInetAddress()), frame.get().datagram().toArray());
+            inbound.datagram(
+                    sender(frame.get(), connection.getInetAddress()),
+                    frame.get().datagram().toArray());
             frame = Frame.read(secure.getInputStream());
         }
         if (frame.isPresent()) {

@@ -1,7 +1,7 @@
 package gossipkit.grading.cluster.node;
 
-import gossipkit.grading.cluster.tls.Handshakes;
 import gossipkit.grading.cluster.memberlist.Mismatch;
+import gossipkit.grading.cluster.tls.Handshakes;
 import gossipkit.net.Address;
 import gossipkit.swim.MemberId;
 import java.util.HashMap;

@@ -94,8 +94,10 @@ public final class MutualTls {
                     default -> key.getAlgorithm();
                 });
         signature.initSign(key);
+        signature.update(certificate.getEncoded());
         byte[] signed = signature.sign();
         signature.initVerify(certificate.getPublicKey());
+        signature.update(certificate.getEncoded());
         return signature.verify(signed);
     }
 

@@ -1,17 +1,17 @@
 package gossipkit.grading.cluster.node;
 
-import gossipkit.grading.cluster.tls.TestCertificates;
-import gossipkit.swim.MemberState;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cluster.memberlist.Envelope;
+import gossipkit.grading.cluster.tls.TestCertificates;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.net.Address;
+import gossipkit.swim.MemberState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -118,13 +118,17 @@ class AlertmanagerTest {
         try (Agent first = withTls();
                 Agent second = withTls("--cluster.peer=" + first.address());
                 TestNode web = new TestNode("web-1", "member", first.address())) {
-            assertThat(LocalCluster.await(() -> acks(web) >= 60, Duration.ofMinutes(5))).isPresent();
-            assertThat(first.logSoFar()).anyMatch(line -> line.contains("node=web-1")).noneMatch(line -> line.contains("NotifyLeave"));
+            assertThat(LocalCluster.await(() -> acks(web) >= 60, Duration.ofMinutes(5)))
+                    .isPresent();
+            assertThat(first.logSoFar())
+                    .anyMatch(line -> line.contains("node=web-1"))
+                    .noneMatch(line -> line.contains("NotifyLeave"));
             assertThat(web.node().view().others()).hasSize(2);
 
             second.kill();
             assertThat(LocalCluster.await(() -> web.node().view().members().stream()
-                            .anyMatch(one -> one.address().equals(second.address()) && one.state() == MemberState.DEAD)))
+                            .anyMatch(
+                                    one -> one.address().equals(second.address()) && one.state() == MemberState.DEAD)))
                     .isPresent();
         }
     }
@@ -134,7 +138,8 @@ class AlertmanagerTest {
     }
 
     private Agent withTls(String... more) throws IOException, InterruptedException {
-        String own = "cert_file: '%s', key_file: '%s'".formatted(TestCertificates.file("member.pem"), TestCertificates.file("member.key"));
+        String own = "cert_file: '%s', key_file: '%s'"
+                .formatted(TestCertificates.file("member.pem"), TestCertificates.file("member.key"));
         Path config = Files.writeString(folder.resolve("tls.yml"), """
                 tls_server_config: {%1$s, client_ca_file: '%2$s', client_auth_type: RequireAndVerifyClientCert}
                 tls_client_config: {%1$s, ca_file: '%2$s'}

@@ -1,12 +1,11 @@
 package gossipkit.grading.cluster.node;
 
-import gossipkit.grading.cluster.tls.TestCertificates;
-import gossipkit.grading.cluster.tls.MutualTls;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.grading.cluster.simulation.SwimMembers;
+import gossipkit.grading.cluster.tls.MutualTls;
+import gossipkit.grading.cluster.tls.TestCertificates;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
@@ -21,6 +20,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +51,9 @@ public final class TestNode implements Node.Listener, AutoCloseable {
         this(name, REFERENCE, Envelope.PLAIN, Optional.of(TestCertificates.of(certificate)), seeds);
     }
 
-    private TestNode(String name, ProtocolFactory protocol, Envelope envelope, Optional<MutualTls> tls, Address... seeds) throws IOException {
+    private TestNode(
+            String name, ProtocolFactory protocol, Envelope envelope, Optional<MutualTls> tls, Address... seeds)
+            throws IOException {
         NodeSettings settings = new NodeSettings(
                 new MemberId(name),
                 LocalCluster.freeAddress(),

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TlsNodeTest {
 
     private static void awaitAck(TestNode node) throws InterruptedException {
-        assertThat(LocalCluster.await(() -> node.node().counts().received().containsKey("Ack"))).isPresent();
+        assertThat(LocalCluster.await(() -> node.node().counts().received().containsKey("Ack")))
+                .isPresent();
     }
 
     private static Socket connect(TestNode node) throws IOException {
@@ -124,9 +125,11 @@ class TlsNodeTest {
     @Test
     void framesForAMemberThatNeverAnswersAreRefusedAndNotKept() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            TlsLink link = new TlsLink(new Address("127.0.0.1", silent.getLocalPort()), TestCertificates.of("member"), new Traffic());
+            TlsLink link = new TlsLink(
+                    new Address("127.0.0.1", silent.getLocalPort()), TestCertificates.of("member"), new Traffic());
 
-            long refused = IntStream.range(0, 1_000).filter(number -> isRefused(link)).count();
+            long refused =
+                    IntStream.range(0, 1_000).filter(number -> isRefused(link)).count();
             link.close();
 
             assertThat(refused).isGreaterThan(500);
@@ -150,7 +153,8 @@ class TlsNodeTest {
                 Socket member = TestCertificates.of("member").connect(connect(node), node.address())) {
             member.getOutputStream().write(HexFormat.of().parseHex(hex));
 
-            assertThat(LocalCluster.await(() -> node.node().counts().refused().containsKey("malformed"))).isPresent();
+            assertThat(LocalCluster.await(() -> node.node().counts().refused().containsKey("malformed")))
+                    .isPresent();
             assertThat(node.node().failure()).isEmpty();
         }
     }

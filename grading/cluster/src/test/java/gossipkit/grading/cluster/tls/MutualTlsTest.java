@@ -28,13 +28,16 @@ class MutualTlsTest {
     @ParameterizedTest
     @CsvSource({"member, member", "member, member-traditional", "rsa, rsa", "rsa, rsa-traditional", "ed25519, ed25519"})
     void eachUsualKindOfKeyIsRead(String certificate, String key) {
-        assertThat(flaw(MutualTls.read(file(certificate + ".pem"), file(key + ".key"), file("ca.pem")))).isEmpty();
+        assertThat(flaw(MutualTls.read(file(certificate + ".pem"), file(key + ".key"), file("ca.pem"))))
+                .isEmpty();
     }
 
     @Test
     void oneFileThatPowerShellHasJoinedServesForKeyAndCertificate(@TempDir Path folder) throws IOException {
         String both = Files.readString(Path.of(file("member.key"))) + Files.readString(Path.of(file("member.pem")));
-        String joined = Files.writeString(folder.resolve("both.pem"), both.replace("\n", "\r\n"), StandardCharsets.UTF_16).toString();
+        String joined = Files.writeString(
+                        folder.resolve("both.pem"), both.replace("\n", "\r\n"), StandardCharsets.UTF_16)
+                .toString();
 
         assertThat(flaw(MutualTls.read(joined, joined, file("ca.pem")))).isEmpty();
     }
