@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Example;
 
-/** What a reliable broadcast is for. Each guarantee is judged in all {@link Attacks}, and none depends on luck. */
+/** What a reliable broadcast is for. Deliveries are judged in all {@link Attacks}, and nothing depends on luck. */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
 
@@ -53,6 +53,14 @@ public class Guarantees {
     @Check(rules = {})
     void nothingIsInventedOrRepeated() {
         demandNo(Harm.UNFOUNDED);
+    }
+
+    /** The rules allow n + 2n² messages. Twice as many leave room for a second Echo and a second Ready of each member. */
+    @Example
+    @Check(rules = {})
+    void aBroadcastCostsFewMessages() {
+        Measurement.of("messages of one broadcast among four honest members", Attacks.messagesOfOneBroadcast(4, 1))
+                .demandAtMost(72, "36");
     }
 
     private static void demandNo(Harm harm) {

@@ -72,7 +72,7 @@ exercise:
     S1.own-vote-on-arrival:
       says: a member's own Echo counts only when it arrives, and a Propose is no vote
       hints:
-        - Without the Propose, your class is right. Do you add a vote to the Echoes when you handle a Propose?
+        - Without the Propose, this failure goes away. Do you add a vote to the Echoes when you handle a Propose?
         - By S1, your own Echo travels like any other message. Count it only when it arrives.
         - When a Propose arrives, only send the Echo. Count nothing there.
     B1.a-propose:
@@ -118,8 +118,8 @@ exercise:
     B2.a-refusal-uses-no-number:
       says: a broadcast that is refused uses no number
       hints:
-        - Without the payload that is too large, your class is right. Does broadcast change the number before it checks
-          the size?
+        - Without the payload that is too large, this failure goes away. Does broadcast change the number before it
+          checks the size?
         - By B2, the broadcast after a Refuse gets the number that the refused one would have had.
         - Check both limits first. Add one to the number only when you send.
     E1.first-propose-is-echoed:
@@ -138,13 +138,14 @@ exercise:
     E1.each-slot:
       says: each slot gets an Echo of its own
       hints:
-        - Without the messages in other slots, your class is right. What is the key under which you remember an Echo?
+        - Without the messages in other slots, this failure goes away. What is the key under which you remember an Echo?
         - E1 holds for each slot, in any order. Two slots are the same only if both origin and number are equal.
         - Use the whole Slot as the key of your map, and not its origin, its number, a text or a hash code.
     E1.whatever-votes-came:
       says: the first Propose is echoed whatever votes came before, also after this member's Ready
       hints:
-        - Without the earlier votes, your class is right. Does your Echo depend on a flag or an entry that a vote sets?
+        - Without the earlier votes, this failure goes away. Does your Echo depend on a flag or an entry that a vote
+          sets?
         - By E1, Echo and Ready are independent steps. Other members may still need your Echo.
         - Use one flag for the Echo and another for the Ready. Set the flag of the Echo only when you echo.
     E1.only-a-propose-is-echoed:
@@ -169,7 +170,7 @@ exercise:
     E2.ignored-is-not-first:
       says: a Propose from another member does not use up the Echo of the slot
       hints:
-        - Without the Propose from the wrong sender, your class is right. Do you mark the slot before you check the
+        - Without the Propose from the wrong sender, this failure goes away. Do you mark the slot before you check the
           sender?
         - By E2, that Propose changes nothing. The next one from the origin is the first.
         - Compare from with slot.origin() first. Mark the slot as echoed only after that.
@@ -190,21 +191,21 @@ exercise:
     V2.slots-apart:
       says: each slot has its own votes
       hints:
-        - Without the messages in other slots, your class is right. Which of your counts, sets or flags do two slots
+        - Without the messages in other slots, this failure goes away. Which of your counts, sets or flags do two slots
           share?
         - V2 counts in each slot separately. Two slots are the same only if both origin and number are equal.
         - Keep all state of a slot in one object, in a map whose key is the whole Slot.
     V2.kinds-apart:
       says: Echoes and Readies are counted separately
       hints:
-        - Without the votes of the other kind, your class is right. Do Echoes and Readies share a count, a set or a
+        - Without the votes of the other kind, this failure goes away. Do Echoes and Readies share a count, a set or a
           condition?
         - By V2, a member has one Echo and one Ready in a slot. Q1 looks only at Echoes. Q2 and D1 look only at Readies.
         - Give each slot two sets of voters and two tables of counts, one for each kind.
     V2.payloads-apart:
       says: each payload has its own count, and payloads are the same only if their bytes are
       hints:
-        - Without the votes for other payloads, your class is right. How do you keep the votes of different payloads
+        - Without the votes for other payloads, this failure goes away. How do you keep the votes of different payloads
           apart?
         - V2 counts each payload separately, however many there are. Different bytes can have the same text or hash
           code.
@@ -347,8 +348,8 @@ exercise:
     A4.refused-is-not-first:
       says: a message that does not pass changes nothing, so a later good one counts
       hints:
-        - Without the message that must be ignored, your class is right. What does your class store of that message or
-          its sender?
+        - Without the message that must be ignored, this failure goes away. What does your class store of that message
+          or its sender?
         - By A4, the next good message of that sender is its first. A bad message does not ban its sender.
         - Check the sender and the certificate first. Change your fields only if all checks pass.
     A4.counted-stays-counted:
@@ -361,15 +362,15 @@ exercise:
     A5.the-group-stays:
       says: after an expiry or a revocation, n and f stay, and all members are still sent to
       hints:
-        - Without the expiry or the revocation, your class is right. Does it change your list of members, or a
+        - Without the expiry or the revocation, this failure goes away. Does it change your list of members, or a
           threshold?
         - By A5, the group never shrinks. Other members learn of a revocation at another time.
         - Always use group.members() as it is, for the thresholds and for sending.
     A5.the-member-goes-on:
       says: a member goes on when its own certificate, the origin's or any other has lapsed
       hints:
-        - Without the expiry or the revocation, your class is right. Do you stop because of your own certificate, or the
-          origin's?
+        - Without the expiry or the revocation, this failure goes away. Do you stop because of your own certificate, or
+          the origin's?
         - A3 looks only at the certificate in the message. By A5, nothing else changes.
         - Let revoke only add the serial to a set. Do not look up your own certificate or the origin of a slot in it.
     L1.origin:
@@ -395,7 +396,7 @@ exercise:
     L1.ignored-is-not-first:
       says: a message beyond the limits changes nothing, so a later good one counts
       hints:
-        - Without the message beyond the limits, your class is right. Do you check its origin, number and size before
+        - Without the message beyond the limits, this failure goes away. Do you check its origin, number and size before
           you store anything?
         - By L1 and A4, such a message is no vote, and does not ban its sender.
         - Check the three limits at the top of handleMessage, with the number as a long. Change your fields only after
@@ -409,8 +410,8 @@ exercise:
     L2.no-other-limit:
       says: each message within the limits of L1 counts, also at a limit or far ahead
       hints:
-        - With low numbers, small payloads and usual limits, your class is right. Where do you compare or compute with a
-          number, a size or a limit?
+        - With low numbers, small payloads and usual limits, this failure goes away. Where do you compare or compute
+          with a number, a size or a limit?
         - L1 allows the number maxBroadcasts - 1, and exactly maxPayload bytes. L2 allows no window of numbers. A limit
           may be Integer.MAX_VALUE.
         - Accept each number below maxBroadcasts, and each size up to maxPayload. Use the Slot itself as a key.
@@ -590,6 +591,12 @@ guarantees:
         delivered once (D2).
       - Keep the voters' addresses in a set, and ignore strangers. Join at f + 1 Readies for one payload. Remember for
         ever that a slot is delivered.
+  a-broadcast-costs-few-messages:
+    says: a broadcast costs few messages (message complexity)
+    hints:
+      - Follow one member in the replay. Which message does it send to all more than once?
+      - E2 allows one Echo in a slot, and Q3 one Ready, however many votes follow.
+      - Keep a flag for the Echo and one for the Ready in each slot. Check and set it before you send.
 
 # Any one of them means "not passed".
 classicMistakes:

@@ -141,6 +141,11 @@ final class AttackedGroup {
         arrived.forEach(members::deliverCopy);
     }
 
+    /** How many messages have arrived. */
+    int messages() {
+        return arrived.size();
+    }
+
     Outcome outcome() {
         Map<Address, List<Deliver>> deliveries = new LinkedHashMap<>();
         honest().forEach(node ->

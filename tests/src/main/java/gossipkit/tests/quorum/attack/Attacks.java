@@ -43,6 +43,13 @@ public final class Attacks {
 
     private Attacks() {}
 
+    /** How many messages one broadcast costs among so many members, if none is faulty. */
+    public static int messagesOfOneBroadcast(int size, int faults) {
+        AttackedGroup group = new AttackedGroup(new Attack(size, faults, 0, 0, "nobody lies", Attacks::silence));
+        silence(group);
+        return group.messages();
+    }
+
     private static void silence(AttackedGroup group) {
         group.broadcast(1, X);
         group.settle();

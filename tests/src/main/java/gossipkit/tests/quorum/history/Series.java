@@ -1,7 +1,7 @@
 package gossipkit.tests.quorum.history;
 
+import gossipkit.tests.Tame;
 import gossipkit.tests.quorum.history.Move.Revocation;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -31,14 +31,11 @@ public record Series(Move first, Each each, int times) implements Move {
                 one -> each == Each.NUMBER ? one.numbered(one.number() + index) : one.from(one.sender() + index));
     }
 
-    /** Shorter by a half, by a quarter, and so on: the shortest series is found in few runs. */
     @Override
     public List<Move> simpler() {
-        List<Move> all = new ArrayList<>(List.of(first));
-        for (int fewer = times / 2; fewer > 0; fewer /= 2) {
-            all.add(new Series(first, each, times - fewer));
-        }
-        return all;
+        return Tame.below(times, 1).stream()
+                .map(fewer -> fewer == 1 ? first : new Series(first, each, fewer.intValue()))
+                .toList();
     }
 
     @Override
