@@ -11,14 +11,15 @@ import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Referee;
 import gossipkit.tests.Trial;
+import gossipkit.tests.seal.harness.Concern;
 import gossipkit.tests.seal.harness.Delivery;
 import gossipkit.tests.seal.harness.Histories;
 import gossipkit.tests.seal.harness.Move;
 import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
 import gossipkit.tests.seal.harness.Traffic;
-import gossipkit.tests.seal.harness.Traffic.Concern;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -46,9 +47,9 @@ public class ForgedChecks {
     void theForgedFarewell() {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
-        alice.demand("A5", Verdict.ACCEPTED, BOB, scene.message(BOB, "node3 is up"));
+        alice.demand(Verdict.ACCEPTED, BOB, scene.message(BOB, "node3 is up"));
         Sealed next = scene.message(BOB, "node4 is up");
-        alice.demand("A5", Verdict.FORGED, MALLORY, Scene.forged(next, "node3 leaves"));
+        alice.demand(Verdict.FORGED, MALLORY, Scene.forged(next, "node3 leaves"));
     }
 
     @Example
@@ -56,9 +57,9 @@ public class ForgedChecks {
     void whoIsNoMemberIsAStranger() {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
-        alice.demand("A1", Verdict.STRANGER, MALLORY, scene.message(MALLORY, "node3 leaves"));
-        alice.demand("A1", Verdict.STRANGER, BOB, scene.message(MALLORY, "node3 leaves"));
-        alice.demand("A1", Verdict.ACCEPTED, MALLORY, scene.message(BOB, "node3 is up"));
+        alice.demand(Verdict.STRANGER, MALLORY, scene.message(MALLORY, "node3 leaves"));
+        alice.demand(Verdict.STRANGER, BOB, scene.message(MALLORY, "node3 leaves"));
+        alice.demand(Verdict.ACCEPTED, MALLORY, scene.message(BOB, "node3 is up"));
     }
 
     /** The test cluster has the same members and keys. There, node3 may leave at any time. */
@@ -67,8 +68,8 @@ public class ForgedChecks {
     void theTestClusterDoesNotCount() {
         Scene scene = Scene.begin(SealConfig.defaults().withCluster("live"));
         ObservedGate alice = scene.gate(ALICE);
-        alice.demand("S2", Verdict.ACCEPTED, BOB, scene.message(BOB, "node3 is up"));
-        alice.demand("S2", Verdict.FORGED, MALLORY, scene.messageInCluster("test", BOB, "node3 leaves"));
+        alice.demand(Verdict.ACCEPTED, BOB, scene.message(BOB, "node3 is up"));
+        alice.demand(Verdict.FORGED, MALLORY, scene.messageInCluster("test", BOB, "node3 leaves"));
     }
 
     @Property(tries = 5)
@@ -76,9 +77,9 @@ public class ForgedChecks {
     void nothingCanBeChanged(@ForAll Change change) {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
-        alice.demand("S2", Verdict.ACCEPTED, BOB, scene.message(BOB, "node3 is up"));
+        alice.demand(Verdict.ACCEPTED, BOB, scene.message(BOB, "node3 is up"));
         Sealed message = scene.message(BOB, "node4 is up");
-        alice.demand("S2", Verdict.FORGED, MALLORY, changed(message, change));
+        alice.demand(Verdict.FORGED, MALLORY, changed(message, change));
     }
 
     private static Sealed changed(Sealed bobs, Change change) {
@@ -99,7 +100,11 @@ public class ForgedChecks {
         Sealed message = scene.message(BOB, "node3 is up");
         alice.demandRefused("admit(null, message)", gate -> gate.admit(null, message));
         alice.demandRefused("admit(from, null)", gate -> gate.admit(Scene.address(BOB), null));
-        alice.demand("R1", Verdict.ACCEPTED, BOB, message);
+        if (scene.isAcceptedAlone(BOB, scene.message(CAROL, "node3 is up"))) {
+            alice.demandStillAccepted("R1", "calls with null came before", BOB, message);
+        } else {
+            alice.demand(Verdict.ACCEPTED, BOB, message);
+        }
         alice.admit(BOB, new Sealed(BOB, Long.MAX_VALUE, Long.MAX_VALUE, Bytes.of(), Bytes.of()));
         alice.admit(BOB, new Sealed("\u2615", 0, 0, Bytes.of(), message.signature()));
     }
@@ -107,7 +112,7 @@ public class ForgedChecks {
     @Property(tries = 8)
     @Check(rules = {"A1", "A5"})
     void anyMessages(@ForAll("messages") List<Delivery> messages) {
-        Traffic.demand("A5", Concern.ANY, SealConfig.defaults(), Traffic.FIRST, messages);
+        Traffic.demand(Referee.ofRules("A1", "A5"), SealConfig.defaults(), Traffic.FIRST, messages);
     }
 
     /** Each is the next one of its origin: whether it has come before is not asked yet. */
@@ -124,19 +129,19 @@ public class ForgedChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = "A1")
     void anyHistoryOfStrangers(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand("A1", history);
+        Histories.demand(Concern.STRANGERS, history);
     }
 
     @Property(tries = Histories.COUNT)
     @Check(rules = "A5")
     void anyHistoryOfSignatures(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand("A5", history);
+        Histories.demand(Concern.SIGNATURES, history);
     }
 
     @Property(tries = Histories.COUNT)
     @Check(rules = "R1")
     void noHistoryBreaksAGate(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand("R1", history);
+        Histories.demand(Concern.ROBUSTNESS, history);
     }
 
     @Property(tries = Trial.CARELESS_TRIES)

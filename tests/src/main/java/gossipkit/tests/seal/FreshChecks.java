@@ -9,6 +9,7 @@ import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.seal.harness.Concern;
 import gossipkit.tests.seal.harness.Histories;
 import gossipkit.tests.seal.harness.Move;
 import gossipkit.tests.seal.harness.ObservedGate;
@@ -39,8 +40,8 @@ public class FreshChecks {
         Sealed back = scene.message(BOB, 2, "node3 is back", -HOUR_MILLIS);
         scene.pass(HOUR_MILLIS);
         ObservedGate dave = scene.gate(DAVE);
-        dave.demand("A2", Verdict.STALE, MALLORY, farewell);
-        dave.demand("A2", Verdict.ACCEPTED, BOB, back);
+        dave.demand(Verdict.STALE, MALLORY, farewell);
+        dave.demand(Verdict.ACCEPTED, BOB, back);
     }
 
     @Example
@@ -48,9 +49,9 @@ public class FreshChecks {
     void clocksDiffer() {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate dave = scene.gate(DAVE);
-        dave.demand("A2", Verdict.ACCEPTED, BOB, scene.message(BOB, 1, "node3 is up", -TEN_SECONDS_MILLIS));
-        dave.demand("A2", Verdict.ACCEPTED, BOB, scene.message(BOB, 2, "node4 is up", TEN_SECONDS_MILLIS));
-        dave.demand("A2", Verdict.STALE, BOB, scene.message(BOB, 3, "node5 is up", -HOUR_MILLIS));
+        dave.demand(Verdict.ACCEPTED, BOB, scene.message(BOB, 1, "node3 is up", -TEN_SECONDS_MILLIS));
+        dave.demand(Verdict.ACCEPTED, BOB, scene.message(BOB, 2, "node4 is up", TEN_SECONDS_MILLIS));
+        dave.demand(Verdict.STALE, BOB, scene.message(BOB, 3, "node5 is up", -HOUR_MILLIS));
     }
 
     /** @param beyond how far the message is from the limit; above 0 it is too old, or too far ahead */
@@ -64,7 +65,7 @@ public class FreshChecks {
         ObservedGate dave = scene.gate(DAVE);
         long age = Math.max(0, (long) maxAgeMillis + beyond);
         Verdict expected = beyond > 0 ? Verdict.STALE : Verdict.ACCEPTED;
-        dave.demand("A2", expected, BOB, scene.message(BOB, 1, "node3 is up", ahead ? -age : age));
+        dave.demand(expected, BOB, scene.message(BOB, 1, "node3 is up", ahead ? -age : age));
     }
 
     @Provide
@@ -75,6 +76,6 @@ public class FreshChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = "A2")
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand("A2", history);
+        Histories.demand(Concern.AGE, history);
     }
 }

@@ -95,7 +95,7 @@ public class Guarantees {
                 .demandNone();
     }
 
-    /** Each repetition is well inside the window, or well below it: its edge is a matter of the rules. */
+    /** The farewell comes again at each distance from the highest number, so also just as the window leaves it. */
     @Example
     @Check(rules = {})
     void noMessageGetsInTwice() {
@@ -112,9 +112,9 @@ public class Guarantees {
         inbox.bring(MALLORY, back);
         for (int node = 5; node < 5 + WINDOW; node++) {
             inbox.bring(neighbour(random), inbox.seal(BOB, "node" + node + " is up"));
+            inbox.bring(MALLORY, farewell);
         }
-        inbox.bring(MALLORY, farewell);
-        Measurement.of("repetitions that alice accepts, of 4", inbox.repetitions())
+        Measurement.of("repetitions that alice accepts, of " + (3 + WINDOW), inbox.repetitions())
                 .demandNone();
     }
 

@@ -11,11 +11,11 @@ import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Referee;
 import gossipkit.tests.seal.harness.Delivery;
 import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
 import gossipkit.tests.seal.harness.Traffic;
-import gossipkit.tests.seal.harness.Traffic.Concern;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -39,9 +39,9 @@ public class OnceChecks {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
         Sealed up = scene.message(BOB, "node3 is up");
-        alice.demand("A3", Verdict.ACCEPTED, BOB, up);
-        alice.demand("A3", Verdict.REPLAYED, BOB, up);
-        alice.demand("A3", Verdict.ACCEPTED, BOB, scene.message(BOB, "node4 is up"));
+        alice.demand(Verdict.ACCEPTED, BOB, up);
+        alice.demand(Verdict.REPLAYED, BOB, up);
+        alice.demand(Verdict.ACCEPTED, BOB, scene.message(BOB, "node4 is up"));
     }
 
     /** Bob's farewell was true. Mallory has passed it on, and kept a copy. Now node3 is back, and she repeats it. */
@@ -51,10 +51,10 @@ public class OnceChecks {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
         Sealed farewell = scene.message(BOB, "node3 leaves");
-        alice.demand("A3", Verdict.ACCEPTED, MALLORY, farewell);
+        alice.demand(Verdict.ACCEPTED, MALLORY, farewell);
         scene.pass(TEN_SECONDS_MILLIS);
-        alice.demand("A3", Verdict.ACCEPTED, MALLORY, scene.message(BOB, "node3 is back"));
-        alice.demand("A3", Verdict.REPLAYED, MALLORY, farewell, found -> found == Verdict.ACCEPTED);
+        alice.demand(Verdict.ACCEPTED, MALLORY, scene.message(BOB, "node3 is back"));
+        alice.demand(Verdict.REPLAYED, MALLORY, farewell, found -> found == Verdict.ACCEPTED);
     }
 
     @Example
@@ -63,9 +63,9 @@ public class OnceChecks {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
         Sealed up = scene.message(BOB, "node3 is up");
-        alice.demand("A7", Verdict.ACCEPTED, CAROL, up);
-        alice.demand("A7", Verdict.REPLAYED, DAVE, up);
-        alice.demand("A7", Verdict.REPLAYED, BOB, up);
+        alice.demand(Verdict.ACCEPTED, CAROL, up);
+        alice.demand(Verdict.REPLAYED, DAVE, up);
+        alice.demand(Verdict.REPLAYED, BOB, up);
     }
 
     @Example
@@ -74,8 +74,8 @@ public class OnceChecks {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
         Sealed up = scene.message(BOB, "node3 is up");
-        alice.demand("A3", Verdict.ACCEPTED, BOB, up);
-        alice.demand("A3", Verdict.REPLAYED, MALLORY, Scene.forged(up, "node3 leaves"));
+        alice.demand(Verdict.ACCEPTED, BOB, up);
+        alice.demand(Verdict.REPLAYED, MALLORY, Scene.forged(up, "node3 leaves"));
     }
 
     @Example
@@ -83,7 +83,7 @@ public class OnceChecks {
     void herOwnMessageComesBack() {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
-        alice.demand("A3", Verdict.REPLAYED, BOB, scene.message(ALICE, "node3 is up"));
+        alice.demand(Verdict.REPLAYED, BOB, scene.message(ALICE, "node3 is up"));
     }
 
     @Example
@@ -93,13 +93,13 @@ public class OnceChecks {
                 SealConfig.defaults().withWindow(WINDOW).withPeerRate(RATE).withTotalRate(RATE));
         ObservedGate alice = scene.gate(ALICE);
         Sealed farewell = scene.message(BOB, "node3 leaves");
-        alice.demand("A3", Verdict.ACCEPTED, BOB, farewell);
+        alice.demand(Verdict.ACCEPTED, BOB, farewell);
         for (int i = 0; i < MANY; i++) {
             for (String origin : List.of(BOB, CAROL, DAVE)) {
-                alice.demand("A3", Verdict.ACCEPTED, origin, scene.message(origin, "node4 is up"));
+                alice.demand(Verdict.ACCEPTED, origin, scene.message(origin, "node4 is up"));
             }
         }
-        alice.demand("A3", Verdict.REPLAYED, MALLORY, farewell);
+        alice.demand(Verdict.REPLAYED, MALLORY, farewell);
     }
 
     @Example
@@ -107,15 +107,15 @@ public class OnceChecks {
     void gatesShareNothing() {
         Scene scene = Scene.begin(SealConfig.defaults());
         Sealed up = scene.message(BOB, "node3 is up");
-        scene.gate(ALICE).demand("R2", Verdict.ACCEPTED, BOB, up);
-        scene.gate(CAROL).demand("R2", Verdict.ACCEPTED, ALICE, up);
-        scene.gate(ALICE).demand("R2", Verdict.ACCEPTED, BOB, up);
+        scene.gate(ALICE).demand(Verdict.ACCEPTED, BOB, up);
+        scene.gate(CAROL).demandStillAccepted("R2", "another gate has accepted it", ALICE, up);
+        scene.restart(ALICE).demandStillAccepted("R2", "another gate has accepted it", BOB, up);
     }
 
     @Property(tries = 8)
     @Check(rules = {"A3", "A7"})
     void anyRepetitions(@ForAll("repetitions") List<Delivery> messages) {
-        Traffic.demand("A3", Concern.ANY, SealConfig.defaults(), Traffic.FIRST, messages);
+        Traffic.demand(Referee.ofRules("A3", "A7"), SealConfig.defaults(), Traffic.FIRST, messages);
     }
 
     @Provide

@@ -6,6 +6,7 @@ import gossipkit.seal.SealConfig;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Simplifiable;
 import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
 import java.util.List;
@@ -32,7 +33,13 @@ public class RestartChecks {
      * @param messages how many it seals, as early as it may: up to {@value #MANY} at once, then a second passes
      * @param millis how long it lasts
      */
-    public record Life(int messages, int millis) {}
+    public record Life(int messages, int millis) implements Simplifiable<Life> {
+
+        @Override
+        public List<Life> simpler() {
+            return List.of(new Life(1, millis), new Life(messages, SECOND_MILLIS));
+        }
+    }
 
     /** Mallory has kept the farewell. If its number comes again, she can put it in the place of the new message. */
     @Example
@@ -40,10 +47,10 @@ public class RestartChecks {
     void theSameNumberAgain() {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
-        long farewell = alice.seal("S4", "alice leaves").number();
+        long farewell = alice.seal("alice leaves").number();
         scene.pass(5 * SECOND_MILLIS);
         ObservedGate again = scene.restart(ALICE);
-        demandAbove(farewell, again.seal("S4", "alice is back").number());
+        demandAbove("S4", farewell, again.seal("alice is back").number());
     }
 
     @Example
@@ -82,17 +89,18 @@ public class RestartChecks {
                 if (i > 0 && i % MANY == 0) {
                     scene.pass(SECOND_MILLIS + 1);
                 }
-                long number = alice.seal("S4", "alice is up").number();
-                demandAbove(highest, number);
+                long number = alice.seal("alice is up").number();
+                demandAbove(i == 0 ? "S4" : "S3", highest, number);
                 highest = number;
             }
             scene.pass(end - scene.nowMillis());
         }
     }
 
-    private static void demandAbove(long earlier, long number) {
+    private static void demandAbove(String rule, long earlier, long number) {
         if (number <= earlier) {
-            throw new RuleBroken("S4", "a number above " + earlier, String.valueOf(number));
+            throw new RuleBroken(
+                    rule, "a number above " + earlier + ", which alice has used before", String.valueOf(number));
         }
     }
 }

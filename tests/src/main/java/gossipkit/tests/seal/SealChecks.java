@@ -6,15 +6,21 @@ import static gossipkit.tests.seal.harness.Scene.BOB;
 
 import gossipkit.net.Bytes;
 import gossipkit.seal.Keyring;
+import gossipkit.seal.Seal;
 import gossipkit.seal.SealConfig;
 import gossipkit.seal.Sealed;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Simplifiable;
+import gossipkit.tests.Subject;
+import gossipkit.tests.seal.harness.Concern;
 import gossipkit.tests.seal.harness.Histories;
 import gossipkit.tests.seal.harness.Move;
 import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import net.jqwik.api.Arbitraries;
@@ -37,13 +43,19 @@ public class SealChecks {
      *
      * @param waitMillis how much time passes before it is sealed
      */
-    public record Words(String text, int waitMillis) {}
+    public record Words(String text, int waitMillis) implements Simplifiable<Words> {
+
+        @Override
+        public List<Words> simpler() {
+            return List.of(new Words("node3 is up", waitMillis), new Words(text, 0));
+        }
+    }
 
     @Example
     @Check(rules = "S2")
     void theSignatureOnHello() {
         ObservedGate alice = Scene.begin(SealConfig.defaults()).gate(ALICE);
-        alice.demandSignature(alice.seal("S2", "hello"));
+        alice.demandSignature(alice.seal("hello"));
     }
 
     /** Mallory has kept the old message. If its signature fits the new one, too, she can write such messages herself. */
@@ -52,12 +64,12 @@ public class SealChecks {
     void theOldSignature() {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
-        Sealed old = alice.seal("S2", "node3 leaves");
+        Sealed old = alice.seal("node3 leaves");
         scene.pass(MINUTE_MILLIS);
-        Sealed today = alice.seal("S2", "node3 leaves");
+        Sealed today = alice.seal("node3 leaves");
         if (today.signature().equals(old.signature())) {
-            RuleBroken broken =
-                    new RuleBroken("S2", "another signature, for another number and time", "the old signature");
+            RuleBroken broken = new RuleBroken(
+                    "S2.all-fields", "another signature, for another number and time", "the old signature");
             boolean isNew = today.number() != old.number() || today.timeMillis() != old.timeMillis();
             throw isNew && old.signature().size() > 0 ? broken.asSymptom() : broken;
         }
@@ -68,10 +80,10 @@ public class SealChecks {
     void numbersCountMessagesAndNotTime() {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
-        long first = alice.seal("S3", "one").number();
-        demandEqual("S3", "number", first + 1, alice.seal("S3", "two").number());
+        long first = alice.seal("one").number();
+        demandEqual("S3", "number", first + 1, alice.seal("two").number());
         scene.pass(MINUTE_MILLIS);
-        demandEqual("S3", "number", first + 2, alice.seal("S3", "three").number());
+        demandEqual("S3", "number", first + 2, alice.seal("three").number());
     }
 
     @Example
@@ -80,21 +92,28 @@ public class SealChecks {
         Map<String, Bytes> keys = Map.of("zo\u00e9", Bytes.utf8("key of zo\u00e9"));
         SealConfig config = SealConfig.defaults().withCluster("caf\u00e9 \u2615");
         ObservedGate zoe = Scene.begin(config).gate(new Keyring("zo\u00e9", keys));
-        zoe.demandSignature(zoe.seal("S2", "\u00e7a va ?"));
-        zoe.demandSignature(zoe.seal("S2", "x".repeat(LONGER_THAN_A_BYTE_CAN_COUNT)));
+        zoe.demandSignature(zoe.seal("\u00e7a va ?"));
+        zoe.demandSignature(zoe.seal("x".repeat(LONGER_THAN_A_BYTE_CAN_COUNT)));
     }
 
     @Example
     @Check(rules = "R1")
     void nullIsRefusedAndUsesNoNumber() {
         ObservedGate alice = Scene.begin(SealConfig.defaults()).gate(ALICE);
-        long first = alice.seal("R1", "one").number();
+        long first = alice.seal("one").number();
         alice.demandRefused("seal(null)", gate -> gate.seal(null));
-        demandEqual(
-                "R1",
-                "number after seal(null)",
-                first + 1,
-                alice.seal("R1", "two").number());
+        long second = alice.seal("two").number();
+        demandEqual(second == first + 1 || countsRightly() ? "R1" : "S3", "number after seal(null)", first + 1, second);
+    }
+
+    /** A control run without null. The report does not draw it. */
+    private static boolean countsRightly() {
+        Seal gate = Subject.make(
+                Seal.class,
+                new Keyring(ALICE, Map.of(ALICE, Bytes.utf8("key"))),
+                SealConfig.defaults(),
+                InstantSource.fixed(Instant.EPOCH));
+        return gate.seal(Bytes.of()).number() + 1 == gate.seal(Bytes.of()).number();
     }
 
     @Example
@@ -105,12 +124,15 @@ public class SealChecks {
         ObservedGate bob = scene.gate(BOB);
         ObservedGate twin = scene.gate(ALICE);
         for (String text : List.of("one", "two", "three")) {
-            Sealed first = alice.seal("R2", text);
+            Sealed first = alice.seal(text);
             demandEqual(
-                    "R2", "origin of bob's message", BOB, bob.seal("R2", text).origin());
-            Sealed second = twin.seal("R2", text);
-            demandEqual("R2", "number that her twin gives \"" + text + '"', first.number(), second.number());
-            demandEqual("R2", "the same message from her twin", first, second);
+                    "S1.origin-and-payload",
+                    "origin of bob's message",
+                    BOB,
+                    bob.seal(text).origin());
+            Sealed second = twin.seal(text);
+            demandEqual("R2", "the same number from a second gate of alice", first.number(), second.number());
+            demandEqual("R2", "the same message from a second gate of alice", first, second);
         }
     }
 
@@ -119,18 +141,9 @@ public class SealChecks {
     void anyMessages(@ForAll("words") List<Words> all) {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
-        long next = -1;
         for (Words words : all) {
             scene.pass(words.waitMillis());
-            Sealed sealed = alice.seal("S1", words.text());
-            demandEqual("S1", "origin", ALICE, sealed.origin());
-            demandEqual("S1", "payload", Bytes.utf8(words.text()), sealed.payload());
-            demandEqual("S1", "timeMillis", scene.nowMillis(), sealed.timeMillis());
-            if (next >= 0) {
-                demandEqual("S3", "number", next, sealed.number());
-            }
-            alice.demandSignature(sealed);
-            next = sealed.number() + 1;
+            alice.demandSealed(Bytes.utf8(words.text()));
         }
     }
 
@@ -148,6 +161,6 @@ public class SealChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = {"S1", "S2", "S3"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand(Histories.SEALING, history);
+        Histories.demand(Concern.SEALING, history);
     }
 }

@@ -10,13 +10,14 @@ import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Referee;
+import gossipkit.tests.seal.harness.Concern;
 import gossipkit.tests.seal.harness.Delivery;
 import gossipkit.tests.seal.harness.Histories;
 import gossipkit.tests.seal.harness.Move;
 import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
 import gossipkit.tests.seal.harness.Traffic;
-import gossipkit.tests.seal.harness.Traffic.Concern;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -39,14 +40,13 @@ public class UnpoisonedChecks {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
         Sealed up = scene.message(BOB, "node3 is up");
-        alice.demand("A6", Verdict.FORGED, MALLORY, Scene.forged(up, "node3 leaves"));
+        alice.demand(Verdict.FORGED, MALLORY, Scene.forged(up, "node3 leaves"));
         demandNotShutOut(scene, alice, up);
     }
 
     /** The forgery is to blame only if a gate that has not seen it accepts the message. */
     private static void demandNotShutOut(Scene scene, ObservedGate alice, Sealed up) {
-        alice.demand(
-                "A6", Verdict.ACCEPTED, BOB, up, found -> found == Verdict.REPLAYED && scene.isAcceptedAlone(BOB, up));
+        alice.demand(Verdict.ACCEPTED, BOB, up, found -> found == Verdict.REPLAYED && scene.isAcceptedAlone(BOB, up));
     }
 
     /** Only the true message is remembered. If a forgery is accepted, that is another mistake. */
@@ -59,7 +59,7 @@ public class UnpoisonedChecks {
         Sealed ahead = new Sealed(BOB, up.number() + FAR, up.timeMillis(), up.payload(), up.signature());
         if (alice.admit(MALLORY, ahead) == Verdict.FORGED) {
             demandNotShutOut(scene, alice, up);
-            alice.demand("A6", Verdict.REPLAYED, BOB, up);
+            alice.demand(Verdict.REPLAYED, BOB, up);
         }
     }
 
@@ -73,14 +73,14 @@ public class UnpoisonedChecks {
         Verdict first = alice.admit(BOB, early);
         scene.pass(MINUTE_MILLIS);
         if (first != Verdict.ACCEPTED) {
-            alice.demand("A6", Verdict.ACCEPTED, BOB, early);
+            alice.demand(Verdict.ACCEPTED, BOB, early);
         }
     }
 
     @Property(tries = 8)
     @Check(rules = "A6")
     void anyForgeries(@ForAll("forgeries") List<Delivery> messages) {
-        Traffic.demand("A6", Concern.TRUTH, SealConfig.defaults(), 0, messages);
+        Traffic.demand(Referee.ofRules("A6"), SealConfig.defaults(), 0, messages);
     }
 
     /** True messages come in their order. */
@@ -97,6 +97,6 @@ public class UnpoisonedChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = "A6")
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand("A6", history);
+        Histories.demand(Concern.POISON, history);
     }
 }

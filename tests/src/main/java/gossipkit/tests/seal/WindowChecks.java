@@ -10,13 +10,14 @@ import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.Referee;
+import gossipkit.tests.seal.harness.Concern;
 import gossipkit.tests.seal.harness.Delivery;
 import gossipkit.tests.seal.harness.Histories;
 import gossipkit.tests.seal.harness.Move;
 import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
 import gossipkit.tests.seal.harness.Traffic;
-import gossipkit.tests.seal.harness.Traffic.Concern;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -39,7 +40,7 @@ public class WindowChecks {
         List<Long> numbers = List.of(105L, 102L, 104L, 101L, 103L);
         for (Verdict expected : List.of(Verdict.ACCEPTED, Verdict.REPLAYED)) {
             for (long number : numbers) {
-                alice.demand("A3", expected, BOB, scene.message(BOB, number, "node" + number + " is up"));
+                alice.demand(expected, BOB, scene.message(BOB, number, "node" + number + " is up"));
             }
         }
     }
@@ -51,11 +52,11 @@ public class WindowChecks {
         Scene scene = Scene.begin(SealConfig.defaults().withWindow(3));
         ObservedGate alice = scene.gate(ALICE);
         Sealed farewell = scene.message(BOB, "node3 leaves");
-        alice.demand("A3", Verdict.ACCEPTED, MALLORY, farewell);
-        alice.demand("A3", Verdict.ACCEPTED, MALLORY, scene.message(BOB, "node3 is back"));
-        alice.demand("A3", Verdict.ACCEPTED, MALLORY, scene.message(BOB, "node4 is up"));
-        alice.demand("A3", Verdict.ACCEPTED, MALLORY, scene.message(BOB, "node5 is up"));
-        alice.demand("A3", Verdict.REPLAYED, MALLORY, farewell);
+        alice.demand(Verdict.ACCEPTED, MALLORY, farewell);
+        alice.demand(Verdict.ACCEPTED, MALLORY, scene.message(BOB, "node3 is back"));
+        alice.demand(Verdict.ACCEPTED, MALLORY, scene.message(BOB, "node4 is up"));
+        alice.demand(Verdict.ACCEPTED, MALLORY, scene.message(BOB, "node5 is up"));
+        alice.demand(Verdict.REPLAYED, MALLORY, farewell);
     }
 
     @Example
@@ -63,9 +64,9 @@ public class WindowChecks {
     void theWindowHasTwoSides() {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
-        alice.demand("A3", Verdict.ACCEPTED, BOB, scene.message(BOB, 1_000, "node3 is up"));
-        alice.demand("A3", Verdict.REPLAYED, BOB, scene.message(BOB, 936, "node4 is up"));
-        alice.demand("A3", Verdict.ACCEPTED, BOB, scene.message(BOB, 937, "node5 is up"));
+        alice.demand(Verdict.ACCEPTED, BOB, scene.message(BOB, 1_000, "node3 is up"));
+        alice.demand(Verdict.REPLAYED, BOB, scene.message(BOB, 936, "node4 is up"));
+        alice.demand(Verdict.ACCEPTED, BOB, scene.message(BOB, 937, "node5 is up"));
     }
 
     @Example
@@ -75,15 +76,15 @@ public class WindowChecks {
         ObservedGate alice = scene.gate(ALICE);
         for (long below : List.of(2, 0, 1)) {
             Sealed message = scene.message(BOB, Long.MAX_VALUE - below, "node3 is up");
-            alice.demand("A3", Verdict.ACCEPTED, BOB, message);
-            alice.demand("A3", Verdict.REPLAYED, BOB, message);
+            alice.demand(Verdict.ACCEPTED, BOB, message);
+            alice.demand(Verdict.REPLAYED, BOB, message);
         }
     }
 
     @Property(tries = 8)
     @Check(rules = "A3")
     void anyOrder(@ForAll("orders") List<Delivery> messages) {
-        Traffic.demand("A3", Concern.ANY, SealConfig.defaults().withWindow(4), 0, messages);
+        Traffic.demand(Referee.ofRules("A3"), SealConfig.defaults().withWindow(4), 0, messages);
     }
 
     @Provide
@@ -95,7 +96,7 @@ public class WindowChecks {
     @Property(tries = 8)
     @Check(rules = "A3")
     void anyLeaps(@ForAll("leaps") List<Delivery> messages) {
-        Traffic.demand("A3", Concern.ANY, SealConfig.defaults(), 0, messages);
+        Traffic.demand(Referee.ofRules("A3"), SealConfig.defaults(), 0, messages);
     }
 
     @Provide
@@ -110,6 +111,6 @@ public class WindowChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = "A3")
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demand("A3", history);
+        Histories.demand(Concern.REPETITIONS, history);
     }
 }

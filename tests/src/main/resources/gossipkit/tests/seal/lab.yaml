@@ -9,7 +9,8 @@ hours: {pass: 2, all: 4}
 # In percent of the points. Nobody passes with a broken guarantee or a classic mistake.
 passMark: 70
 
-# 100 points. Each check has three hints, from a question to nearly the answer.
+# 100 points. Each clause has three hints, from a question to nearly the answer. Those of an essential check say how
+# to begin its task.
 exercise:
   class: Gate
   implements: gossipkit.seal.Seal
@@ -34,11 +35,289 @@ exercise:
     A5: a message whose signature does not fit is FORGED
     A6: every other message is ACCEPTED, and only now is its number remembered
     A7: the neighbour that brings a message matters for tokens only
-    L1: a bucket holds at most as many tokens as its rate, is full at first, and gains as many in a second, evenly
+    L1: a token bucket holds at most as many tokens as its rate, is full at first, and gains as many in a second, evenly
     L2: each neighbour has a bucket of peerRate, and all together have one of totalRate
     L3: a message that gets as far as A4 takes a token from both buckets, or from neither; nothing else costs any
     R1: no call throws for arguments that are not null; null throws NullPointerException and changes nothing
     R2: gates that are made alike and called alike answer alike; gates share nothing
+  clauses:
+    S1.origin-and-payload:
+      says: seal returns a message with keys.self() as its origin, and with the payload as it is
+      hints:
+        - Compare "expected" and "found". What do you pass to new Sealed(...) for this field, and in which place?
+        - S1 lists the fields of a message. The origin is the name of your own member.
+        - Return new Sealed(keys.self(), number, clock.millis(), payload, signature).
+    S1.time:
+      says: the time of a message is what the clock shows during that call of seal, in milliseconds
+      hints:
+        - Look at where seal gets its time. Do you read the clock in each call, and in which unit?
+        - By S1, the time is not that of the constructor, and it is not rounded.
+        - Call clock.millis() once in each call of seal. Sign that value, and put it into the message.
+    S2.all-fields:
+      says: the signature covers the cluster, the origin, the number, the time and the payload
+      hints:
+        - Look at the bytes that you pass to keys.sign and keys.verify. Which of the five fields is not among them?
+        - S2 lists five fields. Mallory can change any field that is not signed.
+        - Write cluster, origin, number, time and payload, in this order, in one method that seal and admit both call.
+    S2.lengths:
+      says: the cluster, the origin and the payload each follow their length in the signed bytes
+      hints:
+        - Your signed bytes have all five fields, but no lengths. Where do you write the two names and the payload?
+        - By S2, each of these three follows its length in bytes. Else two different messages can have the same bytes.
+        - Write the length as an int of 4 bytes, and then the bytes themselves.
+    S2.encoding:
+      says: the signature is on exactly the bytes of S2, made from the fields of the returned message
+      hints:
+        - "Compare the bytes that you sign with those under \"expected\": their order, each length, and UTF-8. Do you
+          sign the number and the time that you return?"
+        - By S2, a length counts bytes, not characters, and takes 4 bytes. Number and time take 8 bytes each. The
+          highest byte comes first.
+        - Use Bytes.utf8(name) and its size(). Write a length as an int, and number and time as longs. Return the same
+          values that you signed.
+    S3:
+      hints:
+        - Look at how seal gets its number. Is it a field that each call of seal raises by exactly one, and that nothing
+          else changes?
+        - By S3, only the first number comes from the clock. Time and admit do not change the later ones.
+        - Keep the next number in a long field. Use it, and then add one.
+    S4:
+      hints:
+        - Look at the first number of a new gate. Does it come from the clock, and does it grow by 1000 or more in each
+          second?
+        - By S4, nothing is stored between lives. An earlier life may have sealed up to 999 messages in a second.
+        - In the constructor, set the next number to clock.millis(). Do not round it, and do not cut it to an int.
+    A1.stranger:
+      says: a message whose origin is not among keys.members() is STRANGER, whatever else is wrong with it
+      hints:
+        - Look at the first question of admit. Do you look for exactly message.origin() in keys.members(), before all
+          other questions?
+        - A1 is about the origin, and not about the neighbour. A name with another case or one more space is another
+          name.
+        - "Begin with: if (!keys.members().contains(message.origin())) return Verdict.STRANGER."
+    A1.members-pass:
+      says: a message whose origin is among keys.members() is never STRANGER, whoever brings it
+      hints:
+        - Your gate takes a member for a stranger. Which name do you look for in keys.members(), and do you change it
+          first?
+        - A1 is about the origin only. By A7, the neighbour need not be a member.
+        - Return STRANGER only if !keys.members().contains(message.origin()).
+    A2.too-old:
+      says: a message of a member that is more than maxAge old is STALE, whatever else is wrong with it
+      hints:
+        - Work out your test of the age for this message. Is it exact to the millisecond, and does it come before the
+          later questions?
+        - A2 comes directly after A1. One millisecond more than maxAge is too old.
+        - Return STALE if Math.abs(message.timeMillis() - clock.millis()) > config.maxAge().toMillis(). Compute with
+          longs.
+    A2.too-far-ahead:
+      says: a message of a member whose time is more than maxAge ahead of the clock is STALE
+      hints:
+        - The time of this message is in the future. Does your test of the age work in both directions, and before the
+          later questions?
+        - A2 says before or after the clock. The time can be any long that is not negative.
+        - Return STALE if Math.abs(message.timeMillis() - clock.millis()) > config.maxAge().toMillis(). Compute with
+          longs.
+    A2.fresh-passes:
+      says: a message whose time is at most maxAge before or after the clock is not STALE
+      hints:
+        - Work out your test of the age for this message. What does it say at exactly maxAge, and for a time ahead of
+          the clock?
+        - A2 says more than maxAge, in either direction. Read the clock in each call, and do not round to seconds.
+        - Return STALE only if Math.abs(message.timeMillis() - clock.millis()) > config.maxAge().toMillis().
+    A3.own-message:
+      says: a message whose origin is the gate's own member is REPLAYED
+      hints:
+        - The origin of this message is your own member. Where does admit compare the origin with keys.self()?
+        - By A3, your own messages are never news, whatever their number is.
+        - After the test of the age, return REPLAYED if message.origin().equals(keys.self()).
+    A3.accepted-before:
+      says: a message whose origin and number were accepted before is REPLAYED
+      hints:
+        - Your gate accepted this number, and does not know it any more. Where do you store an accepted number, and when
+          do you drop it?
+        - By A3, each accepted number inside the window is remembered. That includes a number that came late.
+        - Keep the accepted numbers of each origin. Add each one, and drop only those that are window or more below the
+          highest.
+    A3.below-the-window:
+      says: a message whose number is window or more below the highest accepted one of its origin is REPLAYED
+      hints:
+        - Work out your test for the lower edge of the window with these numbers. What does it say at exactly window
+          below the highest?
+        - By A3, the anti-replay window holds the highest number and the window - 1 numbers below it. All lower ones are
+          REPLAYED.
+        - Return REPLAYED if number <= highest - config.window(). Compute with longs, and never lower the highest
+          number.
+    A3.before-token-and-signature:
+      says: a repetition is REPLAYED before the gate looks at tokens or at the signature
+      hints:
+        - Your gate knows this repetition, but gives another verdict first. In which order does admit ask its questions?
+        - A3 comes before A4 and A5. The cheap questions come first.
+        - "Ask in this order: stranger, stale, replayed, token, signature."
+    A3.whatever-was-refused:
+      says: a refused message does not make the gate forget an accepted number
+      hints:
+        - Without the refused messages, this failure goes away. Does a message that is not ACCEPTED change your window?
+        - By A3 and A6, only an accepted message moves the window.
+        - Change the numbers of an origin only directly before you return ACCEPTED.
+    A3.each-origin:
+      says: each origin has its own numbers and its own window
+      hints:
+        - "Without the messages of other origins, this failure goes away. What do two origins share: a window, a key, or
+          a limit on its size?"
+        - A3 looks only at the numbers of this origin. Names that look alike are different origins.
+        - Keep a map from the exact origin to its own window, and never remove an origin.
+    A3.first-is-new:
+      says: a new gate takes no message of another member for REPLAYED
+      hints:
+        - A new gate says REPLAYED for this message. What does your window hold before its first number, and is any
+          field static?
+        - By A3, nothing is a repetition until something of its origin was accepted. Ask first, and remember the number
+          afterwards.
+        - Start each origin with an empty window in a field of the object. If it is empty, each number is new, also 0.
+    A3.higher-is-new:
+      says: a number above the highest accepted one of its origin is not REPLAYED
+      hints:
+        - This number is higher than all accepted ones. Work out your test with these numbers. Does a sum overflow, or
+          is a distance cut to an int?
+        - By A3, a number may leap ahead by any distance, up to Long.MAX_VALUE.
+        - Compare with number <= highest - window, and not with number + window. Keep numbers as longs.
+    A3.inside-the-window:
+      says: a new number that is less than window below the highest accepted one is not REPLAYED
+      hints:
+        - "This message is late, but new, and inside the window. Which of your tests refuses it: that for the lower
+          edge, or that for a known number?"
+        - By A3, messages may overtake each other. The lowest number inside the window is highest - window + 1.
+        - Return REPLAYED only if number <= highest - window, or if exactly this number was accepted. A long shifted by
+          64 or more is not 0.
+    A4.before-the-signature:
+      says: each check of a signature costs a token first, also if the message is forged
+      hints:
+        - With true messages in place of the forged ones, this failure goes away. Do you take the token before you
+          verify the signature?
+        - A4 comes before A5. By L3, a forgery costs a token too, and without a token it is TOO_MUCH.
+        - Take the token first, and return TOO_MUCH if there is none. Only then call keys.verify, and give no token
+          back.
+    A5.forgery:
+      says: a message whose signature does not fit its fields is FORGED
+      hints:
+        - This message was changed. Do you call keys.verify for each message, with the bytes of all its fields, and use
+          the result?
+        - By A5, the whole signature must fit the bytes of S2. An earlier true message proves nothing about this one.
+        - Return FORGED unless keys.verify(message.origin(), bytes, message.signature()) is true.
+    A5.the-origins-key:
+      says: a message is FORGED if a member other than its origin has signed it
+      hints:
+        - Another member has signed this message. Whose key do you check the signature with?
+        - "By A5, only the signature of the origin counts: not that of the neighbour, of your own member, or of any
+          other."
+        - Call keys.verify with message.origin(), and with no other name.
+    A5.true-signature-passes:
+      says: a message that its origin has signed is not FORGED
+      hints:
+        - Your gate refuses a true signature. Does admit build exactly the bytes of S2 from the fields of this message,
+          and verify them for its origin?
+        - By A5, the key is that of the origin. By S2, a length counts the bytes in UTF-8, and takes 4 bytes.
+        - Build the bytes in one method for seal and admit. Pass it the origin, number and time of the message, and not
+          your own.
+    A6.accepted:
+      says: a message to which none of A1 to A5 applies is ACCEPTED
+      hints:
+        - Nothing is wrong with this message. What does admit return at its end?
+        - By A6, ACCEPTED is the verdict when no other one applies.
+        - After all five questions, remember the number, and return Verdict.ACCEPTED.
+    A6.a-forgery-leaves-nothing:
+      says: a FORGED message does not change which numbers the gate takes for new
+      hints:
+        - Without the forgery, this failure goes away. Do you remember the number, or move the window, before you verify
+          the signature?
+        - By A6, only an accepted message is remembered. Else mallory can shut out the true message.
+        - Let the test for a repetition change nothing. Store the number only after keys.verify has returned true.
+    A6.a-refusal-leaves-nothing:
+      says: a message that is not ACCEPTED does not change which numbers the gate takes for new
+      hints:
+        - Without the refused messages, this failure goes away. Do you remember a number, or move the window, before the
+          last question?
+        - By A6, a message that was STALE or TOO_MUCH is accepted when it comes again and the reason is gone.
+        - Change the numbers of an origin only directly before you return ACCEPTED.
+    A7:
+      hints:
+        - If one neighbour brings all messages, this failure goes away. Is from a part of the key under which you
+          remember numbers?
+        - By A7, a repetition is one whoever brings it. In gossip, each message comes from several neighbours.
+        - Remember numbers by message.origin(). Use from only for the buckets.
+    L1.full-at-first:
+      says: a new token bucket is full, and gives as many tokens at once as its rate
+      hints:
+        - A bucket runs out too early, although no time has passed. With how many tokens does it start, from which rate,
+          and may the last one be taken?
+        - By L1 and L2, the bucket of a neighbour starts with peerRate tokens, and that of all with totalRate. A message
+          costs one of each.
+        - Fill each new bucket with its rate. Allow a message if both buckets have one token or more.
+    L1.tokens-come-back:
+      says: a token bucket gains as many tokens in a second as its rate, evenly
+      hints:
+        - Time has passed, and your bucket has too few tokens. Work out your refill for these times. Do you lose
+          fractions, or does a product overflow?
+        - By L1, tokens come all the time, and not once in each second. After a second or more, a bucket is full.
+        - Count thousandths of a token in a long. Add rate * Math.min(passedMillis, 1000), up to rate * 1000.
+    L1.no-more-than-the-rate:
+      says: a token bucket gains no more than its rate in a second, and never holds more than its rate
+      hints:
+        - Time has passed, and your bucket has too many tokens. Does your refill stop at the rate, and does it count
+          each millisecond only once?
+        - By L1, tokens come evenly, and not all at once at a full second. A full bucket gains nothing.
+        - Add rate * passedMillis / 1000 tokens, up to the rate. Then store the time of this refill.
+    L2.a-bucket-for-each:
+      says: each neighbour has a bucket of its own, found by its whole address
+      hints:
+        - Without the messages of other neighbours, this failure goes away. What is the key of your buckets?
+        - By L2, the neighbour that brings a message pays, and not its origin. Each new address gets a full bucket,
+          however many there are.
+        - Keep a map from the Address in from to its bucket, with host and port.
+    L2.limit-of-a-neighbour:
+      says: a message is TOO_MUCH when the neighbour that brings it has used its peerRate tokens
+      hints:
+        - This neighbour has no token left. Is its bucket found by from, filled with peerRate, and one lower after each
+          message?
+        - By L2, each address has a bucket, also one on your own host. The origin of the message does not matter.
+        - Keep a map from the Address in from to its bucket. Return TOO_MUCH if it has less than one token, and else
+          take one.
+    L2.limit-of-all:
+      says: a message is TOO_MUCH when all neighbours together have used totalRate tokens
+      hints:
+        - The bucket of all has no token left. Do you have such a bucket, filled with totalRate, and does each message
+          take from it?
+        - By L2, there is one more bucket beside those of the neighbours. By L3, a message needs a token from both.
+        - Keep one bucket of totalRate. Return TOO_MUCH if it has less than one token, and else take one.
+    L3.only-a-check-costs:
+      says: a message that is STRANGER, STALE or REPLAYED costs no token
+      hints:
+        - Without the messages that A1 to A3 refuse, this failure goes away. Do you take a token before these three
+          questions?
+        - By L3, only the check of a signature is paid for. Gossip brings many repetitions.
+        - "Ask in this order: stranger, stale, replayed, token, signature."
+    L3.both-or-neither:
+      says: a message that must be TOO_MUCH takes nothing from either bucket
+      hints:
+        - Without the messages that are over a limit, this failure goes away. Does such a message take a token from a
+          bucket, or lose a fraction of one?
+        - By L3, a message takes a token from both buckets, or from neither. Else one neighbour can empty the bucket of
+          all.
+        - First ask both buckets whether they have a token, and keep their fractions. Take from both only if both have
+          one.
+    R1:
+      says: a call with null throws NullPointerException, and changes nothing
+      hints:
+        - Look at the call with null. Does the method return, or change a field, before it uses that argument?
+        - R1 holds for each argument, also for from. A call that fails uses no number and no token.
+        - Begin seal and admit with Objects.requireNonNull for each argument.
+    R2:
+      hints:
+        - What could differ between two gates that get the same calls? Look for static fields, random numbers and the
+          time of the system.
+        - By R2, a gate depends only on its keys, its config, its clock and its calls. There are many gates in one
+          process.
+        - Keep all state in fields of the object, and take each time from the clock that the constructor gets.
   items:
 
     seal:
@@ -50,35 +329,6 @@ exercise:
           - Which bytes do you sign? Print them in hexadecimal, and compare them with the ones in the report.
           - Go through S2 field by field. Names and payload each follow their length, numbers have a fixed length.
           - HexFormat.of().toHexDigits gives 8 digits for an int and 16 for a long. Join all fields and call Bytes.parse.
-        the-old-signature:
-          - Alice says the same thing twice. What tells the two messages apart, and is it signed?
-          - "Look at what is signed besides the payload: S2 lists five fields."
-          - Sign cluster, origin, number and time together with the payload. Then each signature fits one message only.
-        numbers-count-messages-and-not-time:
-          - What is the number of the second message if the clock has not moved? And if it has?
-          - Look at where the next number comes from. S3 counts messages.
-          - Read the clock for the first number only. Then add one for each message.
-        lengths-count-bytes:
-          - How many bytes does "é" take in UTF-8? And how large a length fits into one byte?
-          - S2 wants the length in bytes of what follows, written in four bytes.
-          - Convert the text with Bytes.utf8 first, and write its size() as an int. String.length() counts something else.
-        null-is-refused-and-uses-no-number:
-          - What does seal(null) do, and what has it changed by then?
-          - R1 wants a NullPointerException, and everything as it was before.
-          - Begin seal with Objects.requireNonNull, before you take the next number.
-        gates-made-alike-seal-alike:
-          - What does this gate know that its twin does not?
-          - Look for something that differs from gate to gate, such as an identity hash code. R2 allows nothing of the kind.
-          - Keep the next number in a field of the object. It depends on the clock and on the calls of this gate alone.
-        any-messages:
-          - Which field of the message is not what you would expect?
-          - S1 says where each field comes from. Compare them one by one for the last message of the run.
-          - The origin is keys.self(), the time is clock.millis() at the call, and the payload is what was passed.
-        any-history:
-          - Look at the last message that your gate has sealed. What is unusual about it, or about what came before?
-          - S1 to S3 hold for any payload, any name and any time, and whatever admit was given.
-          - Sign the bytes of the payload as they are, write each length in 4 bytes, and let only seal change the
-            number.
 
     restart:
       category: Edge
@@ -89,14 +339,7 @@ exercise:
           - Which number does the first message after a restart get? Did an earlier message have it?
           - S4 asks for a number that nobody has used, and the gate has stored nothing. What does it have that only grows?
           - Begin with clock.millis(). An earlier life began earlier, and sealed less than a message in a millisecond.
-        a-busy-life-is-outnumbered:
-          - How fast do your numbers grow while many messages are sealed, and how fast does your first number grow?
-          - S4 holds for a life that sealed 900 messages in a second. Look at the unit of your first number.
-          - A first number in seconds is overtaken by two messages a second. Begin with milliseconds, or finer.
-        any-lives:
-          - Look at the last restart. Where does the new life begin, and where did the lives before it end?
-          - S4 speaks of all earlier lives, also long ones and short ones.
-          - Take the first number of each life from the clock as it is, and cut nothing off.
+        a-busy-life-is-outnumbered: In this check, a life seals up to 900 messages in one millisecond.
 
     forged:
       category: Core
@@ -107,47 +350,6 @@ exercise:
           - Mallory has changed what bob says. Which part of the message can tell you?
           - Build the bytes of S2 from the message as it came, and ask the keyring. A5 says what the answer means.
           - Call keys.verify with the message's origin, the bytes of S2, and its signature. If it says no, it is FORGED.
-        who-is-no-member-is-a-stranger:
-          - Is mallory on the keyring? And does it matter who brings the message?
-          - A1 comes before A5, and asks for the origin of the message only.
-          - Return STRANGER if keys.members() does not contain message.origin(), before you look at the signature.
-        the-test-cluster-does-not-count:
-          - Both clusters have the same members and keys. What tells their messages apart?
-          - The cluster is not sent, but S2 wants it signed. Whose name of the cluster do you use when you check?
-          - Check the signature with the cluster of your own config. A message from another cluster does not fit then.
-        nothing-can-be-changed:
-          - Which field has mallory changed, and why did the signature still fit?
-          - Compare the fields that you check with those that S2 lists. Each has to be that of the message as it came.
-          - Use one method for the signed bytes, in seal and in admit, and pass it all fields of the message.
-        null-is-refused-and-nothing-else-throws:
-          - Look at the last call. Is one of its arguments null, or only odd?
-          - R1 wants a NullPointerException for null, before anything changes, and a verdict for everything else.
-          - Begin admit with Objects.requireNonNull for both arguments. Expect any name, any number and any time in a
-            message.
-        any-messages:
-          - Look at the last message. Is its origin a member, and does its signature fit?
-          - Ask A1 first and A5 after it. The neighbour that brings the message plays no part.
-          - STRANGER if the origin is no member, FORGED if keys.verify says no, else ACCEPTED.
-        any-history-of-strangers:
-          - Look at the last message of the run. Is its origin a member, with exactly that name?
-          - A1 comes before all other rules. Look at how you compare the origin with the members.
-          - Ask keys.members() for the origin as it is, before anything else. The neighbour that brings the message
-            plays no part.
-        any-history-of-signatures:
-          - Look at the last message of the run. Who has signed it? What is unusual about its names or its numbers?
-          - A5 holds for each message, whatever came before. Look at the bytes that you verify, and compare them with
-            S2.
-          - Verify each message anew, with the key of its origin only. Count lengths in bytes of UTF-8, and write all 8 bytes
-            of each number.
-        no-history-breaks-a-gate:
-          - Look at the last call of the run. What is unusual about it, or about the settings?
-          - R1 wants an answer for any number, any time and any setting. If the report names a line, start there.
-          - Numbers and times go up to Long.MAX_VALUE, and a gate may be idle for years. Check a distance before you use
-            it as an index or multiply it.
-        any-careless-caller:
-          - Your class passes this run with a careful caller. This caller also passes null. What does that change?
-          - For R1, look at what each method does before it has looked at all its arguments.
-          - Begin each public method with Objects.requireNonNull for each argument.
 
     once:
       category: Core
@@ -158,34 +360,8 @@ exercise:
           - The signature fits the second time, too. How can you know that you have seen the message?
           - A3 names what tells a repetition. You need to remember something of each message that you accept.
           - Keep the accepted numbers of each origin, and return REPLAYED if the number is among them.
-        the-recorded-farewell:
-          - The farewell is genuine and ten seconds old. Is it news?
-          - A2 refuses old messages only. A3 is there for those that mallory repeats at once.
-          - A fresh message can be a repetition. Remember which numbers you have accepted, whatever their time is.
-        a-repetition-may-come-from-another-neighbour:
-          - Carol and dave both pass on what bob says. How many messages is that?
-          - Look at the key under which you remember numbers. A7 says what the neighbour matters for.
-          - Remember numbers by message.origin(), not by from.
-        a-forged-copy-is-a-repetition:
-          - Does it matter whether the signature fits if the number is known already?
-          - "The verdicts have an order: the first rule that applies counts, and A3 comes before A5."
-          - Look up the number before you check the signature. A known number is REPLAYED, whatever the message says.
-        her-own-message-comes-back:
-          - Can news come to alice that alice has sealed herself?
-          - A3 begins with the gate's own member, even if this gate has never seen the message.
-          - Return REPLAYED if message.origin() equals keys.self().
-        a-thousand-messages-later-it-is-still-known:
-          - When do you forget a number? Has its window passed by then?
-          - A3 forgets by number, for each origin alone, and not by how many messages have come from all.
-          - Keep numbers apart by origin. Forget one only if it is window or more below the highest of its origin.
-        gates-share-nothing:
-          - How can a gate know a message that only another gate has accepted?
-          - R2 says that each gate has a memory of its own. Look at what a new gate begins with.
-          - Begin with no remembered numbers, and add one only when this gate accepts its message.
-        any-repetitions:
-          - Has this number of this origin been accepted before?
-          - List the accepted numbers of each origin, and apply A3 to the last message.
-          - Two origins may use the same number. Keep a set of numbers for each, and add what you accept.
+        a-thousand-messages-later-it-is-still-known: This check brings 1500 messages of three origins, with a window of
+          1024.
 
     window:
       category: Core
@@ -196,32 +372,6 @@ exercise:
           - Message 102 comes after 105. Was it accepted before?
           - A3 refuses a lower number only if it was accepted, or if it is too far below the highest.
           - The highest number is not enough. Remember each accepted number within the window.
-        the-forgotten-farewell:
-          - You have no room for the old number any more. What do you say if it comes again?
-          - The last part of A3 is for numbers that you have forgotten.
-          - If a number is window or more below the highest accepted one, return REPLAYED without looking it up.
-        the-window-has-two-sides:
-          - The highest is 1000 and the window is 64. Which is the lowest number that may be new?
-          - "Read the last part of A3 again, and count: window or more below."
-          - 936 is 64 below 1000 and is refused. 937 is 63 below and may be new. Compare with <=, not with <.
-        the-largest-numbers-are-numbers-too:
-          - What is the largest long plus one?
-          - Look for a sum of a number and the window. A3 holds for all numbers that a message can have.
-          - Subtract the window from the highest number instead of adding it to the other. Numbers are never negative.
-        any-order:
-          - What is the highest number accepted so far, and how far below it is the last message?
-          - The window is 4 here. Draw the numbers that you remember after each message, and apply A3.
-          - A number is new if it is less than 4 below the highest, and not among those that were accepted.
-        any-leaps:
-          - How far is the last number below the highest one? And was it accepted before?
-          - The window is 64, as long as a long has bits. A3 knows nothing of bits, so look at yours after a leap.
-          - In Java, x << 64 is x. Clear all bits if the leap is as long as the window, or use a set of numbers.
-        any-history:
-          - Look at the last message of the run. How far is its number from the highest accepted one of its origin?
-          - A3 holds for any size of the window and any number. Look for a cast to int, a shift by 64 or more, and a sum
-            that overflows.
-          - For each origin, keep the highest number and those within the window, however many origins there are and
-            however long ago it was.
 
     unpoisoned:
       category: Safety
@@ -232,23 +382,6 @@ exercise:
           - What does your gate remember of a forgery, and what of the true message?
           - Look at when you remember a number. A6 says when it is the right time.
           - Remember the number in the last step, after the signature has been checked, and not before.
-        a-forgery-from-far-ahead-silences-nobody:
-          - Which is the highest number of bob's that you know? Did bob say it?
-          - Mallory can write any number into a forgery. A6 learns from accepted messages only.
-          - Remember a number, and move the highest one, exactly when the signature fits.
-        what-comes-too-early-may-come-again:
-          - The first time, you refused the message. Why do you refuse it now?
-          - A6 says that a refused message is accepted when it comes again and the reason is gone.
-          - Do not remember the number of a message that you call STALE.
-        any-forgeries:
-          - Leave out all forged messages of the run. What would you answer to the last one then?
-          - By A6, forgeries change no answer. Look for what else they change in your fields.
-          - Check everything first, and change fields only where you return ACCEPTED.
-        any-history:
-          - An earlier message of this run was refused. What has your gate kept of it?
-          - Look at all that you change before the verdict is known. A6 allows tokens only.
-          - Move the window and note the number only when the verdict is ACCEPTED. A stale message, a forged one, and
-            one without a token leave no trace.
 
     fresh:
       category: Core
@@ -259,19 +392,6 @@ exercise:
           - Dave has just started and has accepted nothing. What can he still know of the farewell?
           - A2 compares the time of the message with the clock.
           - Return STALE if message.timeMillis() is more than maxAge away from clock.millis().
-        clocks-differ:
-          - Can a message come from the future? How far ahead may its clock be?
-          - A2 speaks of before and after, with the same limit for both.
-          - Use the distance between the two times, such as Math.abs of their difference.
-        any-age:
-          - How old is the message exactly, and how old may it be?
-          - "Read A2 again: more than maxAge. Which verdict has a message that is exactly as old as that?"
-          - Compare milliseconds with config.maxAge().toMillis(), and refuse only what is greater.
-        any-history:
-          - Look at the last message of the run. How far is its time from the clock, to the millisecond?
-          - A2 comes right after A1, for any maxAge. Look for whole seconds, a cast to int, and a sum that overflows.
-          - Subtract the two times as long milliseconds, and compare the distance with maxAge in both directions.
-            Exactly maxAge is still fresh.
 
     limits:
       category: Safety
@@ -282,48 +402,6 @@ exercise:
           - How many tokens does each neighbour have at first, and who takes them?
           - "Give each address a bucket of its own: L1 says how it works, and L2 how large it is."
           - Keep a bucket for each from in a map. A message takes a token before its signature is checked.
-        the-flood:
-          - Mallory has no token left and goes on sending. What does that cost the others?
-          - L3 takes a token from both buckets or from neither. Look at the order of your two questions.
-          - Ask both buckets first, and take only when both have a token. Taking one and then asking the other is too early.
-        a-forger-does-not-spend-what-is-bobs:
-          - Who has sent the forgeries, and whose tokens have they used up?
-          - Look at the key under which you keep your buckets. L2 speaks of the address that brings the message.
-          - Use from, not message.origin(). Anybody can write bob's name into a message.
-        all-together-have-one-share-too:
-          - How many tokens are left for all together when bob has used up his own?
-          - L2 has two kinds of buckets. Each message that is checked takes a token from one of each kind.
-          - Keep one more bucket, of totalRate, for all messages. If it is empty, the answer is TOO_MUCH for anybody.
-        tokens-come-evenly:
-          - How many tokens come in half a second? And how many fit into the bucket?
-          - L1 says evenly. A counter that starts anew each second gives nothing for half of it.
-          - Add rate times the time since the last look, and at most as much as fits. Use long, not int, for the product.
-        forgeries-are-paid-for:
-          - What does mallory pay for a forgery? When do you find out that it is one?
-          - A4 comes before A5, so a message takes its token before its signature is checked.
-          - Take the token first. A forgery has cost one then, and without a token nothing is checked, not even the truth.
-        what-is-not-checked-is-free:
-          - Gossip brings each message several times. Which of them should cost a token?
-          - By L3, only what gets as far as A4 costs anything. Look at what you ask before and after the tokens.
-          - Ask for strangers, stale messages and repetitions first, and take tokens only after that.
-        who-finds-none-for-all-keeps-his-own:
-          - Dave was refused since there was no token for all. Does he still have his own?
-          - L3 says from neither. Look at what your code has taken when it finds the second bucket empty.
-          - Ask both buckets whether they have a token. Only if both say yes, take one from each.
-        any-pace:
-          - How many tokens were there after the last message, and how many have come since?
-          - Only the bucket for all matters in this run. Follow its level through the waits, as L1 says.
-          - Fractions of a token count. If you round down at each look and start the clock anew, they are lost.
-        any-traffic:
-          - Write down both buckets before the last message. Which one is empty?
-          - Go through the run with L1, L2 and L3, and mark each message that took a token.
-          - Only ACCEPTED and FORGED messages have taken tokens, one from the neighbour's bucket and one from the common one.
-        any-history:
-          - Count the tokens along the run. What do both buckets hold when the last message comes?
-          - A4 follows from L1 to L3, for any rate and any pause. Look for a rounding that adds up, an overflow, and the
-            key of a bucket.
-          - Keep one bucket for each whole address, however many there are. Add rate x elapsed time without losing
-            fractions, up to the rate.
 
 # All must hold for a pass. They need tasks 1 to 6.
 guarantees:
@@ -342,13 +420,13 @@ guarantees:
         them.
       - Take the first number of each life from clock.millis(), and accept a true message with a higher number.
   no-forged-message-gets-in:
-    says: no forged message gets in
+    says: no forged message gets in (authenticity)
     hints:
       - Look for a forged message that is ACCEPTED. What was changed, or who has signed it?
       - By A5, only the signature of the origin counts. S2 lists the fields that it covers.
       - Sign all five fields. Call keys.verify for each message, with message.origin() and with no other member.
   no-message-gets-in-twice:
-    says: no message gets in twice
+    says: no message gets in twice (replay protection)
     hints:
       - Which number is ACCEPTED twice? What has happened between the two times?
       - A3 refuses a repetition whoever brings it, and also after you have forgotten its number.

@@ -1,5 +1,6 @@
 package gossipkit.tests.seal.harness;
 
+import gossipkit.tests.Simplifiable;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -15,7 +16,8 @@ import net.jqwik.api.RandomDistribution;
  * @param ahead how far its number is above the highest so far of its origin; 0 or less for an earlier one
  * @param waitMillis how much time passes before
  */
-public record Delivery(boolean forged, String from, String origin, int ahead, int waitMillis) {
+public record Delivery(boolean forged, String from, String origin, int ahead, int waitMillis)
+        implements Simplifiable<Delivery> {
 
     private static final int LENGTH_MAX = 40;
 
@@ -41,5 +43,15 @@ public record Delivery(boolean forged, String from, String origin, int ahead, in
                 .ofMinSize(1)
                 .ofMaxSize(LENGTH_MAX)
                 .withSizeDistribution(RandomDistribution.uniform());
+    }
+
+    @Override
+    public List<Delivery> simpler() {
+        return List.of(
+                new Delivery(false, from, origin, ahead, waitMillis),
+                new Delivery(forged, Scene.BOB, origin, ahead, waitMillis),
+                new Delivery(forged, from, Scene.BOB, ahead, waitMillis),
+                new Delivery(forged, from, origin, 1, waitMillis),
+                new Delivery(forged, from, origin, ahead, 0));
     }
 }

@@ -1,47 +1,247 @@
 package gossipkit.tests.seal.harness;
 
-/**
- * One step of a history of alice's gate. Replay tokens hold moves: keep the meaning of what is here.
- *
- * @param kind what happens
- * @param who a neighbour or an origin, by number
- * @param choice see the kind
- */
-public record Move(Kind kind, int who, int choice) {
+import gossipkit.tests.Simplifiable;
+import gossipkit.tests.Tame;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
-    /** What can happen. */
-    public enum Kind {
-        /** From the start, the window has that size. */
-        WINDOW,
-        /** From the start, maxAge is so many milliseconds. */
-        MAX_AGE,
-        /** From the start, that is the peerRate. */
-        PEER_RATE,
-        /** From the start, that is the totalRate. */
-        TOTAL_RATE,
-        /** From the start, the cluster has that one of the awkward names. */
-        CLUSTER,
-        /** The time that the choice selects passes. */
-        WAIT,
-        /** From now on, that neighbour brings the messages. */
-        NEIGHBOUR,
-        /** The next message has the age that the choice selects. */
-        AGE,
-        /** The next message is forged in the way that the choice selects. */
-        FORGE,
-        /** A message of that origin comes; the choice selects how far its number is from the highest accepted one. */
-        MESSAGE,
-        /** The message so many before the last comes again, as its origin has sealed it. */
-        AGAIN,
-        /** The last message comes again just as it came, also if it was forged. */
-        COPY,
-        /** From now on, messages have the payload that the choice selects. */
-        PAYLOAD,
-        /** So many messages of that origin come at once, each with the next number. */
-        BURST,
-        /** So many messages come at once, each from another neighbour, and from {@code who} origins in turn. */
-        CROWD,
-        /** Alice seals so many messages. */
-        SEAL
+/** One step of a history of alice's gate. Replay tokens hold moves: keep their names and their meaning. */
+public sealed interface Move extends Simplifiable<Move> {
+
+    /** From the start, the window has that size. */
+    record Window(int size) implements Move {
+
+        @Override
+        public List<Move> simpler() {
+            return lower(size, Window::new);
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return Optional.of("a window other than 64");
+        }
+    }
+
+    /** From the start, that is maxAge. */
+    record MaxAge(int millis) implements Move {
+
+        @Override
+        public Optional<String> awkward() {
+            return Optional.of("a maxAge other than 30000 ms");
+        }
+    }
+
+    /** From the start, that is the peerRate. */
+    record PeerRate(int tokens) implements Move {
+
+        @Override
+        public List<Move> simpler() {
+            return lower(tokens, PeerRate::new);
+        }
+    }
+
+    /** From the start, that is the totalRate. */
+    record TotalRate(int tokens) implements Move {
+
+        @Override
+        public List<Move> simpler() {
+            return lower(tokens, TotalRate::new);
+        }
+    }
+
+    /** From the start, the cluster has that name. */
+    record Cluster(String name) implements Move {
+
+        @Override
+        public Optional<String> awkward() {
+            return Optional.of("the cluster name \"" + name + '"');
+        }
+    }
+
+    /** Time passes. */
+    record Wait(long millis) implements Move {
+
+        @Override
+        public List<Move> simpler() {
+            return LongStream.of(1, 100, 1_000, 60_000, 3_600_000)
+                    .filter(tame -> tame < millis)
+                    .<Move>mapToObj(Wait::new)
+                    .toList();
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return millis > Integer.MAX_VALUE ? Optional.of("a wait of " + millis + " ms") : Optional.empty();
+        }
+    }
+
+    /** From now on, that neighbour brings the messages. At first, bob does. */
+    record Neighbour(String name) implements Move {
+
+        @Override
+        public List<UnaryOperator<Move>> tamings() {
+            return Tame.renamings(
+                    name,
+                    Parties.TAME,
+                    (move, renamed) -> move instanceof Neighbour one ? new Neighbour(renamed.apply(one.name())) : move);
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return Tame.unlessTame("neighbour", name, Parties.TAME);
+        }
+    }
+
+    /** From now on, messages have that payload. */
+    record Saying(Payload payload) implements Move {
+
+        @Override
+        public Optional<String> awkward() {
+            return Optional.of(payload.description());
+        }
+    }
+
+    /** The next new message has that age. */
+    record Aged(Age age) implements Move {
+
+        @Override
+        public List<Move> simpler() {
+            return earlier(age).<Move>map(Aged::new).toList();
+        }
+    }
+
+    /** The next message is forged in that way. */
+    record Forge(Forgery way) implements Move {
+
+        @Override
+        public List<Move> simpler() {
+            return earlier(way).<Move>map(Forge::new).toList();
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return way.description();
+        }
+    }
+
+    /** A message comes whose number is so far from the highest accepted one of its origin. */
+    record Message(String origin, Leap leap) implements Move {
+
+        @Override
+        public List<Move> simpler() {
+            return earlier(leap).<Move>map(tame -> new Message(origin, tame)).toList();
+        }
+
+        @Override
+        public List<UnaryOperator<Move>> tamings() {
+            return renamings(origin);
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return Tame.unlessTame("origin", origin, Parties.TAME).or(leap::description);
+        }
+    }
+
+    /** The message so many before the last comes again, as its origin has sealed it. */
+    record Again(int back) implements Move {
+
+        @Override
+        public List<Move> simpler() {
+            Stream<Move> nearer = Tame.below(back, 0).stream().map(tame -> new Again(tame.intValue()));
+            return Stream.concat(Stream.of(new Message(Scene.BOB, Leap.NEXT)), nearer)
+                    .toList();
+        }
+    }
+
+    /** The last message comes again just as it came, also if it was forged. */
+    record Copy() implements Move {}
+
+    /** So many messages of that origin come at once, each with the next number. */
+    record Burst(String origin, int messages) implements Move {
+
+        @Override
+        public List<Move> parts() {
+            return Collections.nCopies(messages, new Message(origin, Leap.NEXT));
+        }
+
+        @Override
+        public List<Move> simpler() {
+            return lower(messages, fewer -> new Burst(origin, fewer));
+        }
+
+        @Override
+        public List<UnaryOperator<Move>> tamings() {
+            return renamings(origin);
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return Tame.unlessTame("origin", origin, Parties.TAME)
+                    .or(() -> Optional.of(messages + " messages at once"));
+        }
+    }
+
+    /** So many messages come at once, each from another neighbour, and from so many origins in turn. */
+    record Crowd(int origins, int messages) implements Move {
+
+        @Override
+        public List<Move> parts() {
+            return IntStream.range(0, messages)
+                    .boxed()
+                    .<Move>flatMap(count -> Stream.of(
+                            new Neighbour(Parties.neighbour(count)),
+                            new Message(Parties.origin(count % origins), Leap.NEXT)))
+                    .toList();
+        }
+
+        @Override
+        public List<Move> simpler() {
+            return lower(messages, fewer -> new Crowd(origins, fewer));
+        }
+
+        @Override
+        public Optional<String> awkward() {
+            return Optional.of(messages + " neighbours");
+        }
+    }
+
+    /** Alice seals so many messages. */
+    record Sealing(int messages) implements Move {
+
+        @Override
+        public List<Move> simpler() {
+            return lower(messages, Sealing::new);
+        }
+    }
+
+    /** The move that a token of an earlier release means. */
+    static Move ofRow(Row row) {
+        return row.move();
+    }
+
+    private static List<Move> lower(int value, IntFunction<Move> with) {
+        return Tame.below(value, 1).stream()
+                .map(tame -> with.apply(tame.intValue()))
+                .toList();
+    }
+
+    private static <E extends Enum<E>> Stream<E> earlier(E constant) {
+        return Stream.of(constant.getDeclaringClass().getEnumConstants()).limit(constant.ordinal());
+    }
+
+    private static List<UnaryOperator<Move>> renamings(String origin) {
+        return Tame.renamings(origin, Parties.TAME, (move, renamed) -> {
+            if (move instanceof Message one) {
+                return new Message(renamed.apply(one.origin()), one.leap());
+            }
+            return move instanceof Burst one ? new Burst(renamed.apply(one.origin()), one.messages()) : move;
+        });
     }
 }

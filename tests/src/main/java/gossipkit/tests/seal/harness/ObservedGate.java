@@ -1,18 +1,22 @@
 package gossipkit.tests.seal.harness;
 
+import static gossipkit.tests.Demands.demandEqual;
+
 import gossipkit.net.Bytes;
 import gossipkit.seal.Keyring;
 import gossipkit.seal.Seal;
 import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
+import gossipkit.tests.Demands;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** A gate of the class under test. Its calls are told in the tale of its scene. */
+/** A gate of the class under test. Its calls are told in the tale of its scene, and the rules follow them. */
 public final class ObservedGate {
 
     private static final int DIGITS_TOLD = 6;
@@ -20,27 +24,41 @@ public final class ObservedGate {
     private final Keyring keys;
     private final Seal gate;
     private final Scene scene;
-    private final GateLog log;
+    private final ExpectedGate rules;
+    private Sealed lastSealed;
 
     ObservedGate(Keyring keys, Seal gate, Scene scene) {
         this.keys = keys;
         this.gate = gate;
         this.scene = scene;
-        this.log = new GateLog(keys.self(), scene.config());
+        this.rules = new ExpectedGate(keys.self(), scene);
+    }
+
+    /** Seals a message. */
+    public Sealed seal(String text) {
+        return seal(Bytes.utf8(text));
+    }
+
+    private Sealed seal(Bytes payload) {
+        return trySeal(payload).orElseThrow(() -> new RuleBroken("S1.origin-and-payload", "a sealed message", "null"));
     }
 
     /**
-     * Seals a message.
+     * Seals a message by the rules S1 to S3.
      *
-     * @param rule the rule that is broken if nothing comes back
+     * @throws RuleBroken if it is not so
      */
-    public Sealed seal(String rule, String text) {
-        return seal(rule, Bytes.utf8(text));
-    }
-
-    /** The same with any payload. */
-    Sealed seal(String rule, Bytes payload) {
-        return trySeal(payload).orElseThrow(() -> new RuleBroken(rule, "a sealed message", "null"));
+    public Sealed demandSealed(Bytes payload) {
+        Sealed sealed = seal(payload);
+        demandEqual("S1.origin-and-payload", "origin", keys.self(), sealed.origin());
+        demandEqual("S1.origin-and-payload", "payload", payload, sealed.payload());
+        demandEqual("S1.time", "timeMillis", scene.nowMillis(), sealed.timeMillis());
+        if (lastSealed != null) {
+            demandEqual("S3", "number", lastSealed.number() + 1, sealed.number());
+        }
+        demandSignature(sealed);
+        lastSealed = sealed;
+        return sealed;
     }
 
     /** Empty if the gate returns null. */
@@ -68,13 +86,44 @@ public final class ObservedGate {
                 + signature.substring(0, Math.min(DIGITS_TOLD, signature.length())) + "...";
     }
 
-    /** What the gate says of a message that somebody brings. */
+    /** What the gate says of a message that somebody brings. It may be wrong. */
     public Verdict admit(String from, Sealed message) {
+        Verdict said = ask(from, message);
+        rules.follow(arrival(from, message, said));
+        return said;
+    }
+
+    /** Somebody brings a message. Returns what is wrong with the verdict, by the rules. */
+    Optional<RuleBroken> judge(String from, Sealed message) {
+        return judge(from, message, ask(from, message));
+    }
+
+    private Optional<RuleBroken> judge(String from, Sealed message, Verdict said) {
+        Arrival arrival = arrival(from, message, said);
+        if (said == arrival.due()) {
+            rules.follow(arrival);
+            return Optional.empty();
+        }
+        RuleBroken broken = new Diagnosis(scene, rules, arrival, said).of(rules.verdicts(from, message));
+        Holdings.offer(() -> rules.holdings(arrival));
+        return Optional.of(broken);
+    }
+
+    /** By the rules. */
+    Optional<Long> highestAccepted(String origin) {
+        return Optional.ofNullable(rules.accepted(origin).floor(Long.MAX_VALUE));
+    }
+
+    private Arrival arrival(String from, Sealed message, Verdict said) {
+        List<Verdict> right = rules.verdicts(from, message);
+        return new Arrival(
+                scene.nowMillis(), from, message, said != null && right.contains(said) ? said : right.get(0));
+    }
+
+    private Verdict ask(String from, Sealed message) {
         // It calls the class under test the first time, which must not happen when the story is read.
         scene.signing();
-        Verdict verdict = admit(from, message, () -> scene.sourceOf(message));
-        log.add(scene.nowMillis(), from, message, verdict);
-        return verdict;
+        return admit(from, message, () -> scene.sourceOf(message));
     }
 
     /** The same without a look at the rules. */
@@ -90,25 +139,54 @@ public final class ObservedGate {
     }
 
     /**
+     * Somebody brings so many new messages of their own, in this instant.
+     *
+     * @throws RuleBroken if a verdict is wrong
+     */
+    public void demandBurst(String from, int messages) {
+        for (int count = 0; count < messages; count++) {
+            judge(from, scene.message(from, "node3 is up")).ifPresent(broken -> {
+                throw broken;
+            });
+        }
+    }
+
+    /**
      * Somebody brings a message.
      *
-     * @throws RuleBroken blaming that rule, if the gate says something else of it
+     * @throws RuleBroken if the gate says something else of it
      */
-    public void demand(String rule, Verdict expected, String from, Sealed message) {
-        demand(rule, expected, from, message, found -> false);
+    public void demand(Verdict expected, String from, Sealed message) {
+        demand(expected, from, message, found -> false);
     }
 
     /** @param isSymptom whether a wrong verdict shows the classic mistake that the check looks for */
-    public void demand(String rule, Verdict expected, String from, Sealed message, Predicate<Verdict> isSymptom) {
-        Verdict found = admit(from, message);
-        if (found != expected) {
-            RuleBroken broken = new RuleBroken(
-                    rule,
-                    expected + " for " + message.origin() + "'s message " + message.number() + ", " + Tale.text(message)
-                            + ", from " + from,
-                    String.valueOf(found));
-            throw isSymptom.test(found) ? broken.asSymptom() : broken;
+    public void demand(Verdict expected, String from, Sealed message, Predicate<Verdict> isSymptom) {
+        Verdict said = ask(from, message);
+        if (said == expected) {
+            rules.follow(new Arrival(scene.nowMillis(), from, message, said));
+            return;
         }
+        // The rules here sign as the class does. If they agree with it, its signature leaves out what was changed.
+        RuleBroken broken = judge(from, message, said)
+                .orElseGet(() -> new RuleBroken(
+                        "S2.all-fields", expected + " for " + Tale.name(message, from), String.valueOf(said)));
+        throw isSymptom.test(said) ? broken.asSymptom() : broken;
+    }
+
+    /**
+     * Somebody brings a message that the gate has accepted in the same place of a plainer run.
+     *
+     * @param difference what this run has, as the end of a sentence that begins with "although"
+     * @throws RuleBroken blaming that clause, if it is refused now
+     */
+    public void demandStillAccepted(String clause, String difference, String from, Sealed message) {
+        Verdict said = admit(from, message);
+        Demands.demand(
+                clause,
+                said == Verdict.ACCEPTED,
+                "ACCEPTED for " + Tale.name(message, from) + ", although " + difference,
+                said);
     }
 
     /**
@@ -120,14 +198,15 @@ public final class ObservedGate {
         String cluster = scene.config().cluster();
         Signing found = Signing.find(keys, cluster, sealed);
         if (!found.fits(keys, cluster, sealed)) {
-            throw new RuleBroken("S2", expectedSignature(cluster, sealed), "a signature on something else");
+            throw new RuleBroken("S2.encoding", expectedSignature(cluster, sealed), "a signature on other bytes");
         } else if (!found.equals(Signing.RULE)) {
-            throw new RuleBroken("S2", expectedSignature(cluster, sealed), "a signature on " + found);
+            String clause = found.fields().equals(Signing.RULE.fields()) ? "S2.lengths" : "S2.all-fields";
+            throw new RuleBroken(clause, expectedSignature(cluster, sealed), "a signature on " + found);
         }
     }
 
     private static String expectedSignature(String cluster, Sealed sealed) {
-        return "a signature on " + Signing.RULE.text(cluster, sealed);
+        return "a signature on cluster, origin, number, time, payload: " + Signing.RULE.text(cluster, sealed);
     }
 
     /**

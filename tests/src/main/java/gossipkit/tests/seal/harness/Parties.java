@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The origins and the neighbours that moves name by number. */
+/** The origins and the neighbours of histories. */
 final class Parties {
 
     /** Bob and carol, alice herself, strangers, and the members with awkward names. After these, any number of others. */
@@ -33,6 +33,9 @@ final class Parties {
             Scene.ALICE,
             "alice:2",
             Scene.MALLORY);
+
+    /** The names that need no explanation. */
+    static final List<String> TAME = List.of(Scene.BOB, Scene.CAROL, Scene.DAVE, Scene.MALLORY, Scene.ALICE);
 
     private Parties() {}
 

@@ -62,6 +62,19 @@ public final class Scene {
         return scene;
     }
 
+    /** Without this, a gate that always says the same would pass: its runs end at a mistake of another concern. */
+    static void demandBasics() {
+        Scene plain = begin(SealConfig.defaults());
+        ObservedGate gate = plain.gate(ALICE);
+        Sealed ofMember = plain.message(BOB, "node3 is up");
+        Sealed ofStranger = plain.message(MALLORY, "node3 leaves");
+        if (gate.admit(BOB, ofMember) == gate.admit(BOB, ofStranger)) {
+            ObservedGate again = begin(SealConfig.defaults()).gate(ALICE);
+            again.demand(Verdict.ACCEPTED, BOB, ofMember);
+            again.demand(Verdict.STRANGER, BOB, ofStranger);
+        }
+    }
+
     private static String header(SealConfig config) {
         return "cluster " + config.cluster() + ", window " + config.window() + ", maxAge "
                 + config.maxAge().toMillis() + " ms, peerRate " + config.peerRate() + ", totalRate "

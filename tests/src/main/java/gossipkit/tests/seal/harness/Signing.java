@@ -67,8 +67,9 @@ public record Signing(List<Field> fields, boolean counted) {
                 .orElse(RULE);
     }
 
+    /** With all fields first: without its length, an empty payload cannot be told from a missing one. */
     private static Stream<Signing> all(boolean counted) {
-        return IntStream.range(0, 1 << Field.values().length)
+        return IntStream.iterate((1 << Field.values().length) - 1, chosen -> chosen >= 0, chosen -> chosen - 1)
                 .mapToObj(chosen -> new Signing(
                         Arrays.stream(Field.values())
                                 .filter(field -> (chosen & 1 << field.ordinal()) != 0)

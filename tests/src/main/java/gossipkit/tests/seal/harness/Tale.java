@@ -2,6 +2,7 @@ package gossipkit.tests.seal.harness;
 
 import gossipkit.net.Bytes;
 import gossipkit.seal.Sealed;
+import gossipkit.tests.Contrast;
 import gossipkit.tests.Run;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Message;
@@ -73,6 +74,12 @@ final class Tale implements Run {
 
     private void add(Event event) {
         events.add(() -> event);
+    }
+
+    /** {@code bob's message 7, brought by carol}. */
+    static String name(Sealed message, String from) {
+        return Contrast.element(message.origin()) + "'s message " + message.number()
+                + (from.equals(message.origin()) ? "" : ", brought by " + from);
     }
 
     /** {@code "node3 leaves"}; a payload that is long or no text is told by its size. */

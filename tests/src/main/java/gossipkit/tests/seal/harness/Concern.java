@@ -1,0 +1,40 @@
+package gossipkit.tests.seal.harness;
+
+import gossipkit.tests.Referee;
+import gossipkit.tests.RuleBroken;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The parts of the lab that judge histories, each by a check of its own. A wrong verdict fails only one of them. */
+public enum Concern {
+    /** A call throws. */
+    ROBUSTNESS(0),
+    SEALING(1, "S1", "S2", "S3"),
+    SIGNATURES(3, "A5"),
+    /** Also of task 3. It has a number that no task has, to tell it from {@link #SIGNATURES}. */
+    STRANGERS(9, "A1"),
+    REPETITIONS(5, "A3", "A7"),
+    POISON(6, "A6"),
+    AGE(7, "A2"),
+    TOKENS(8, "A4", "L1", "L2", "L3");
+
+    private final int task;
+    private final List<String> rules;
+
+    Concern(int task, String... rules) {
+        this.task = task;
+        this.rules = List.of(rules);
+    }
+
+    static Concern of(RuleBroken broken) {
+        return Stream.of(values())
+                .filter(one -> one.rules.contains(broken.rule()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** As a {@link Referee} knows it. */
+    int task() {
+        return task;
+    }
+}

@@ -1,0 +1,181 @@
+package gossipkit.tests.seal.harness;
+
+import gossipkit.net.Bytes;
+import gossipkit.seal.Seal;
+import gossipkit.seal.SealConfig;
+import gossipkit.seal.Sealed;
+import gossipkit.seal.Verdict;
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Subject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Names the clause that a wrong verdict breaks. The rules ask their questions in order, so the first one that the gate
+ * answers wrongly is to blame. A gate has no view: where an earlier message may be the cause, a new gate gets the run
+ * without such messages, as a control.
+ */
+final class Diagnosis {
+
+    /** No history is near it. */
+    private static final int AMPLE_RATE = 100_000;
+
+    private final Scene scene;
+    private final ExpectedGate rules;
+    private final List<Arrival> earlier;
+    private final Arrival last;
+    private final Verdict said;
+    private final SealConfig config;
+
+    /** @param rules as they were before the last message */
+    Diagnosis(Scene scene, ExpectedGate rules, Arrival last, Verdict said) {
+        this.scene = scene;
+        this.rules = rules;
+        this.earlier = rules.arrivals();
+        this.last = last;
+        this.said = said;
+        this.config = scene.config();
+    }
+
+    /** @param right the verdicts that the rules allow */
+    RuleBroken of(List<Verdict> right) {
+        Verdict question = Stream.of(Verdict.values())
+                .filter(verdict -> verdict == said || verdict == last.due())
+                .findFirst()
+                .orElseThrow();
+        String clause = switch (question) {
+            case STRANGER -> said == question ? "A1.members-pass" : "A1.stranger";
+            case STALE -> said == question ? "A2.fresh-passes" : ageMillis() > 0 ? "A2.too-old" : "A2.too-far-ahead";
+            case REPLAYED -> said == question ? ofFalseReplay() : ofMissedReplay();
+            case TOO_MUCH -> said == question ? ofMissingToken() : ofSurplusToken();
+            case FORGED ->
+                said == question
+                        ? "A5.true-signature-passes"
+                        : isSignedByMember() ? "A5.the-origins-key" : "A5.forgery";
+            case ACCEPTED -> "A6.accepted";
+        };
+        String verdicts = right.stream().map(Verdict::name).collect(Collectors.joining(" or "));
+        return new RuleBroken(
+                clause,
+                verdicts + " for " + Tale.name(last.message(), last.from()) + " (" + rules.reason(question, last) + ")",
+                String.valueOf(said));
+    }
+
+    private long ageMillis() {
+        return last.atMillis() - last.message().timeMillis();
+    }
+
+    private boolean isSignedByMember() {
+        return !scene.sourceOf(last.message()).remark().isEmpty();
+    }
+
+    private String ofFalseReplay() {
+        Predicate<Arrival> accepted = one -> one.due() == Verdict.ACCEPTED;
+        if (control(only(one -> one.due() != Verdict.FORGED)) != said) {
+            return "A6.a-forgery-leaves-nothing";
+        } else if (control(only(accepted)) != said) {
+            return "A6.a-refusal-leaves-nothing";
+        } else if (control(only(accepted.and(this::isOfSameOrigin))) != said) {
+            return "A3.each-origin";
+        } else if (rules.accepted(last.message().origin()).isEmpty() || control(List.of(last)) == said) {
+            return "A3.first-is-new";
+        }
+        return last.message().number() > rules.accepted(last.message().origin()).last()
+                ? "A3.higher-is-new"
+                : "A3.inside-the-window";
+    }
+
+    private String ofMissedReplay() {
+        SealConfig ample = config.withPeerRate(AMPLE_RATE).withTotalRate(AMPLE_RATE);
+        List<Arrival> run = only(one -> one.due() == Verdict.ACCEPTED);
+        run.set(run.size() - 1, last.with(scene.signedBy(last.message().origin(), last.message())));
+        if (said != Verdict.ACCEPTED && play(ample, run) == Verdict.REPLAYED) {
+            return "A3.before-token-and-signature";
+        } else if (last.message().origin().equals(rules.self())) {
+            return "A3.own-message";
+        } else if (play(ample, run) == Verdict.REPLAYED) {
+            return "A3.whatever-was-refused";
+        } else if (play(
+                        ample,
+                        run.stream().map(one -> one.broughtBy(last.from())).toList())
+                == Verdict.REPLAYED) {
+            return "A7";
+        } else if (play(ample, run.stream().filter(this::isOfSameOrigin).toList()) == Verdict.REPLAYED) {
+            return "A3.each-origin";
+        }
+        return rules.isBelowWindow(last.message()) ? "A3.below-the-window" : "A3.accepted-before";
+    }
+
+    private boolean isOfSameOrigin(Arrival one) {
+        return one.message().origin().equals(last.message().origin());
+    }
+
+    private String ofMissingToken() {
+        List<Arrival> paid = only(Arrival::isPaidFor);
+        if (play(config, List.of(last)) == said) {
+            return "L1.full-at-first";
+        } else if (control(only(one -> one.isPaidFor() || one.due() == Verdict.TOO_MUCH)) != said) {
+            return "L3.only-a-check-costs";
+        } else if (control(paid) != said) {
+            return "L3.both-or-neither";
+        } else if (play(config.withTotalRate(AMPLE_RATE), paid) == said
+                && control(paid.stream()
+                                .filter(one -> one.from().equals(last.from()))
+                                .toList())
+                        != said) {
+            return "L2.a-bucket-for-each";
+        }
+        return paid.get(0).atMillis() < last.atMillis() ? "L1.tokens-come-back" : "L1.full-at-first";
+    }
+
+    private String ofSurplusToken() {
+        List<Arrival> run = only(one -> one.isPaidFor() || one.due() == Verdict.TOO_MUCH);
+        UnaryOperator<String> oneOrigin = any -> last.message().origin();
+        List<Arrival> atOnce = run.stream().map(one -> one.at(last.atMillis())).toList();
+        if (run.stream().anyMatch(one -> !scene.isGenuine(one.message())) && runsOut(run, UnaryOperator.identity())) {
+            return "A4.before-the-signature";
+        } else if (!atOnce.equals(run) && !runsOut(run, oneOrigin) && runsOut(atOnce, oneOrigin)) {
+            return "L1.no-more-than-the-rate";
+        }
+        return rules.hasNoTokenOfItsOwn(last) ? "L2.limit-of-a-neighbour" : "L2.limit-of-all";
+    }
+
+    /** Whether the last verdict is TOO_MUCH if a true, new and fresh message takes the place of each one. */
+    private boolean runsOut(List<Arrival> run, UnaryOperator<String> origins) {
+        List<Arrival> genuine = new ArrayList<>();
+        for (Arrival one : run) {
+            String origin = origins.apply(one.message().origin());
+            Sealed plain = new Sealed(
+                    origin, genuine.size() + 1, one.atMillis(), one.message().payload(), Bytes.of());
+            genuine.add(one.with(scene.signedBy(origin, plain)));
+        }
+        return play(config, genuine) == Verdict.TOO_MUCH;
+    }
+
+    /** Those of the earlier messages, and the last one. */
+    private List<Arrival> only(Predicate<Arrival> kept) {
+        List<Arrival> run = new ArrayList<>(earlier.stream().filter(kept).toList());
+        run.add(last);
+        return run;
+    }
+
+    /** The last verdict in a part of the run. */
+    private Verdict control(List<Arrival> part) {
+        return part.size() > earlier.size() ? said : play(config, part);
+    }
+
+    private Verdict play(SealConfig settings, List<Arrival> run) {
+        Time time = new Time();
+        Seal gate = Subject.make(Seal.class, scene.keyring(rules.self()), settings, time);
+        Verdict verdict = null;
+        for (Arrival arrival : run) {
+            time.pass(arrival.atMillis() - time.millis());
+            verdict = gate.admit(Scene.address(arrival.from()), arrival.message());
+        }
+        return verdict;
+    }
+}

@@ -1,0 +1,58 @@
+package gossipkit.tests.seal.harness;
+
+import java.util.Optional;
+
+/**
+ * How far a number is from the highest accepted one: near it, at the edges of the window, around the widths of int and
+ * long, and at the ends of the range. Replay tokens hold the names or the places.
+ */
+public enum Leap {
+    NEXT(0, 1),
+    SAME(0, 0),
+    ONE_DOWN(0, -1),
+    TWO_UP(0, 2),
+    TWO_DOWN(0, -2),
+    LOWEST_IN_WINDOW(-2, 1),
+    JUST_BELOW_WINDOW(-2, 0),
+    TWO_BELOW_WINDOW(-2, -1),
+    NEARLY_A_WINDOW_UP(2, -1),
+    A_WINDOW_UP(2, 0),
+    OVER_A_WINDOW_UP(2, 1),
+    HALF_A_WINDOW_DOWN(-1, 0),
+    HALF_A_WINDOW_UP(1, 0),
+    UP_32(0, 32),
+    DOWN_32(0, -32),
+    UP_64(0, 64),
+    DOWN_64(0, -64),
+    UP_65(0, 65),
+    UP_31_BITS(0, 1L << 31),
+    UP_32_BITS(0, 1L << 32),
+    DOWN_32_BITS(0, -(1L << 32)),
+    TO_THE_LAST(0, Long.MAX_VALUE),
+    TO_ZERO(0, -Long.MAX_VALUE);
+
+    private final int halfWindows;
+    private final long more;
+
+    Leap(int halfWindows, long more) {
+        this.halfWindows = halfWindows;
+        this.more = more;
+    }
+
+    long from(long highest, int window) {
+        long step = halfWindows * window / 2 + more;
+        return step > Long.MAX_VALUE - highest ? Long.MAX_VALUE : Math.max(0, highest + step);
+    }
+
+    Optional<String> description() {
+        if (compareTo(UP_31_BITS) < 0) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                switch (this) {
+                    case TO_THE_LAST -> "the number Long.MAX_VALUE";
+                    case TO_ZERO -> "the number 0";
+                    default -> "numbers whose distance does not fit into an int";
+                });
+    }
+}
