@@ -166,21 +166,40 @@ public class DeadTransitionChecks {
     void withoutLossOnlyTheCrashedAreDead(@ForAll boolean pair, @ForAll boolean hasty) {
         int members = pair ? 2 : 4;
         boolean deathsAreDue = hasBegunTask6();
+        PossibleCause ofFalseDeath = PossibleCause.in(DeadTransitionChecks::playAnsweredProbes);
+        PossibleCause ofNoDeath = PossibleCause.in(DeadTransitionChecks::playSilence);
         GossipConfig config = hasty ? HASTY : GossipConfig.defaults();
         Cluster cluster = new Cluster(
                 Cluster.calm(members, 0).withConfig(config),
                 Invariants.noDeathBut(members).asSymptom());
         cluster.introduceAll().demandAllAlive("M1.new-member-is-stored");
-        cluster.runForSeconds(10).act(running -> running.crash(members)).runForSeconds(40);
+        try {
+            cluster.runForSeconds(10).act(running -> running.crash(members)).runForSeconds(40);
+        } catch (RuleBroken death) {
+            throw ofFalseDeath.addedTo(death);
+        }
         for (int viewer = 1; viewer < members; viewer++) {
             Optional<MemberState> held = cluster.belief(viewer, members).map(Member::state);
             if (held.filter(Active::is).isPresent()) {
                 String expected = "node" + viewer + " to hold node" + members + " DEAD, 40 s after its crash";
                 RuleBroken unnoticed =
                         new RuleBroken("T3.crash-is-noticed", expected, Wording.ofAny(held), "node" + members);
-                throw deathsAreDue ? unnoticed.asSymptom() : unnoticed;
+                throw ofNoDeath.addedTo(deathsAreDue ? unnoticed.asSymptom() : unnoticed);
             }
         }
+    }
+
+    private static void playAnsweredProbes() {
+        Scene scene = Scene.judging(TASK, "P3", "P5", "P6").learns(Peer.numbers(2, 4));
+        scene.receive(Peer.number(2), Peer.number(2).ping(7));
+        scene.answeredTicks(3);
+    }
+
+    private static void playSilence() {
+        Scene.judging(TASK, "P1", "P5", "T2", "T3", "T4")
+                .learns(Peer.numbers(2, 4))
+                .hears(Peer.number(4).suspect(0))
+                .ticks(10);
     }
 
     /**

@@ -3,6 +3,7 @@ package gossipkit.tests.swim;
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
 
+import gossipkit.tests.RuleBroken;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage.Ping;
@@ -66,17 +67,15 @@ public class ProbeCycleChecks {
     @Check(rules = "P1", falseAlarm = 1.7e-21)
     void theOrderIsShuffledAgainAfterEachPass() {
         int others = 5;
-        SoloMember member = SoloMember.start(PATIENT).forTask(TASK);
-        member.learns(Peer.numbers(2, others + 1));
-        List<String> pinged = pingedIn(member, 12 * others);
+        List<String> pinged = pingedIn(others, 12 * others);
         demandEqual("P1.one-ping-per-tick", "Pings in " + 12 * others + " ticks:", 12 * others, pinged.size());
         List<String> later = pinged.subList(others, pinged.size());
         boolean periodic = later.subList(others, later.size()).equals(later.subList(0, later.size() - others));
-        demand(
-                "P1.shuffled-again",
-                !periodic,
-                "a new order of the members in each pass",
-                "11 passes in the same order: " + later.subList(0, others));
+        if (periodic) {
+            // A report draws the last run, and three passes are enough to see it.
+            pingedIn(others, 3 * others);
+            throw new RuleBroken("P1.shuffled-again", "a new order of the members in each pass", "passes 2 to 12 in the same order: " + later.subList(0, others));
+        }
     }
 
     @Property(tries = 10)
@@ -121,7 +120,9 @@ public class ProbeCycleChecks {
         return Input.scripts(TASK);
     }
 
-    private static List<String> pingedIn(SoloMember member, int ticks) {
+    private static List<String> pingedIn(int others, int ticks) {
+        SoloMember member = SoloMember.start(PATIENT).forTask(TASK);
+        member.learns(Peer.numbers(2, others + 1));
         return IntStream.range(0, ticks)
                 .mapToObj(tick -> member.nextTick())
                 .flatMap(actions -> actions.sends(Ping.class).stream())

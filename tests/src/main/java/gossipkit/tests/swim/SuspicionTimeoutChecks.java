@@ -4,6 +4,7 @@ import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
 import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
 
+import gossipkit.tests.RuleBroken;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.Member;
@@ -93,7 +94,12 @@ public class SuspicionTimeoutChecks {
         member.learns(Peer.numbers(2, 5));
         Peer suspect = Peer.number(5);
         Duration time = Active.suspicionTime(member, 4);
-        demandTimer(member.receive(Peer.number(2), Peer.gossip(suspect.suspect(0))), time);
+        Actions first = member.receive(Peer.number(2), Peer.gossip(suspect.suspect(0)));
+        if (!first.timers().contains(time)) {
+            // The model says what is wrong with the timer.
+            Scene.judging(TASK, "T2").learns(Peer.numbers(2, 5)).receive(Peer.number(2), Peer.gossip(suspect.suspect(0)));
+            throw new RuleBroken("T2.timer-is-scheduled", "a timer of " + Wording.ofAny(time) + " for " + suspect, first.toString());
+        }
         Duration step = time.dividedBy(repeats + 1L);
         for (int repeat = 0; repeat < repeats; repeat++) {
             pass(member, step, silentToo);
@@ -172,13 +178,6 @@ public class SuspicionTimeoutChecks {
         }
     }
 
-    private static void demandTimer(Actions actions, Duration delay) {
-        demand(
-                actions.timers().isEmpty() ? "T2.timer-is-scheduled" : "T2.delay",
-                actions.timers().contains(delay),
-                "a timer of " + delay.toMillis() + " ms for the new suspicion, with n = 5",
-                actions.timers().isEmpty() ? "no timer" : "only timers of " + Wording.ofAny(actions.timers()));
-    }
 
     @Property(tries = 3)
     @Check(rules = {"P5", "T1"})
