@@ -28,4 +28,44 @@ class RefereeTest {
                 .hasMessageStartingWith("A1");
         assertThat(new Referee(task -> task == 3, 1).watch(FAILING)).containsExactly(2);
     }
+
+    @Test
+    void ofTheDeferredMistakesOfACallOnlyThoseOfTheEarliestTaskCount() {
+        Consumer<Referee> run = referee -> {
+            referee.defer(4, broken("D1"));
+            referee.defer(2, broken("B1"));
+            referee.endCall();
+            referee.defer(3, broken("C1"));
+            referee.endCall();
+        };
+
+        assertThat(Referee.watchTask(4, run)).containsExactlyInAnyOrder(2, 3);
+        assertThatThrownBy(() -> Referee.watchTask(3, run)).hasMessageStartingWith("C1");
+    }
+
+    @Test
+    void aSceneFailsForItsRulesAndForAWrongStateOfAnEarlierTask() {
+        Referee referee = Referee.ofScene(3, "C1");
+
+        assertThatCode(() -> referee.note(2, broken("B1"))).doesNotThrowAnyException();
+        assertThatCode(() -> referee.note(4, broken("C1.later"))).doesNotThrowAnyException();
+        assertThatThrownBy(() -> referee.note(3, broken("C1.now"))).hasMessageStartingWith("C1.now");
+        assertThatThrownBy(() -> referee.stop(2, broken("B1"))).hasMessageStartingWith("B1");
+    }
+
+    @Test
+    void aWrongStateOfALaterTaskLeavesTheRestOfASceneUnjudged() {
+        Referee referee = Referee.ofScene(3, "C1");
+
+        referee.defer(3, broken("C1"));
+        referee.stop(4, broken("D1"));
+        referee.defer(3, broken("C1"));
+
+        assertThat(referee.isLost()).isTrue();
+        assertThatCode(referee::endCall).doesNotThrowAnyException();
+    }
+
+    private static RuleBroken broken(String clause) {
+        return new RuleBroken(clause, "this", "that");
+    }
 }

@@ -190,16 +190,16 @@ public class DeadTransitionChecks {
     }
 
     private static void playAnsweredProbes() {
-        Scene scene = Scene.judging(TASK, "P3", "P5", "P6").learns(Peer.numbers(2, 4));
+        Scene scene = Scene.judging(TASK, "P3", "P5", "P6", "T3").learns(Peer.numbers(2, 4));
         scene.receive(Peer.number(2), Peer.number(2).ping(7));
-        scene.answeredTicks(3);
+        scene.answeredTicks(3).hears(scene.self().suspect(0));
+        scene.hears(Peer.number(4).suspect(0)).hears(Peer.number(4).alive(1)).answeredTicks(9);
     }
 
     private static void playSilence() {
         Scene.judging(TASK, "P1", "P5", "T2", "T3", "T4")
                 .learns(Peer.numbers(2, 4))
-                .hears(Peer.number(4).suspect(0))
-                .ticks(10);
+                .hears(Peer.number(4).suspect(0)).ticks(2).hears(Peer.number(4).suspect(0)).ticks(8);
     }
 
     /**

@@ -37,6 +37,14 @@ class SwimVerdictTest {
     /** One edit of the reference. */
     record Slip(String name, String file, String before, String after) {
 
+        LoadedSubject load(Subjects subjects) throws Ungradable {
+            SortedMap<String, String> files = new TreeMap<>(subjects.reference(Swim.LAB).sources().base().files());
+            String source = files.get(file + ".java");
+            assertThat(source).containsOnlyOnce(before);
+            files.put(file + ".java", source.replace(before, after));
+            return subjects.load(new SubjectSources(name, Swim.LAB, files));
+        }
+
         @Override
         public String toString() {
             return name;
@@ -70,7 +78,7 @@ class SwimVerdictTest {
     @MethodSource("brokenGuarantees")
     @Tag("exhaustive")
     void withEnoughPointsTheGuaranteesDecide(Slip slip, List<String> broken) throws Ungradable {
-        GradeReport report = new Grader(catalogue, SuiteSettings.outcomesOnly()).grade(load(slip), 1, Optional.empty());
+        GradeReport report = new Grader(catalogue, SuiteSettings.outcomesOnly()).grade(slip.load(subjects), 1, Optional.empty());
 
         assertThat(report.hasEnoughPoints()).isTrue();
         assertThat(report.classicMistakes()).isEmpty();
@@ -155,17 +163,9 @@ class SwimVerdictTest {
         List<CheckInfo> checks =
                 catalogue.base().stream().filter(check -> ids.test(check.id())).toList();
         return new Suite(catalogue, SuiteSettings.outcomesOnly())
-                .run(load(slip), 1, checks, Progress.NONE).checks().stream()
+                .run(slip.load(subjects), 1, checks, Progress.NONE).checks().stream()
                         .map(CheckReport::of)
                         .toList();
     }
 
-    private LoadedSubject load(Slip slip) throws Ungradable {
-        SortedMap<String, String> files =
-                new TreeMap<>(subjects.reference(Swim.LAB).sources().base().files());
-        String file = slip.file() + ".java";
-        assertThat(files.get(file)).containsOnlyOnce(slip.before());
-        files.put(file, files.get(file).replace(slip.before(), slip.after()));
-        return subjects.load(new SubjectSources(slip.name(), Swim.LAB, files));
-    }
 }

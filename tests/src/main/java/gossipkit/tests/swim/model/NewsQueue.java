@@ -29,6 +29,7 @@ final class NewsQueue {
     private static final class Entry {
         private final MemberUpdate claim;
         private final int fullCallsBefore;
+        private boolean replacesOlder;
         private int sends;
         private int sendsWithSyncs;
         private boolean mayBeRetired;
@@ -57,7 +58,9 @@ final class NewsQueue {
     }
 
     void add(MemberUpdate claim) {
-        entries.put(claim.id(), new Entry(claim, fullCalls));
+        Entry entry = new Entry(claim, fullCalls);
+        Entry older = entries.put(claim.id(), entry);
+        entry.replacesOlder = older != null && older.sends > 0 && !older.mayBeRetired;
         heardInVain.remove(claim.id());
         if (!Active.is(claim.state())) {
             entries.values().forEach(this::mayRetire);
@@ -178,13 +181,20 @@ final class NewsQueue {
                     .note(
                             referee,
                             Wording.of(claim) + " in " + count(limit(view.clusterSize())),
-                            "in " + entry.sends + " of them, and then a tick that sends no update");
+                            "in " + entry.sends + " of them, and then a tick that sends no update" + circumstances(entry));
         }
         int limit = limit(view.clusterSize() + deaths);
         entries.values().removeIf(entry -> entry.sends >= limit);
     }
 
+    /** What may have cost the update its place in the queue, or part of its count. */
+    private String circumstances(Entry entry) {
+        return (entry.fullCallsBefore < fullCalls ? "; some messages were full while it was queued" : "")
+                + (entry.replacesOlder ? "; it replaced an older claim that had been sent already" : "");
+    }
+
     private static int limit(int clusterSize) {
         return SENDS_PER_SIZE_FACTOR * Active.sizeFactor(clusterSize - 1);
     }
+
 }

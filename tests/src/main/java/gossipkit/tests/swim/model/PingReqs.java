@@ -30,7 +30,7 @@ record PingReqs(GossipConfig config, View view, Referee referee) {
                         Wording.withSenders(List.of(send)));
                 return;
             } else if (!candidates.contains(send.to()) || !asked.add(send.to())) {
-                Clause.P4_WHO_MAY_RELAY.note(referee, expected(probe), wrongRelay(probe, send.to(), candidates));
+                Clause.P4_WHO_MAY_RELAY.note(referee, candidates.isEmpty() ? "no PingReq, since only an ALIVE member other than the target may relay" : expected(probe), wrongRelay(probe, send.to(), candidates));
                 return;
             }
         }
@@ -57,7 +57,7 @@ record PingReqs(GossipConfig config, View view, Referee referee) {
     String expected(Probe probe) {
         List<Address> candidates = probe.relayCandidatesIn(view);
         return candidates.isEmpty()
-                ? "no PingReq, and " + probe.target.id() + " SUSPECT at probeTimeout, since no other member is ALIVE"
+                ? probe.target.id() + " SUSPECT at probeTimeout, since it has not answered and nobody can relay"
                 : "PingReqs for " + probe.target.id() + " at probeTimeout, to "
                         + Math.min(config.indirectProbes(), candidates.size()) + " of "
                         + Wording.list(candidates, Wording::receiver) + " (indirectProbes is " + config.indirectProbes()

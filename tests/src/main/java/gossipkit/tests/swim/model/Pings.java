@@ -38,7 +38,7 @@ final class Pings {
                     candidates.isEmpty()
                             ? "no Ping, since no other member is ALIVE or SUSPECT"
                             : "one Ping from " + view.self().id() + " to one of "
-                                    + Wording.list(candidates, Wording::of),
+                                    + Wording.list(candidates, member -> Wording.receiver(member.address()) + " " + member.state()),
                     pings.isEmpty() ? "no Ping from tick()" : Wording.withSenders(pings));
             return;
         }

@@ -46,7 +46,7 @@ final class Probe {
                 .toList();
     }
 
-    /** {@code Ping 3 of 1000 ms}. */
+    /** {@code Ping 3 (sent at 1000 ms)}. */
     @Override
     public String toString() {
         return "Ping " + seq + " (sent at " + ViewText.time(start) + ")";

@@ -1,0 +1,99 @@
+package gossipkit.grading.endtoend.labs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.StateTable;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.endtoend.labs.SwimVerdictTest.Slip;
+import gossipkit.tests.swim.model.Clause;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A failure of a SWIM class names the clause that its mistake breaks, not one that breaks as a consequence. */
+@Tag("slow")
+class SwimClausesTest {
+
+    private final Subjects subjects = new Subjects();
+    private final CheckCatalogue catalogue = CheckCatalogue.of(Swim.LAB);
+
+    @Test
+    void theCardHasEachClauseOfTheModel() {
+        assertThat(Swim.LAB.clauses().keySet()).containsAll(Stream.of(Clause.values()).map(Clause::id).toList());
+    }
+
+    static Stream<Arguments> slips() {
+        return Stream.of(
+                arguments(
+                        new Slip("has no case for a PingReq for itself", "GossipProtocol", "request.target().equals(self.id())", "request.target() == null"),
+                        "ping_ack.a-relay-pings-only-whom-it-holds-active", "P3.ping-req-for-itself"),
+                arguments(
+                        new Slip("suspects for a relayed Ping", "FailureDetector", "relays.closeSentUntil(lastPeriod);", "relays.closeSentUntil(lastPeriod).forEach(relay -> membership.suspect(relay.target(), 0, out));"),
+                        "ping_ack.any-history", "P7.relay-does-not-probe"),
+                arguments(
+                        new Slip("repeats a compulsory claim", "BroadcastQueue", "return new ArrayList<>(taken.values());", "return java.util.stream.Stream.concat(taken.values().stream(), compulsory.stream()).limit(maxPiggyback).toList();"),
+                        "metadata_propagation.any-history", "G1.one-update-per-member"),
+                arguments(
+                        new Slip("passes on dead strangers", "Dissemination", "belief.mayBePassedOn() ||", "true ||"),
+                        "bootstrap.sync-request-is-answered-with-the-whole-view", "M4.dead-stranger-is-not-passed-on"),
+                arguments(
+                        new Slip("kills after a failed probe", "Membership", "merge(held.as(MemberState.SUSPECT), out);", "merge(held.as(MemberState.DEAD), out);"),
+                        "suspicion_timeout.silence-makes-a-suspect", "T1"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("slips")
+    void aFailureNamesTheClauseOfTheMistake(Slip slip, String check, String clause) throws Ungradable {
+        assertThat(failureOf(run(slip, check)).clause()).contains(clause);
+    }
+
+    @Test
+    void theOrderOfTheViewIsNoMistakeOfASync() throws Ungradable {
+        Slip unsorted = new Slip("sorts backwards", "Membership", "Comparator.comparing(Member::id)", "Comparator.comparing(Member::id).reversed()");
+
+        assertThat(run(unsorted, "bootstrap.sync-request-is-answered-with-the-whole-view").passed()).isTrue();
+    }
+
+    @Test
+    void theTableKeepsWhatTheModelExpectedBeforeItFollowedTheClass() throws Ungradable {
+        Slip slip = new Slip("ignores Acks", "FailureDetector", "probes.answeredBy(ack);", "");
+
+        StateTable table = run(slip, "ping_ack.an-ack-ends-the-probe").state().orElseThrow();
+
+        assertThat(table.entries()).filteredOn(StateTable.Entry::differs).map(StateTable.Entry::cells).containsExactly(List.of("SUSPECT@0", "ALIVE@0"));
+    }
+
+    @Test
+    void aDeathInAClusterComesWithAPossibleCause() throws Ungradable {
+        Slip slip = new Slip("answers in the asker's name", "GossipProtocol", "new Ack(seq, self.id(),", "new Ack(seq, asker,");
+
+        CheckReport check = run(slip, "dead_transition.without-loss-only-the-crashed-are-dead");
+
+        assertThat(check.showsClassicMistake()).isTrue();
+        assertThat(failureOf(check).found()).contains("A possible cause", "rule P3");
+    }
+
+    private static Failure failureOf(CheckReport check) {
+        return check.message().orElseThrow().failure();
+    }
+
+    private CheckReport run(Slip slip, String check) throws Ungradable {
+        return CheckReport.of(new Suite(catalogue, SuiteSettings.explaining())
+                .run(slip.load(subjects), 1, List.of(catalogue.check(check).orElseThrow()), Progress.NONE)
+                .checks()
+                .get(0));
+    }
+}
