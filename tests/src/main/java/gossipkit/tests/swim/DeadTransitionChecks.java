@@ -199,7 +199,10 @@ public class DeadTransitionChecks {
     private static void playSilence() {
         Scene.judging(TASK, "P1", "P5", "T2", "T3", "T4")
                 .learns(Peer.numbers(2, 4))
-                .hears(Peer.number(4).suspect(0)).ticks(2).hears(Peer.number(4).suspect(0)).ticks(8);
+                .hears(Peer.number(4).suspect(0))
+                .ticks(2)
+                .hears(Peer.number(4).suspect(0))
+                .ticks(8);
     }
 
     /**

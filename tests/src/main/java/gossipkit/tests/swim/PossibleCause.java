@@ -1,8 +1,8 @@
 package gossipkit.tests.swim;
 
-import java.util.Optional;
-import gossipkit.tests.RuleBroken;
 import gossipkit.sim.ProtocolCrash;
+import gossipkit.tests.RuleBroken;
+import java.util.Optional;
 
 /**
  * What the model finds in a short run of one member. A cluster shows only the outcome of a mistake, so its failure
@@ -24,8 +24,14 @@ record PossibleCause(Optional<RuleBroken> finding) {
 
     /** That failure of a cluster, with this in another line. */
     RuleBroken addedTo(RuleBroken outcome) {
-        String cause = finding.map(broken -> "\nA possible cause, from another run with node1 alone, is rule " + broken.rule() + ": expected " + broken.expected() + "; found " + broken.found()).orElse("");
-        RuleBroken both = new RuleBroken(outcome.clause(), outcome.expected(), outcome.found() + cause, outcome.about().orElse(null));
+        String cause = finding.map(broken -> "\nA possible cause, from another run with node1 alone, is rule "
+                        + broken.rule() + ": expected " + broken.expected() + "; found " + broken.found())
+                .orElse("");
+        RuleBroken both = new RuleBroken(
+                outcome.clause(),
+                outcome.expected(),
+                outcome.found() + cause,
+                outcome.about().orElse(null));
         return outcome.isSymptom() ? both.asSymptom() : both;
     }
 }

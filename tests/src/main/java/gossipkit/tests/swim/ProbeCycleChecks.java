@@ -1,14 +1,13 @@
 package gossipkit.tests.swim;
 
-import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
 
-import gossipkit.tests.RuleBroken;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Claim;
 import gossipkit.tests.swim.harness.Input;
@@ -74,7 +73,10 @@ public class ProbeCycleChecks {
         if (periodic) {
             // A report draws the last run, and three passes are enough to see it.
             pingedIn(others, 3 * others);
-            throw new RuleBroken("P1.shuffled-again", "a new order of the members in each pass", "passes 2 to 12 in the same order: " + later.subList(0, others));
+            throw new RuleBroken(
+                    "P1.shuffled-again",
+                    "a new order of the members in each pass",
+                    "passes 2 to 12 in the same order: " + later.subList(0, others));
         }
     }
 

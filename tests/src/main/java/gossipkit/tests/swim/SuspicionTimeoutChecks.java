@@ -4,7 +4,6 @@ import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
 import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
 
-import gossipkit.tests.RuleBroken;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.Member;
@@ -12,6 +11,7 @@ import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Invariants;
@@ -97,8 +97,11 @@ public class SuspicionTimeoutChecks {
         Actions first = member.receive(Peer.number(2), Peer.gossip(suspect.suspect(0)));
         if (!first.timers().contains(time)) {
             // The model says what is wrong with the timer.
-            Scene.judging(TASK, "T2").learns(Peer.numbers(2, 5)).receive(Peer.number(2), Peer.gossip(suspect.suspect(0)));
-            throw new RuleBroken("T2.timer-is-scheduled", "a timer of " + Wording.ofAny(time) + " for " + suspect, first.toString());
+            Scene.judging(TASK, "T2")
+                    .learns(Peer.numbers(2, 5))
+                    .receive(Peer.number(2), Peer.gossip(suspect.suspect(0)));
+            throw new RuleBroken(
+                    "T2.timer-is-scheduled", "a timer of " + Wording.ofAny(time) + " for " + suspect, first.toString());
         }
         Duration step = time.dividedBy(repeats + 1L);
         for (int repeat = 0; repeat < repeats; repeat++) {
@@ -177,7 +180,6 @@ public class SuspicionTimeoutChecks {
             }
         }
     }
-
 
     @Property(tries = 3)
     @Check(rules = {"P5", "T1"})

@@ -407,13 +407,19 @@ exercise:
         - Check that you compare the id with your own, by equals, before you store anything (S6).
         - "Never store a claim about yourself: refute it or ignore it. Never probe or forget yourself."
     P1.one-ping-per-tick:
-      says: a tick sends exactly one Ping, from the member itself, if another member is ALIVE or SUSPECT
+      says: a tick sends exactly one Ping, if another member is ALIVE or SUSPECT
       hints:
         - Look at how tick picks its target. Is each ALIVE or SUSPECT member in your list, and what happens at its end
           or at an entry that you skip?
         - Check when members are added to the list, also those that come back, and each early return of tick (P1).
         - Take the next member of the list that is ALIVE or SUSPECT. At the end of the list, start a new pass in the
           same tick.
+    P1.ping-from-itself:
+      says: the field from of a Ping is the id of the member that sends it
+      hints:
+        - Look at the Ping that tick builds. Which id does it put into the field from?
+        - The target is not in the Ping at all. Only the address of the Send names it (P1).
+        - Return new Send(the address of the target, new Ping(seq, selfId, updates)).
     P1.current-address:
       says: a Ping goes to the address that the view has for its target now
       hints:
@@ -1294,6 +1300,7 @@ exercise:
       points: 10
       essential: a-suspicion-that-runs-out-is-death
       hints:
+        without-loss-only-the-crashed-are-dead: If the failure names a possible cause, begin with that.
         a-suspicion-that-runs-out-is-death:
           - The suspect has had its time to refute. What is it now?
           - Look at what you schedule when a suspicion begins (T2), and at what handleTimer does with that timer (T3).

@@ -32,26 +32,48 @@ class SwimClausesTest {
 
     @Test
     void theCardHasEachClauseOfTheModel() {
-        assertThat(Swim.LAB.clauses().keySet()).containsAll(Stream.of(Clause.values()).map(Clause::id).toList());
+        assertThat(Swim.LAB.clauses().keySet())
+                .containsAll(Stream.of(Clause.values()).map(Clause::id).toList());
     }
 
     static Stream<Arguments> slips() {
         return Stream.of(
                 arguments(
-                        new Slip("has no case for a PingReq for itself", "GossipProtocol", "request.target().equals(self.id())", "request.target() == null"),
-                        "ping_ack.a-relay-pings-only-whom-it-holds-active", "P3.ping-req-for-itself"),
+                        new Slip(
+                                "has no case for a PingReq for itself",
+                                "GossipProtocol",
+                                "request.target().equals(self.id())",
+                                "request.target() == null"),
+                        "ping_ack.a-relay-pings-only-whom-it-holds-active",
+                        "P3.ping-req-for-itself"),
                 arguments(
-                        new Slip("suspects for a relayed Ping", "FailureDetector", "relays.closeSentUntil(lastPeriod);", "relays.closeSentUntil(lastPeriod).forEach(relay -> membership.suspect(relay.target(), 0, out));"),
-                        "ping_ack.any-history", "P7.relay-does-not-probe"),
+                        new Slip(
+                                "suspects for a relayed Ping",
+                                "FailureDetector",
+                                "relays.closeSentUntil(lastPeriod);",
+                                "relays.closeSentUntil(lastPeriod).forEach(relay -> membership.suspect(relay.target(), 0, out));"),
+                        "ping_ack.any-history",
+                        "P7.relay-does-not-probe"),
                 arguments(
-                        new Slip("repeats a compulsory claim", "BroadcastQueue", "return new ArrayList<>(taken.values());", "return java.util.stream.Stream.concat(taken.values().stream(), compulsory.stream()).limit(maxPiggyback).toList();"),
-                        "metadata_propagation.any-history", "G1.one-update-per-member"),
+                        new Slip(
+                                "repeats a compulsory claim",
+                                "BroadcastQueue",
+                                "return new ArrayList<>(taken.values());",
+                                "return java.util.stream.Stream.concat(taken.values().stream(), compulsory.stream()).limit(maxPiggyback).toList();"),
+                        "metadata_propagation.any-history",
+                        "G1.one-update-per-member"),
                 arguments(
                         new Slip("passes on dead strangers", "Dissemination", "belief.mayBePassedOn() ||", "true ||"),
-                        "bootstrap.sync-request-is-answered-with-the-whole-view", "M4.dead-stranger-is-not-passed-on"),
+                        "bootstrap.sync-request-is-answered-with-the-whole-view",
+                        "M4.dead-stranger-is-not-passed-on"),
                 arguments(
-                        new Slip("kills after a failed probe", "Membership", "merge(held.as(MemberState.SUSPECT), out);", "merge(held.as(MemberState.DEAD), out);"),
-                        "suspicion_timeout.silence-makes-a-suspect", "T1"));
+                        new Slip(
+                                "kills after a failed probe",
+                                "Membership",
+                                "merge(held.as(MemberState.SUSPECT), out);",
+                                "merge(held.as(MemberState.DEAD), out);"),
+                        "suspicion_timeout.silence-makes-a-suspect",
+                        "T1"));
     }
 
     @ParameterizedTest
@@ -62,9 +84,15 @@ class SwimClausesTest {
 
     @Test
     void theOrderOfTheViewIsNoMistakeOfASync() throws Ungradable {
-        Slip unsorted = new Slip("sorts backwards", "Membership", "Comparator.comparing(Member::id)", "Comparator.comparing(Member::id).reversed()");
+        Slip unsorted = new Slip(
+                "sorts backwards",
+                "Membership",
+                "Comparator.comparing(Member::id)",
+                "Comparator.comparing(Member::id).reversed()");
 
-        assertThat(run(unsorted, "bootstrap.sync-request-is-answered-with-the-whole-view").passed()).isTrue();
+        assertThat(run(unsorted, "bootstrap.sync-request-is-answered-with-the-whole-view")
+                        .passed())
+                .isTrue();
     }
 
     @Test
@@ -73,12 +101,16 @@ class SwimClausesTest {
 
         StateTable table = run(slip, "ping_ack.an-ack-ends-the-probe").state().orElseThrow();
 
-        assertThat(table.entries()).filteredOn(StateTable.Entry::differs).map(StateTable.Entry::cells).containsExactly(List.of("SUSPECT@0", "ALIVE@0"));
+        assertThat(table.entries())
+                .filteredOn(StateTable.Entry::differs)
+                .map(StateTable.Entry::cells)
+                .containsExactly(List.of("SUSPECT@0", "ALIVE@0"));
     }
 
     @Test
     void aDeathInAClusterComesWithAPossibleCause() throws Ungradable {
-        Slip slip = new Slip("answers in the asker's name", "GossipProtocol", "new Ack(seq, self.id(),", "new Ack(seq, asker,");
+        Slip slip = new Slip(
+                "answers in the asker's name", "GossipProtocol", "new Ack(seq, self.id(),", "new Ack(seq, asker,");
 
         CheckReport check = run(slip, "dead_transition.without-loss-only-the-crashed-are-dead");
 

@@ -38,7 +38,8 @@ class SwimVerdictTest {
     record Slip(String name, String file, String before, String after) {
 
         LoadedSubject load(Subjects subjects) throws Ungradable {
-            SortedMap<String, String> files = new TreeMap<>(subjects.reference(Swim.LAB).sources().base().files());
+            SortedMap<String, String> files =
+                    new TreeMap<>(subjects.reference(Swim.LAB).sources().base().files());
             String source = files.get(file + ".java");
             assertThat(source).containsOnlyOnce(before);
             files.put(file + ".java", source.replace(before, after));
@@ -78,7 +79,8 @@ class SwimVerdictTest {
     @MethodSource("brokenGuarantees")
     @Tag("exhaustive")
     void withEnoughPointsTheGuaranteesDecide(Slip slip, List<String> broken) throws Ungradable {
-        GradeReport report = new Grader(catalogue, SuiteSettings.outcomesOnly()).grade(slip.load(subjects), 1, Optional.empty());
+        GradeReport report =
+                new Grader(catalogue, SuiteSettings.outcomesOnly()).grade(slip.load(subjects), 1, Optional.empty());
 
         assertThat(report.hasEnoughPoints()).isTrue();
         assertThat(report.classicMistakes()).isEmpty();
@@ -167,5 +169,4 @@ class SwimVerdictTest {
                         .map(CheckReport::of)
                         .toList();
     }
-
 }

@@ -181,7 +181,8 @@ final class NewsQueue {
                     .note(
                             referee,
                             Wording.of(claim) + " in " + count(limit(view.clusterSize())),
-                            "in " + entry.sends + " of them, and then a tick that sends no update" + circumstances(entry));
+                            "in " + entry.sends + " of them, and then a tick that sends no update"
+                                    + circumstances(entry));
         }
         int limit = limit(view.clusterSize() + deaths);
         entries.values().removeIf(entry -> entry.sends >= limit);
@@ -196,5 +197,4 @@ final class NewsQueue {
     private static int limit(int clusterSize) {
         return SENDS_PER_SIZE_FACTOR * Active.sizeFactor(clusterSize - 1);
     }
-
 }

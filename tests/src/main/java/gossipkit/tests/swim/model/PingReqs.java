@@ -30,7 +30,12 @@ record PingReqs(GossipConfig config, View view, Referee referee) {
                         Wording.withSenders(List.of(send)));
                 return;
             } else if (!candidates.contains(send.to()) || !asked.add(send.to())) {
-                Clause.P4_WHO_MAY_RELAY.note(referee, candidates.isEmpty() ? "no PingReq, since only an ALIVE member other than the target may relay" : expected(probe), wrongRelay(probe, send.to(), candidates));
+                Clause.P4_WHO_MAY_RELAY.note(
+                        referee,
+                        candidates.isEmpty()
+                                ? "no PingReq, since only an ALIVE member other than the target may relay"
+                                : expected(probe),
+                        wrongRelay(probe, send.to(), candidates));
                 return;
             }
         }

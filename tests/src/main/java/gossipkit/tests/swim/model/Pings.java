@@ -33,13 +33,17 @@ final class Pings {
             return;
         }
         if (pings.size() != 1 || !(pings.get(0).message() instanceof Ping ping && view.isSelf(ping.from()))) {
-            Clause.P1_ONE_PING_PER_TICK.stop(
-                    referee,
-                    candidates.isEmpty()
-                            ? "no Ping, since no other member is ALIVE or SUSPECT"
-                            : "one Ping from " + view.self().id() + " to one of "
-                                    + Wording.list(candidates, member -> Wording.receiver(member.address()) + " " + member.state()),
-                    pings.isEmpty() ? "no Ping from tick()" : Wording.withSenders(pings));
+            (pings.size() == 1 ? Clause.P1_PING_FROM_ITSELF : Clause.P1_ONE_PING_PER_TICK)
+                    .stop(
+                            referee,
+                            candidates.isEmpty()
+                                    ? "no Ping, since no other member is ALIVE or SUSPECT"
+                                    : "one Ping from " + view.self().id() + " to one of "
+                                            + Wording.list(
+                                                    candidates,
+                                                    member ->
+                                                            Wording.receiver(member.address()) + " " + member.state()),
+                            pings.isEmpty() ? "no Ping from tick()" : Wording.withSenders(pings));
             return;
         }
         Send send = pings.get(0);

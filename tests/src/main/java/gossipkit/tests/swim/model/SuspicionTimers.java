@@ -157,7 +157,10 @@ final class SuspicionTimers {
                                 referee,
                                 timer.claim().id() + " DEAD, since the timer of its suspicion has fired (scheduled at "
                                         + ViewText.time(timer.start()) + ", with the delay "
-                                        + Wording.ofAny(timer.delay()) + ")",
+                                        + Wording.ofAny(timer.delay()) + ")"
+                                        + (restarted.contains(timer)
+                                                ? "; hearing the suspicion again must not start a new timer"
+                                                : ""),
                                 timer.claim());
             }
         }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import java.time.Duration;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.RuleBroken;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,8 @@ class DemandsTest {
 
     @Test
     void durationsAreInMillisecondsAndKeepTheirFractions() {
-        assertThatThrownBy(() -> Demands.demandEqual("U2", "the time", Duration.ofSeconds(1), Duration.ofNanos(1_000_500_000)))
+        assertThatThrownBy(() ->
+                        Demands.demandEqual("U2", "the time", Duration.ofSeconds(1), Duration.ofNanos(1_000_500_000)))
                 .hasMessage("U2: expected the time: 1000 ms, found 1000.5 ms");
         assertThat(Wording.ofAny(GossipConfig.defaults())).contains("probeTimeout 500 ms", "deadRetention 60000 ms");
     }
