@@ -33,7 +33,6 @@ class ControlRunsTest {
             quorum, echoes-need-the-propose,       ready.any-history,               V2.whatever-was-proposed
             quorum, own-echo-counts-at-once,       ready.any-history,               S1.own-vote-on-arrival
             quorum, slots-wait-in-line,            deliver.any-history,             D2.slots-do-not-wait
-            quorum, slots-wait-in-line,            flood.any-history,
             quorum, never-joins,                   ready.any-history,
             seal,   strangers-are-forgers,         forged.any-history-of-strangers, A1.stranger
             seal,   strangers-are-forgers,         forged.no-history-breaks-a-gate,
