@@ -90,10 +90,9 @@ public final class Minimiser<T> {
             }
         }
         // A step and the one that undoes it can only go together.
-        for (int end = steps.size(); end > 1 && !exhausted.getAsBoolean(); end--) {
-            if (accept(replaced(end - 2, end, List.of()))) {
-                end--;
-            }
+        int pairEnd = steps.size();
+        while (pairEnd > 1 && !exhausted.getAsBoolean()) {
+            pairEnd -= accept(replaced(pairEnd - 2, pairEnd, List.of())) ? 2 : 1;
         }
     }
 
@@ -108,7 +107,8 @@ public final class Minimiser<T> {
     }
 
     private void simplifySteps() {
-        for (int index = 0; index < steps.size() && !exhausted.getAsBoolean(); ) {
+        int index = 0;
+        while (index < steps.size() && !exhausted.getAsBoolean()) {
             if (!simplify(index)) {
                 index++;
             }
