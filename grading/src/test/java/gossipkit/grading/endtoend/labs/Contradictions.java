@@ -77,7 +77,8 @@ final class Contradictions {
         require(!expected.equals(actual) && !expected.endsWith(": " + actual), "expected and found print alike");
         List<String> wanted = lastList(expected);
         List<String> given = lastList(actual);
-        boolean orderAlone = !wanted.equals(given) && sorted(wanted).equals(sorted(given));
+        boolean isChoice = expected.contains(" of [");
+        boolean orderAlone = !isChoice && !wanted.equals(given) && sorted(wanted).equals(sorted(given));
         require(
                 !orderAlone || ABOUT_ORDER.matcher(message.clause().orElse("")).find(),
                 "only the order differs, and the clause demands none");
@@ -108,11 +109,12 @@ final class Contradictions {
         }
     }
 
-    /** Whether "found" is just that value, and "expected" has another one for the same name. */
+    /** Whether "found" is just that value, and "expected" has another one for the same name in the state. */
     private boolean isNamedAsWrong(String name, String value) {
         String bare = name.substring(name.lastIndexOf(' ') + 1);
         String expected = failure.expected().orElseThrow();
         return !value.isEmpty()
+                && !expected.contains("returned")
                 && Stream.of(value, bare + " " + value).anyMatch(failure.found()::equals)
                 && Pattern.compile("\\b" + Pattern.quote(bare) + "\\b").matcher(expected).find()
                 && !expected.contains(value);

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Failure;
@@ -95,6 +96,6 @@ final class Twins {
 
     private static String part(String text, int from) {
         int to = Math.min(text.length(), from + SHOWN);
-        return (from > 0 ? "..." : "") + text.substring(from, to) + (to < text.length() ? "..." : "");
+        return (from > 0 ? "..." : "") + Legible.line(text.substring(from, to)) + (to < text.length() ? "..." : "");
     }
 }

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.result;
 
+import java.util.Set;
 import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.lab.Rule;
 import java.util.Comparator;
@@ -19,7 +20,10 @@ import java.util.stream.Stream;
  */
 public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport> repeats) {
 
-    private static final int SCENE_CALLS_MAX = 100;
+    private static final int SCENE_CALLS_MAX = 50;
+
+    /** A rule that breaks only after more calls is mostly about a whole cluster, and follows from another one. */
+    private static final int CAUSE_CALLS_MAX = 500;
 
     /** A classic mistake prevents the pass, and so comes first. Failures that say nothing about the class's code come last. */
     private static final Comparator<Failed> TELLING_FIRST = Comparator.comparing(
@@ -49,7 +53,11 @@ public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport>
 
         /** No scene is minimised. */
         boolean isLongScene() {
-            return !check.history() && calls() > SCENE_CALLS_MAX && calls() != Integer.MAX_VALUE;
+            return !check.history() && takesMoreThan(SCENE_CALLS_MAX);
+        }
+
+        boolean takesMoreThan(int calls) {
+            return calls() > calls && calls() != Integer.MAX_VALUE;
         }
 
         /** A rule, a line, or that calls do not end; any other failure stands alone. */
@@ -66,7 +74,7 @@ public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport>
 
     /**
      * The failures of code that is written, in the order in which to read them. A check that fails because of another
-     * rule may blame its own, so the rule that most checks name comes first; of equals, the one that broke after the fewest
+     * rule may blame its own, so of the rules that break in short runs, the one that most checks name comes first; of equals, the one that broke after the fewest
      * calls. While a task is not begun, the tasks keep their order, because later checks may need it. None of this depends
      * on shrinking, so a grade that explains nothing has the same order of causes.
      */
@@ -76,11 +84,15 @@ public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport>
                 .filter(failed -> !failed.check().isUnwritten())
                 .toList();
         Map<Object, Long> counts = all.stream().collect(Collectors.groupingBy(Failed::cause, Collectors.counting()));
+        Set<Object> early = all.stream()
+                .filter(failed -> !failed.takesMoreThan(CAUSE_CALLS_MAX))
+                .map(Failed::cause)
+                .collect(Collectors.toSet());
         Comparator<Failed> order = ItemReport.anyIsNotBegun(items)
                 ? TELLING_FIRST.thenComparing(failed -> failed.item().item())
                 : TELLING_FIRST;
         return all.stream()
-                .sorted(order.thenComparingLong(failed -> -counts.get(failed.cause()))
+                .sorted(order.thenComparing(failed -> !early.contains(failed.cause())).thenComparingLong(failed -> -counts.get(failed.cause()))
                         .thenComparingInt(Failed::calls))
                 .collect(Collectors.groupingBy(Failed::cause, LinkedHashMap::new, Collectors.toList()))
                 .values()
