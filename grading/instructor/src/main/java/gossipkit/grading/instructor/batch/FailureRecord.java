@@ -7,9 +7,7 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KnownMutant;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,12 +46,8 @@ public final class FailureRecord {
         this.checks = checks;
         Sha256 hash =
                 new Sha256().addPart(Fingerprint.ofChecks(checks.catalogue().lab()));
-        CheckCatalogue catalogue = checks.catalogue();
-        boolean whole = catalogue.lab().terms().dropped().isEmpty();
-        this.covered = (whole
-                        ? catalogue
-                        : CheckCatalogue.of(Labs.whole(catalogue.lab().id())))
-                .base().stream().filter(FailureRecord::covers).toList();
+        this.covered =
+                checks.catalogue().base().stream().filter(FailureRecord::covers).toList();
         covered.stream().map(CheckInfo::id).forEach(hash::addPart);
         this.checksHash = hash.hex();
         if (Files.exists(file)) {
@@ -64,7 +58,7 @@ public final class FailureRecord {
         }
     }
 
-    /** The record is the same for all courses: it has the dropped tasks, and none of their hidden checks. */
+    /** The record is the same for all courses: it has none of their hidden checks. */
     static boolean covers(CheckInfo check) {
         return !check.hidden() || !ActiveCourse.has(check.type());
     }

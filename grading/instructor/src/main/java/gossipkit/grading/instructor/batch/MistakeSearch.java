@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
@@ -56,11 +57,13 @@ public final class MistakeSearch {
      * All mutants, with the checks that they fail.
      *
      * @param failures for each submission, the ids of the checks that it fails, in the catalogue's order
+     * @param terms the checks and mutants of its dropped tasks are left out
      * @param progress told about each mutant that is graded, and each submission that is compared
      * @param notices told if mutants have to be graded
      * @throws gossipkit.grading.core.base.GraderFault if a mutant cannot be graded
      */
-    public KnownMistakes find(List<List<String>> failures, Progress progress, Consumer<String> notices) {
+    public KnownMistakes find(
+            List<List<String>> failures, CourseTerms terms, Progress progress, Consumer<String> notices) {
         List<KnownMutant> missing = record.missing(mutants);
         tellOfGrading(missing, notices);
         List<KnownMutant> recorded =
@@ -68,12 +71,7 @@ public final class MistakeSearch {
         List<CheckInfo> unrecorded =
                 all().stream().filter(check -> !FailureRecord.covers(check)).toList();
         List<KnownMutant> toComplete = unrecorded.isEmpty() ? List.of() : recorded;
-        for (KnownMutant mutant : recorded) {
-            List<String> ids = record.failedBy(mutant).orElseThrow();
-            failed.put(
-                    mutant,
-                    all().stream().map(CheckInfo::id).filter(ids::contains).toList());
-        }
+        recorded.forEach(mutant -> failed.put(mutant, record.failedBy(mutant).orElseThrow()));
         List<List<String>> toCompare = seed.value() == FailureRecord.SEED ? List.of() : failures;
         int total = toComplete.size() + missing.size() + toCompare.size();
         int done = 0;
@@ -85,11 +83,16 @@ public final class MistakeSearch {
             failed.put(mutant, kept.failed(mutant, all()));
             progress.ended(++done, total);
         }
+        failed.replaceAll((mutant, ids) ->
+                ids.stream().filter(id -> !terms.dropsCheck(id)).toList());
+        failed.keySet().removeIf(mutant -> terms.drops(mutant.declared()));
         for (List<String> submission : toCompare) {
-            lookForMatch(submission, recorded);
+            lookForMatch(
+                    submission, recorded.stream().filter(failed::containsKey).toList(), terms);
             progress.ended(++done, total);
         }
         return KnownMistakes.of(mutants.stream()
+                .filter(failed::containsKey)
                 .map(mutant -> new KnownMistake(mutant.id(), mutant.title(), failed.get(mutant)))
                 .toList());
     }
@@ -110,7 +113,7 @@ public final class MistakeSearch {
         }
     }
 
-    private void lookForMatch(List<String> submission, List<KnownMutant> recorded) {
+    private void lookForMatch(List<String> submission, List<KnownMutant> recorded, CourseTerms terms) {
         List<KnownMutant> candidates = recorded.stream()
                 .filter(mutant -> percent(submission, mutant) >= CANDIDATE_PERCENT_MIN)
                 .sorted(Comparator.comparing(mutant -> -percent(submission, mutant)))
@@ -118,7 +121,11 @@ public final class MistakeSearch {
                 .toList();
         for (KnownMutant candidate : candidates) {
             if (!failed.containsValue(submission)) {
-                runAgain(candidate, differences(submission, failed.get(candidate)));
+                runAgain(
+                        candidate,
+                        differences(submission, failed.get(candidate)).stream()
+                                .filter(check -> !terms.dropsCheck(check.id()))
+                                .toList());
             }
         }
     }

@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -25,11 +26,14 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
     KnownMistakes mistakes(List<List<String>> failures) {
         List<KnownMutant> mutants;
         try {
-            mutants = KnownMutants.forOwnTests(order.lab(), equipment.mutants().get());
+            mutants = KnownMutants.ofBase(
+                    KnownMutants.of(order.lab(), equipment.mutants().get()));
         } catch (UsageError none) {
             return KnownMistakes.absent(none.getMessage());
         }
-        CheckCatalogue catalogue = equipment.checks().apply(order.lab());
+        // The whole lab, so that what is recorded or kept stays valid when a task is dropped.
+        CheckCatalogue catalogue =
+                equipment.checks().apply(Labs.whole(order.lab().id()));
         Map<String, String> names = new LearnersView(order.hiddenChecks(), true).names(catalogue);
         List<String> ids = catalogue.base().stream().map(CheckInfo::id).toList();
         List<List<String>> byIds = failures.stream()
@@ -40,7 +44,7 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
         MutantChecks checks = new MutantChecks(equipment.subjects(), catalogue);
         FailureRecord record = new FailureRecord(equipment.kit().failures(order.lab()), checks);
         return new MistakeSearch(mutants, checks, record, order.seed(), new KeptFolder(order.kept(), notices))
-                .find(byIds, progress, notices)
+                .find(byIds, order.lab().terms(), progress, notices)
                 .named(names);
     }
 }

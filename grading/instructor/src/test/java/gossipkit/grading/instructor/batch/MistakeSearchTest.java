@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.Subjects;
@@ -36,6 +37,7 @@ class MistakeSearchTest {
     private final List<String> notices = new ArrayList<>();
     private Subjects subjects = new Subjects();
     private final List<KnownMutant> mutants = List.of(subjects.mutants().known("syncs-after-leave"));
+    private CourseTerms terms = CourseTerms.NONE;
     private CheckCatalogue catalogue = Swim.checks(BySeed.class);
 
     @TempDir
@@ -172,6 +174,18 @@ class MistakeSearchTest {
                 .anyMatch(notice -> notice.contains("another version of the kit"));
     }
 
+    @Test
+    void aDroppedTaskIsLeftOutAndNothingRunsAgain() {
+        catalogue = Swim.checks(BySeed.class, Added.class);
+        assertThat(failed(1)).containsExactly("bootstrap.is-new", ALWAYS);
+        RUN.clear();
+
+        terms = Swim.LAB.without(List.of("bootstrap")).terms();
+
+        assertThat(failed(1)).containsExactly(ALWAYS);
+        assertThat(RUN).isEmpty();
+    }
+
     private static void ran(String check, boolean holds) {
         RUN.add(check);
         Demands.demand("R1", holds, "another seed", Subject.seed());
@@ -188,7 +202,7 @@ class MistakeSearchTest {
         KeptFolder kept = new KeptFolder(folder.resolve("kept"), notices::add);
         List<KnownMistake> found = new MistakeSearch(
                         mutants, checks, new FailureRecord(file(), checks), Seed.of(seed), kept)
-                .find(List.of(List.of(ofSubmission)), Progress.NONE, notices::add)
+                .find(List.of(List.of(ofSubmission)), terms, Progress.NONE, notices::add)
                 .all();
         return found.get(0).failed();
     }
