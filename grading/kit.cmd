@@ -31,7 +31,7 @@ rem The package has a copy of this script in its top folder.
 if exist "%~dp0grading\gossipkit-grading.jar" for %%I in ("%~dp0.") do set "root=%%~fI"
 set "jar=%root%\grading\gossipkit-grading.jar"
 if not exist "%jar%" goto checkout
-set "name=%~dpn0"
+set "name=%~0"
 for %%I in (kit.cmd) do if /i "%%~$PATH:I"=="%~f0" set "name=kit"
 goto run
 

@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.JavaOptions;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Grader;
 import java.io.PrintWriter;
+import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,6 +41,9 @@ public final class ErrorLine {
         }
         if (failure instanceof UsageError) {
             return firstLine(failure);
+        }
+        if (failure instanceof InvalidPathException path) {
+            return FileErrors.unopenable(path);
         }
         if (failure instanceof OutOfMemoryError) {
             List<String> tuning = JavaOptions.inherited().tuning();

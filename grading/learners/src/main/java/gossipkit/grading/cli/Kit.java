@@ -1,6 +1,7 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.compat.OldPlace;
+import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.UsageError;
@@ -8,6 +9,8 @@ import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.PrintWriter;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.ListResourceBundle;
@@ -25,6 +28,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The program {@code grading/kit}. */
@@ -148,9 +152,18 @@ public final class Kit implements Runnable {
         CommandLine kit = new CommandLine(new Kit());
         commands.forEach(kit::addSubcommand);
         Optional.ofNullable(kit.getSubcommands().get("simulate")).ifPresent(SimulateCommand::addKeys);
-        return kit.setCaseInsensitiveEnumValuesAllowed(true)
+        return kit.registerConverter(Path.class, Kit::path)
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(Kit::misused)
                 .setExecutionExceptionHandler((e, command, parsed) -> ErrorLine.print(e, command.getErr()));
+    }
+
+    private static Path path(String argument) {
+        try {
+            return Path.of(argument);
+        } catch (InvalidPathException e) {
+            throw new TypeConversionException(FileErrors.unopenable(e));
+        }
     }
 
     /** Ends the process with an {@link ExitStatus}. */

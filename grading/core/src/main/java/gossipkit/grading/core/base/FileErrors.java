@@ -4,12 +4,13 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Says why the system refused to write a file. */
+/** Says why the system refused a file. */
 public final class FileErrors {
 
     /** Java has no exception type for a full disk, only the words of Linux, macOS and Windows. */
@@ -22,6 +23,14 @@ public final class FileErrors {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .anyMatch(cause -> cause instanceof IOException refusal
                         && FULL.matcher(reason(refusal)).find());
+    }
+
+    /** Why no file can have that name. Java puts a question mark in place of a letter that it cannot read. */
+    public static String unopenable(InvalidPathException failure) {
+        String cause = failure.getInput().contains("?")
+                ? "it may have letters that the language of this system lacks. Rename it with the letters a to z"
+                : failure.getReason();
+        return "Java cannot open the path " + Harmless.line(failure.getInput(), Harmless.CHARS_MAX) + ": " + cause;
     }
 
     /** The system's reason, without the path. */

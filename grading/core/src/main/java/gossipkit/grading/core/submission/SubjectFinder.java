@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -100,6 +101,9 @@ public final class SubjectFinder {
                 return path;
             }
         } catch (InvalidPathException e) {
+            if (argument.contains("?") && OperatingSystem.WINDOWS.isCurrent()) {
+                throw new UsageError(FileErrors.unopenable(e), e);
+            }
             // No file can have that name, so there is none.
         }
         throw new UsageError("no file or folder \"" + argument + "\": name exercise, a lab, "
