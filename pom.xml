@@ -432,6 +432,10 @@
             </includes>
             <!-- not in the handout -->
             <trimStackTrace>true</trimStackTrace>
+            <!-- Tests expect the same commands on every system. -->
+            <systemPropertyVariables>
+              <gossipkit.shell>posix</gossipkit.shell>
+            </systemPropertyVariables>
             <!-- /not in the handout -->
           </configuration>
         </plugin>
@@ -564,8 +568,43 @@
     </plugins>
   </build>
 
-  <!-- not in the handout -->
   <profiles>
+    <!-- In a handout, the grader comes built. A mirror of "*" would hide its folder, so it is copied to where Maven
+         looks first. That happens here, since Maven looks for all that a module needs before it runs any step of it. -->
+    <profile>
+      <id>built-grader</id>
+      <activation>
+        <file>
+          <exists>${basedir}/grading/jars/gossipkit</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>built-grader</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${settings.localRepository}/gossipkit</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>grading/jars/gossipkit</directory>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- not in the handout -->
     <!-- Off where no tests are built, as in the launcher's build: a warning must not keep anybody from grading. -->
     <profile>
       <id>lint</id>
@@ -786,6 +825,6 @@
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
+    <!-- /not in the handout -->
   </profiles>
-  <!-- /not in the handout -->
 </project>

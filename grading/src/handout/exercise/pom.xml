@@ -53,28 +53,6 @@
 
   <build>
     <plugins>
-      <!-- A mirror of "*" also takes the place of grading-jars. So the grader is put where Maven looks first. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-resources-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>install-grader</id>
-            <phase>validate</phase>
-            <goals>
-              <goal>copy-resources</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${settings.localRepository}/gossipkit</outputDirectory>
-              <resources>
-                <resource>
-                  <directory>../grading/jars/gossipkit</directory>
-                </resource>
-              </resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
