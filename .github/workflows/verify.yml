@@ -30,3 +30,39 @@ jobs:
           GOSSIPKIT_AGENTS: required
       - run: mvn -B -ntp verify -Pexhaustive -Dgroups=weekly
         if: github.event_name == 'schedule'
+
+  # The unit tests, and the launcher in the shell that learners have. Tests that need Linux skip by themselves.
+  laptop:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+        java: [17, 25]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - name: Use the kit in cmd
+        if: runner.os == 'Windows'
+        shell: cmd
+        run: |
+          call grading\kit grade solution:versions --isolation process || exit /b 1
+          call grading\kit handout "..\my course" --lab versions || exit /b 1
+          call "..\my course\grading\kit" doctor
+      - name: Use the kit in PowerShell
+        if: runner.os == 'Windows'
+        shell: powershell
+        run: grading\kit simulate solution:rumour --nodes 10 --partition 0-4/5-9@1s..3s --for 4s
+      - name: Use the kit in zsh
+        if: runner.os == 'macOS'
+        shell: zsh -e {0}
+        run: |
+          grading/kit grade solution:versions --isolation process
+          grading/kit handout "../my course" --lab versions
+          "../my course/grading/kit" doctor
+      - run: mvn -B -ntp verify -Pquick

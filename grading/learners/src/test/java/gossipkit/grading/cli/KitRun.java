@@ -16,7 +16,11 @@ public record KitRun(int status, String out, String err) {
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(Stream.of(arguments).map(Object::toString).toArray(String[]::new));
-        return new KitRun(status, out.toString(), err.toString());
+        return new KitRun(status, text(out), text(err));
+    }
+
+    private static String text(StringWriter printed) {
+        return printed.toString().replace(System.lineSeparator(), "\n");
     }
 
     /** What it has printed, if it ended with that status. */

@@ -34,12 +34,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Submissions that are hostile as files, whatever is in them; made here, since nobody wants them in a repository. */
 @Tag("slow")
+@DisabledOnOs(OS.WINDOWS)
 class HostileFilesTest {
 
     private static final String PROTOCOL = "GossipProtocol.java";

@@ -24,10 +24,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A class as it really hands in: what can be graded is, and everybody else is told what to do. */
 @Tag("exhaustive")
+@DisabledOnOs(OS.WINDOWS)
 class OddSubmissionsTest {
 
     private static final String FILE = "GossipProtocol.java";

@@ -27,12 +27,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a learner does with a handout: grade, and run the tests of the tasks. */
 @Tag("exhaustive")
+@DisabledOnOs(OS.WINDOWS)
 class BuiltHandoutTest {
 
     private static final KitFolder KIT = KitFolder.find();

@@ -27,10 +27,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A batch and workers that have only a database in common, a true one. */
 @Tag("exhaustive")
+@DisabledOnOs(OS.WINDOWS)
 class GradeQueueTest {
 
     private static final int SECONDS_MAX = 120;

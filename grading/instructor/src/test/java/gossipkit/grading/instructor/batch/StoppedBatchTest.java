@@ -14,10 +14,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A batch that is stopped in the middle of a grade, by any means: nothing is left of it but its results. */
 @Tag("exhaustive")
+@DisabledOnOs(OS.WINDOWS)
 class StoppedBatchTest {
 
     private static final int SECONDS_MAX = 120;
