@@ -53,8 +53,10 @@ final class TestFailure {
         String what = crashed
                 ? "the test threw " + Thrown.of(meant).text()
                 : Objects.requireNonNullElse(meant.getMessage(), "an assertion failed");
-        String text =
-                CallWords.repeatable(STACK_LINE.matcher(what).replaceAll("")).strip();
+        // In one line, since the first of AssertJ's says nothing by itself.
+        String text = CallWords.repeatable(STACK_LINE.matcher(what).replaceAll(""))
+                .strip()
+                .replaceAll("\\s*\\R\\s*", " ");
         Optional<String> line = Stream.of(meant.getStackTrace())
                 .filter(frame -> isOfTest.test(frame.getClassName()))
                 .findFirst()

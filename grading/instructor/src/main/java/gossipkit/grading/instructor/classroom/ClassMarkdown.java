@@ -83,6 +83,9 @@ final class ClassMarkdown {
     }
 
     private void writeRules() {
+        if (report.setting().lab().rules().isEmpty()) {
+            return;
+        }
         section("Rules, most failures first");
         line("How many submissions fail a check of the rule. A check can cover several rules.");
         table("rule", "submissions", "what it demands");

@@ -42,7 +42,7 @@ public final class OwnTestsText {
         boolean weighted = isWeighted(report);
         text.append("\n  points" + (weighted ? "  checks" : "") + "  mutant, and what kills it\n");
         report.mutants().forEach(mutant -> text.append(line(mutant, weighted, paint)));
-        text.append("\n  killed    rule\n");
+        text.append(report.rules().isEmpty() ? "" : "\n  killed    rule\n");
         report.rules().forEach(rule -> text.append(line(rule, paint)));
         text.append('\n');
         advice(report).forEach(sentence -> text.append("  ").append(sentence).append('\n'));

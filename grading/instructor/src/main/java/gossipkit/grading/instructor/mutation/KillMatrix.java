@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.result.GradeReport;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Every known mutant against every check.
@@ -22,7 +23,13 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
 
     /** The share of the mutants whose first failure names the rule in their header. */
     public Score firstFailures() {
-        return new Score(mutants.size() - misleading().size(), mutants.size());
+        int named = (int) withRule().count();
+        return new Score(named - misleading().size(), named);
+    }
+
+    /** Those of an imported lab may name none. */
+    private Stream<MutantResult> withRule() {
+        return mutants.stream().filter(result -> !result.mutant().rule().isEmpty());
     }
 
     /** The share of the mutants with a changed line among their suspects, if their grades have explained failures. */
@@ -33,7 +40,7 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
 
     /** The mutants whose first failure does not name their rule. */
     public List<MutantResult> misleading() {
-        return mutants.stream().filter(result -> !result.leadsToItsRule()).toList();
+        return withRule().filter(result -> !result.leadsToItsRule()).toList();
     }
 
     /** What each check is good for, in the catalogue's order. */

@@ -36,11 +36,13 @@ public final class MatrixText {
         matrix.mutants().forEach(result -> text.append(line(matrix, result, width, paint)));
         text.append("\n  columns: points lost, with any of the seeds, at ")
                 .append(legend(matrix))
-                .append("; B1 to B4 of mutants of the bonus only\n\n");
+                .append(matrix.reference().lab().isImported() ? "\n\n" : "; B1 to B4 of mutants of the bonus only\n\n");
         text.append("  kills  check, and the mutants that only this check kills\n");
         matrix.checks().forEach(check -> text.append(line(check, paint)));
         text.append("\n");
-        text.append("  first failure names the mutant's rule: " + matrix.firstFailures() + "\n");
+        if (!matrix.reference().lab().rules().isEmpty()) {
+            text.append("  first failure names the mutant's rule: " + matrix.firstFailures() + "\n");
+        }
         matrix.misleading()
                 .forEach(result -> text.append("    " + result.mutant().id() + " " + result.firstFailureText() + "\n"));
         return text.append(summary(matrix, paint)).toString();
@@ -93,7 +95,8 @@ public final class MatrixText {
     private static String line(CheckKills check, Paint paint) {
         String line = String.format("  %5d  %s", check.kills().size(), check.check());
         if (check.kills().isEmpty()) {
-            return paint.weak(line + ": needed, since it covers " + rules(check)) + "\n";
+            return paint.weak(check.rules().isEmpty() ? line : line + ": needed, since it covers " + rules(check))
+                    + "\n";
         }
         return check.alone().isEmpty()
                 ? line + "\n"
@@ -110,7 +113,8 @@ public final class MatrixText {
                 + matrix.reference().maxScore();
         String bonus = ", bonus " + matrix.reference().bonus() + " of "
                 + matrix.reference().bonusMax();
-        String line = "  " + killed + "; " + reference + bonus;
+        String line =
+                "  " + killed + "; " + reference + (matrix.reference().lab().isImported() ? "" : bonus);
         return (matrix.isAsDeclared() ? paint.good(line) : paint.bad(line)) + "\n";
     }
 }
