@@ -160,6 +160,22 @@ class ReportTest {
         assertThat(next(waiting)).isEqualTo("task 2, probe_cycle");
     }
 
+    @Test
+    void aRuleThatBreaksOnlyInLongRunsComesLaterHoweverManyChecksNameIt() {
+        assertThat(ids(broken("leave.a", "L1", 9_000), broken("leave.b", "L1", 9_000), broken("leave.c", "L2", 4)))
+                .startsWith("leave.c");
+    }
+
+    @Test
+    void aSceneIsShownBeforeAHistoryUnlessItIsLong() {
+        CheckReport like = broken("leave.history", "L1", 2);
+        CheckReport history = new CheckReport(like.id(), false, false, like.rules(), like.outcome(), like.broken(), like.message(),
+                List.of(), Optional.empty(), Optional.empty(), false, true, like.suspects());
+
+        assertThat(ids(history, broken("leave.scene", "L1", 9))).containsExactly("leave.scene");
+        assertThat(ids(broken("leave.scene", "L1", 404), history)).containsExactly("leave.history");
+    }
+
     private static String next(ItemReport... items) {
         return TextReport.of(report(items), Paint.PLAIN, "exercise", 1).replaceAll("(?s).*\n  Next: (.*?)\n.*", "$1");
     }
