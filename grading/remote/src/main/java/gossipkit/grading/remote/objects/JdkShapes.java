@@ -199,7 +199,9 @@ final class JdkShapes {
         Comparator<Object> byText = Comparator.comparing(String::valueOf);
         Stream.of(
                         Shape.immutable(
-                                List.class, List::toArray, parts -> Collections.unmodifiableList(Arrays.asList(parts))),
+                                List.class,
+                                list -> list.toArray(),
+                                parts -> Collections.unmodifiableList(Arrays.asList(parts))),
                         Shape.immutable(
                                 Set.class,
                                 set -> Stream.of(set.toArray()).sorted(byText).toArray(),
