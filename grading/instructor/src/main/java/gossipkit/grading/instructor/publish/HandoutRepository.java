@@ -192,7 +192,8 @@ public final class HandoutRepository {
 
     private Lab lab(String name) {
         if (!Labs.has(name)) {
-            throw refusal("it has the lab " + name + ", which this kit does not have. Use a kit with that lab");
+            throw refusal("it has the lab " + name + ", which this kit does not have. Use a kit with that lab"
+                    + (hasCourse() ? ", or add the --course that has it" : ""));
         }
         return Labs.of(name);
     }
