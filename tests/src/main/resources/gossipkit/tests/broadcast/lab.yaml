@@ -14,8 +14,7 @@ over:
 # In percent of the points. Nobody passes with one of the classic mistakes.
 passMark: 70
 
-# 100 points. Each clause has three hints, from a question to nearly the answer. So has each essential check, for a
-# learner who has not begun its task.
+# 100 points. Each clause has three hints, from a question to nearly the answer. A scene may add one.
 exercise:
   class: BroadcastTree
   implements: gossipkit.broadcast.BroadcastProtocol
@@ -502,10 +501,6 @@ exercise:
       points: 10
       essential: in-a-line-of-three-all-hear-what-each-one-says
       hints:
-        in-a-line-of-three-all-hear-what-each-one-says:
-          - The one in the middle hears a message. Who has not heard it yet?
-          - B3 has three parts for whoever hears something new. Look for the one that is missing.
-          - Return a Deliver, and a Send with the same Gossip for each peer except the one that it came from.
         none-of-three-thousand-numbers-comes-twice: This check makes 3,000 broadcasts, and restarts the member after
           each 100.
         null-is-refused-and-changes-nothing: This check begins with calls with null, which must change nothing.
@@ -514,51 +509,27 @@ exercise:
       category: Core
       points: 30
       essential: among-four-the-first-broadcast-costs-nine-payloads-and-the-second-three
-      hints:
-        among-four-the-first-broadcast-costs-nine-payloads-and-the-second-three:
-          - Four members are to hear a message. How many copies does that take at least?
-          - The first broadcast shows which links bring copies that nobody needs. B4 says what to do with them.
-          - "A Gossip that is remembered: its sender becomes lazy and is sent Prune. Lazy peers get no Gossip."
 
     announcements:
       category: Core
       points: 15
       essential: a-lazy-peer-gets-the-id-in-time-and-no-payload
-      hints:
-        a-lazy-peer-gets-the-id-in-time-and-no-payload:
-          - How does a lazy peer find out that it has missed a message?
-          - B3 names two kinds of peers. A1 says when the second kind hears of the message.
-          - Note the id for each lazy peer, ask for a timer of announceDelay, and send an IHave when it runs out.
 
     repair:
       category: Core
       points: 20
       essential: what-does-not-come-is-asked-for-and-delivered
-      hints:
-        what-does-not-come-is-asked-for-and-delivered:
-          - A peer has a message that you do not have, and the tree does not bring it. Whom can you ask?
-          - G1 begins a wait when a message is announced, and G2 says what happens when it runs out.
-          - On IHave, note who has the message and ask for a timer of graftTimeout. When it runs out, send Graft.
 
     peers:
       category: Safety
       points: 10
       essential: peers-come-up-eager-and-go
-      hints:
-        peers-come-up-eager-and-go:
-          - In which of the two sets is a peer that has come up? And in which one when it has gone down?
-          - "P1: look at what peerDown leaves behind in either set."
-          - peerDown removes the peer from both sets. The next peerUp makes it eager.
 
     memory:
       category: Edge
       points: 5
       essential: a-forgotten-message-is-new-again-and-a-remembered-one-is-not
       hints:
-        a-forgotten-message-is-new-again-and-a-remembered-one-is-not:
-          - How much memory does your member need after a year?
-          - M1 says how many messages are remembered. Which one goes when one more comes?
-          - Keep the messages in a LinkedHashMap, and remove the first one when there are more than maxRemembered.
         nothing-renews-a-message: Here maxRemembered is 2, and a duplicate and a Graft come for the oldest message.
         ones-own-messages-count-too: Here maxRemembered is 2, and the two newest messages are the member's own.
 
@@ -566,11 +537,6 @@ exercise:
       category: Safety
       points: 10
       essential: the-living-hear-what-a-dead-member-does-not-pass-on
-      hints:
-        the-living-hear-what-a-dead-member-does-not-pass-on:
-          - Who hangs on the dead member, and who else could tell them?
-          - Follow the IHave over the lazy link, and the Graft that should answer it. F1 needs both.
-          - "Each member that passes a message on announces it to its lazy peers, and whoever misses it asks for it."
 
 # Whole runs judge them. Nobody passes who breaks one.
 guarantees:

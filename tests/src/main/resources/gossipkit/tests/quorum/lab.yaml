@@ -12,8 +12,7 @@ simulation: gossipkit.tests.quorum.simulation.QuorumSimulation
 # In percent of the points. Nobody passes with one of the classic mistakes.
 passMark: 70
 
-# 100 points. Each clause has three hints, from a question to nearly the answer. Those of an essential check say how
-# to begin its task.
+# 100 points. Each clause has three hints, from a question to nearly the answer. A scene may add one.
 exercise:
   class: QuorumMember
   implements: gossipkit.quorum.Quorum
@@ -479,84 +478,43 @@ exercise:
       category: Basic
       points: 10
       essential: the-first-broadcast-is-a-propose-with-number-zero
-      hints:
-        the-first-broadcast-is-a-propose-with-number-zero:
-          - What are the kind, the slot and the payload of the message that you send?
-          - B1 says which slot the first broadcast has. Compare its origin and its number with yours.
-          - Send a QuorumMessage with Kind.PROPOSE, new Slot(own.holder(), 0), the payload and your own certificate.
 
     echo:
       category: Core
       points: 10
       essential: the-first-story-is-echoed-and-the-second-is-not
       hints:
-        the-first-story-is-echoed-and-the-second-is-not:
-          - The origin tells you x, and then y. How many of its stories may you confirm, and to whom?
-          - E1 answers the first Propose in a slot with an Echo to all. E2 says what becomes of the next one.
-          - Remember for each slot whether you have echoed. If not, send an Echo with the same slot and payload to all.
         members-made-alike-act-alike: This check gives the same calls to two members, and compares what they return.
 
     ready:
       category: Core
       points: 20
       essential: three-of-four-echoes-bring-a-ready
-      hints:
-        three-of-four-echoes-bring-a-ready:
-          - How many members have echoed x, and how many are needed among four?
-          - Q1 gives the number, and V2 says which Echoes are counted together.
-          - Count the Echoes of a slot for each payload. If a count is above (n + f) / 2, send a Ready for that payload
-            to all.
 
     deliver:
       category: Core
       points: 20
       essential: three-readies-for-one-payload-deliver-it
-      hints:
-        three-readies-for-one-payload-deliver-it:
-          - How many members are ready for x, and how many are needed if f is 1?
-          - D1 gives the number, and V2 says which Readies are counted together.
-          - Count Readies as you count Echoes, but separately. At 2f + 1 for one payload, return a Deliver.
 
     admit:
       category: Safety
       points: 10
       essential: a-forged-certificate-is-ignored-and-a-good-one-is-not
-      hints:
-        a-forged-certificate-is-ignored-and-a-good-one-is-not:
-          - Anybody can write a certificate. Who can tell you whether this one is genuine?
-          - A2 wants the signature of the authority on the certificate in the message.
-          - Return an empty list unless authority.verify(message.certificate()) is true.
 
     lapse:
       category: Safety
       points: 10
       essential: expired-and-revoked-certificates-are-ignored
-      hints:
-        expired-and-revoked-certificates-are-ignored:
-          - The authority has signed these certificates. Are they still good?
-          - "A3 has two conditions: one for the clock, and one for the serial."
-          - Keep the revoked serials in a set. Pass a message only if clock.instant().isBefore(expires), and its serial
-            is not in the set.
 
     flood:
       category: Edge
       points: 10
       essential: the-last-number-is-echoed-and-the-next-is-not
-      hints:
-        the-last-number-is-echoed-and-the-next-is-not:
-          - If each member may make two broadcasts, which numbers do they have?
-          - L1 allows the numbers from 0 to maxBroadcasts - 1.
-          - Ignore a message unless 0 <= slot.number() and slot.number() < group.maxBroadcasts().
 
     liars:
       category: Expert
       points: 10
       essential: one-of-four-is-silent
-      hints:
-        one-of-four-is-silent:
-          - Three members are left, and each threshold needs all three. Whose vote is missing?
-          - G3 follows from the other rules. Look at S1 first, and then at the thresholds of Q1 and D1.
-          - Send each message to yourself too, and count it when it arrives. Fix the earlier tasks first.
 
 # Whole runs judge them. Nobody passes who breaks one.
 guarantees:

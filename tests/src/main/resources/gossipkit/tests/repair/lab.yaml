@@ -9,8 +9,7 @@ hours: {pass: 4, all: 6}
 # In percent of the points. Nobody passes with a broken guarantee or a classic mistake.
 passMark: 70
 
-# 100 points. Each clause has three hints, from a question to nearly the answer. So has each essential check, for a
-# learner who has not begun its task.
+# 100 points. Each clause has three hints, from a question to nearly the answer. A scene may add one.
 exercise:
   class: MerkleReplica
   implements: gossipkit.repair.Replica
@@ -337,21 +336,12 @@ exercise:
       category: Basic
       points: 10
       essential: the-newest-of-several-puts-is-held
-      hints:
-        the-newest-of-several-puts-is-held:
-          - Three entries came for one key, the newest not as the last one. Which of them should be there?
-          - Look at what put does if the key is there already. M1 says who wins.
-          - Store the new entry only if there is none yet, or if entry.supersedes(held) is true.
 
     roots:
       category: Core
       points: 25
       essential: equal-contents-have-equal-roots-and-others-do-not
       hints:
-        equal-contents-have-equal-roots-and-others-do-not:
-          - What goes into your hash, and in which order?
-          - T2 demands the same hash for the same entries, and another one for others. Which half is broken here?
-          - Hash the entries in the order of their keys, each with its key, its version and its value.
         a-key-may-hold-what-looks-like-an-entry: In this check, one key contains the text of two entries, with
           separators.
         every-entry-counts-in-its-place: In this check, the same keys, versions and values come in other places, or
@@ -362,41 +352,23 @@ exercise:
       points: 20
       essential: another-root-is-answered-by-the-hashes-of-its-children
       hints:
-        another-root-is-answered-by-the-hashes-of-its-children:
-          - The two roots differ. What does the other replica have to know to find out where?
-          - "Read S1 for sync and S2 for its answer: which nodes are in each of the two messages?"
-          - "sync sends {\"\": root()}. If that is not your own root, answer with your hashes of 0, 1, … f."
         a-key-lies-where-its-hash-says: In this check, the same Hashes comes before and after each put.
 
     exchange:
       category: Core
       points: 20
       essential: both-hold-the-winners-after-one-sync
-      hints:
-        both-hold-the-winners-after-one-sync:
-          - Follow the messages of the sync. Which step is missing?
-          - After the hashes of the buckets come Buckets (S3) and Entries (S5). C1 needs both.
-          - Answer hashes of buckets with what you hold there. Merge what comes in a Buckets, and send back what it lacks.
 
     economy:
       category: Core
       points: 10
       essential: one-difference-among-many-costs-one-bucket
-      hints:
-        one-difference-among-many-costs-one-bucket:
-          - 500 keys, and one of them differs. Which buckets have to travel?
-          - Count the messages and what they carry. C2 and S4 bound both.
-          - At depth 1, two Hashes travel, with the root and with its children. Then one bucket, then one entry.
 
     faults:
       category: Safety
       points: 15
       essential: a-sync-makes-up-for-a-lost-message
       hints:
-        a-sync-makes-up-for-a-lost-message:
-          - One message got lost. What does your replica wait for now?
-          - Look for fields that remember a sync. C3 wants the next one to work as if nothing had happened.
-          - Remember nothing but the entries. Then a lost message leaves nothing behind.
         several-syncs-run-at-once: In this check, four syncs begin before any message arrives.
 
 # All must hold for a pass. They need tasks 1 to 4.

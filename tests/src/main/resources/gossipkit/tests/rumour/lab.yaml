@@ -12,8 +12,7 @@ simulation: gossipkit.tests.rumour.simulation.RumourSimulation
 # In percent of the points. Nobody passes with one of the classic mistakes.
 passMark: 70
 
-# 100 points. Each clause has three hints, from a question to nearly the answer. So has each essential check, for a
-# learner who has not begun its task.
+# 100 points. Each clause has three hints, from a question to nearly the answer. A scene may add one.
 exercise:
   class: RumourProtocol
   implements: gossipkit.rumour.Rumours
@@ -517,63 +516,34 @@ exercise:
       category: Basic
       points: 15
       essential: news-is-delivered-once
-      hints:
-        news-is-delivered-once:
-          - The same news comes from two friends. How often do you want to be told?
-          - "Look at what handlePush returns: H1 wants a Deliver for what is new, and H2 none for what you hold."
-          - Keep the rumours that you hold in a map by id. Deliver a rumour only if its id is not in the map yet.
 
     known:
       category: Basic
       points: 10
       essential: only-what-was-held-before-is-known
-      hints:
-        only-what-was-held-before-is-known:
-          - Which of these rumours did you know before the message came?
-          - "Look at the order in handlePush: do you remember the rumours first, and ask then what you hold? See K1."
-          - First find the ids of the Push that you hold. Only then remember its news. Answer with those ids.
 
     push:
       category: Core
       points: 15
       essential: news-is-told-to-a-few-peers
       hints:
-        news-is-told-to-a-few-peers:
-          - You have news, and five friends are there. How many of them do you tell in one tick?
-          - Look at what tick returns after something was published. P1 says how many peers get a Push.
-          - A tick returns a Send with the same Push for each of three different peers, drawn from the list.
         few-peers-are-told-once-each: In this check there are fewer peers than fanout.
 
     cool:
       category: Core
       points: 15
       essential: the-third-known-ends-the-telling
-      hints:
-        the-third-known-ends-the-telling:
-          - Three friends say "I knew that". Do you still tell it to the next one?
-          - C1 says when a rumour is cold. Look at what handleKnown counts, and at whether tick and hot() use that count.
-          - Keep a number for each hot rumour. From coolAfter on, and not before, leave the rumour out of hot() and out
-            of the Push that tick sends.
 
     pull:
       category: Core
       points: 15
       essential: who-asks-gets-what-is-missing
-      hints:
-        who-asks-gets-what-is-missing:
-          - Bob says what he has. What can you tell him?
-          - Look at what handlePull returns. Q2 says which rumours belong into the answer.
-          - Take all that you hold, leave out the ids in the Pull, and send the rest in one Push to the address in from.
 
     expire:
       category: Edge
       points: 10
       essential: each-rumour-is-told-until-its-own-end
       hints:
-        each-rumour-is-told-until-its-own-end:
-          - The bus has left. Who still wants to hear of it?
-          - Look at the beginning of tick. E2 says what comes before everything else.
-          - At the beginning of each tick, remove every rumour whose expires is not after clock.instant().
         a-tick-forgets-even-if-nobody-is-there: In this check, each tick gets an empty list of peers.
 
     replay:
@@ -581,10 +551,6 @@ exercise:
       points: 10
       essential: the-same-seed-gives-the-same-run
       hints:
-        the-same-seed-gives-the-same-run:
-          - A run has failed, and you want to see it again. Where do your random numbers come from?
-          - Look for anything random that does not come from the constructor. D1 allows nothing else.
-          - "Draw with random.nextInt(size) from the field random: no other source, and no order of a HashSet."
         nothing-is-too-large-or-too-strange: In this check all settings are Integer.MAX_VALUE, rumours end at
           Instant.MAX and Instant.MIN, and messages are empty or name unknown ids.
 
@@ -592,11 +558,6 @@ exercise:
       category: Safety
       points: 10
       essential: everybody-hears-once-and-then-it-is-quiet
-      hints:
-        everybody-hears-once-and-then-it-is-quiet:
-          - Your members talk to each other. Who has not heard the news, or who does not stop telling it?
-          - Follow one member in the diagram. Whoever is missed by all Pushes has to ask (Q1), and Knowns end it (C1).
-          - Grade the earlier tasks again. If they pass, look for something that only happens when members meet members.
 
 # Whole runs judge them. Nobody passes who breaks one.
 guarantees:

@@ -9,8 +9,7 @@ hours: {pass: 2, all: 4}
 # In percent of the points. Nobody passes with a broken guarantee or a classic mistake.
 passMark: 70
 
-# 100 points. Each clause has three hints, from a question to nearly the answer. Those of an essential check say how
-# to begin its task.
+# 100 points. Each clause has three hints, from a question to nearly the answer. A scene may add one.
 exercise:
   class: Gate
   implements: gossipkit.seal.Seal
@@ -324,42 +323,24 @@ exercise:
       category: Basic
       points: 15
       essential: the-signature-on-hello
-      hints:
-        the-signature-on-hello:
-          - Which bytes do you sign? Print them in hexadecimal, and compare them with the ones in the report.
-          - Go through S2 field by field. Names and payload each follow their length, numbers have a fixed length.
-          - HexFormat.of().toHexDigits gives 8 digits for an int and 16 for a long. Join all fields and call Bytes.parse.
 
     restart:
       category: Edge
       points: 5
       essential: the-same-number-again
       hints:
-        the-same-number-again:
-          - Which number does the first message after a restart get? Did an earlier message have it?
-          - S4 asks for a number that nobody has used, and the gate has stored nothing. What does it have that only grows?
-          - Begin with clock.millis(). An earlier life began earlier, and sealed less than a message in a millisecond.
         a-busy-life-is-outnumbered: In this check, a life seals up to 900 messages in one millisecond.
 
     forged:
       category: Core
       points: 10
       essential: the-forged-farewell
-      hints:
-        the-forged-farewell:
-          - Mallory has changed what bob says. Which part of the message can tell you?
-          - Build the bytes of S2 from the message as it came, and ask the keyring. A5 says what the answer means.
-          - Call keys.verify with the message's origin, the bytes of S2, and its signature. If it says no, it is FORGED.
 
     once:
       category: Core
       points: 15
       essential: a-message-is-accepted-once
       hints:
-        a-message-is-accepted-once:
-          - The signature fits the second time, too. How can you know that you have seen the message?
-          - A3 names what tells a repetition. You need to remember something of each message that you accept.
-          - Keep the accepted numbers of each origin, and return REPLAYED if the number is among them.
         a-thousand-messages-later-it-is-still-known: This check brings 1500 messages of three origins, with a window of
           1024.
 
@@ -367,41 +348,21 @@ exercise:
       category: Core
       points: 15
       essential: messages-overtake-each-other
-      hints:
-        messages-overtake-each-other:
-          - Message 102 comes after 105. Was it accepted before?
-          - A3 refuses a lower number only if it was accepted, or if it is too far below the highest.
-          - The highest number is not enough. Remember each accepted number within the window.
 
     unpoisoned:
       category: Safety
       points: 10
       essential: the-forgery-comes-first
-      hints:
-        the-forgery-comes-first:
-          - What does your gate remember of a forgery, and what of the true message?
-          - Look at when you remember a number. A6 says when it is the right time.
-          - Remember the number in the last step, after the signature has been checked, and not before.
 
     fresh:
       category: Core
       points: 5
       essential: the-newcomer
-      hints:
-        the-newcomer:
-          - Dave has just started and has accepted nothing. What can he still know of the farewell?
-          - A2 compares the time of the message with the clock.
-          - Return STALE if message.timeMillis() is more than maxAge away from clock.millis().
 
     limits:
       category: Safety
       points: 25
       essential: each-neighbour-has-its-share
-      hints:
-        each-neighbour-has-its-share:
-          - How many tokens does each neighbour have at first, and who takes them?
-          - "Give each address a bucket of its own: L1 says how it works, and L2 how large it is."
-          - Keep a bucket for each from in a map. A message takes a token before its signature is checked.
 
 # All must hold for a pass. They need tasks 1 to 6.
 guarantees:

@@ -9,8 +9,7 @@ hours: {pass: 4, all: 5}
 # In percent of the points. Nobody passes with a broken guarantee or a classic mistake.
 passMark: 70
 
-# 100 points. Each clause has three hints, from a question to nearly the answer. So has each essential check, for a
-# learner who has not begun its task.
+# 100 points. Each clause has three hints, from a question to nearly the answer. A scene may add one.
 exercise:
   class: SetSketch
   implements: gossipkit.sketch.Sketch
@@ -376,63 +375,34 @@ exercise:
       category: Basic
       points: 20
       essential: it-might-contain-what-was-added-and-nothing-else
-      hints:
-        it-might-contain-what-was-added-and-nothing-else:
-          - Do add and mightContain look at the same positions? Can one of them be negative?
-          - F1 gives the positions, and F3 says what to do with them. The two halves of a hash are unsigned.
-          - Compute the positions in one method, with Long.remainderUnsigned. Set them in add, and test them all in
-            mightContain.
 
     size:
       category: Basic
       points: 10
       essential: a-thousand-items-at-one-percent
-      hints:
-        a-thousand-items-at-one-percent:
-          - Which logarithm does your code use, and which way does it round?
-          - S1 rounds up, and S2 to the nearest number. Both use the natural logarithm.
-          - Math.log is ln. Use Math.ceil for the bits, and Math.round for the hashes, with a division of doubles.
 
     registers:
       category: Core
       points: 15
       essential: an-item-puts-its-rank-into-its-register
-      hints:
-        an-item-puts-its-rank-into-its-register:
-          - The hash begins with 0101 0010. Which bits number the register, and how many zeros follow them?
-          - H1 takes the highest p bits. H2 counts in the bits after them, and adds 1.
-          - The register is first >>> (64 - p). Shift left by p before you count the leading zeros.
 
     merge:
       category: Core
       points: 20
       essential: two-sketches-merge-into-that-of-the-union
       hints:
-        two-sketches-merge-into-that-of-the-union:
-          - Both sketches hold soup. What must become of its bits and its register?
-          - M1 is about the bits, M2 about the registers, and M3 about the result. Records are compared with equals.
-          - Combine the bits with OR, take the maximum in each register, and return true.
         ranks-are-not-summed: A register holds a rank, not a count.
 
     estimate:
       category: Core
       points: 15
       essential: equal-registers-give-the-raw-estimate
-      hints:
-        equal-registers-give-the-raw-estimate:
-          - Does your merge take in the registers? If so, what is your sum of 2^-3 over 1,024 registers?
-          - E1 gives 5902.67 here, and E3 says how to round it.
-          - Compute in double. The sum is 128, and alpha is 0.7213 / (1 + 1.079 / 1024). End with Math.round.
 
     digest:
       category: Safety
       points: 20
       essential: what-is-not-in-the-digest-is-lacking
       hints:
-        what-is-not-in-the-digest-is-lacking:
-          - Whose shape and whose bits does lacking use? Does it try to change the set that it is given?
-          - D1 makes a filter of the given items. D3 returns those that are certainly not in it.
-          - Build a second filter from the digest, and collect in a new set each item that it does not contain.
         no-salt-ever-comes-back: This check asks one sketch for 1,030 digests.
 
 # All must hold for a pass.

@@ -13,8 +13,7 @@ simulation: gossipkit.tests.swim.simulation.SwimSimulation
 # In percent of the points. Nobody passes with a broken guarantee, or with one of the classic mistakes.
 passMark: 70
 
-# The exercise itself: 100 points. Each clause has three hints, from a question to nearly the answer. The hints of an
-# essential check say how to begin its task.
+# The exercise itself: 100 points. Each clause has three hints, from a question to nearly the answer. A scene may add one.
 exercise:
   class: GossipProtocol
   implements: gossipkit.swim.MembershipProtocol
@@ -1227,73 +1226,31 @@ exercise:
       category: Basic
       points: 5
       essential: seeds-are-asked-for-their-views
-      hints:
-        seeds-are-asked-for-their-views:
-          - Which message asks another member for its whole view, and to whom does bootstrap send it?
-          - Look at what bootstrap returns, and count the addresses in the list of seeds. Rule J1 says what each of them
-            gets.
-          - >-
-            Each seed in the list gets one message that asks for its view: a SyncRequest. bootstrap returns one Send for
-            each of them.
 
     probe_cycle:
       category: Core
       points: 10
       essential: tick-pings-a-member
-      hints:
-        tick-pings-a-member:
-          - What does a member do in each protocol period, as soon as it knows somebody?
-          - Look at what tick returns when you hold one other member ALIVE (P1).
-          - A tick sends one Ping, to the next of the others that you hold ALIVE or SUSPECT.
 
     ping_ack:
       category: Core
       points: 10
       essential: ping-is-answered-with-an-ack
-      hints:
-        ping-is-answered-with-an-ack:
-          - What does a member say to "are you there?", and which number does the answer repeat?
-          - >-
-            Look at what handleMessage returns for a Ping: the seq of the Ack, its from, and the address that it goes to
-            (P3).
-          - A Ping gets an Ack at once. It repeats the Ping's seq, names you as from, and goes to the address that the
-            Ping came from.
 
     suspicion_timeout:
       category: Core
       points: 15
       essential: silence-makes-a-suspect
-      hints:
-        silence-makes-a-suspect:
-          - A whole period has passed without an Ack. What does the member believe of its target now?
-          - Look at what handleTimer or tick does when probeInterval has passed since the Ping, and the probe is still
-            open (P5).
-          - >-
-            An open probe ends with its period: its target becomes SUSPECT, at the incarnation that you held when you
-            pinged it.
 
     indirect_probe:
       category: Core
       points: 10
       essential: silence-asks-the-relays
-      hints:
-        silence-asks-the-relays:
-          - The direct Ping has not been answered in time. Whom can you ask to try another path?
-          - Look at what handleTimer does at probeTimeout, and whether tick schedules that timer (P4).
-          - At probeTimeout, a probe still open sends PingReqs for its target to indirectProbes other members. The
-            suspicion waits until the period ends.
 
     refutation:
       category: Safety
       points: 15
       essential: suspicion-of-oneself-is-refuted
-      hints:
-        suspicion-of-oneself-is-refuted:
-          - Somebody says that you are suspect. Which claim about yourself wins over that, and who must hear it?
-          - Look at your merging when the claim is about yourself. What do you compare, what do you raise, what do you
-            send (S1, S2)?
-          - Your incarnation becomes one more than that of the claim. You say ALIVE at that incarnation, in a Gossip to
-            the address that the claim came from.
 
     dead_transition:
       category: Core
@@ -1301,44 +1258,21 @@ exercise:
       essential: a-suspicion-that-runs-out-is-death
       hints:
         without-loss-only-the-crashed-are-dead: If the failure names a possible cause, begin with that.
-        a-suspicion-that-runs-out-is-death:
-          - The suspect has had its time to refute. What is it now?
-          - Look at what you schedule when a suspicion begins (T2), and at what handleTimer does with that timer (T3).
-          - If the member is still SUSPECT at the incarnation of that suspicion, it becomes DEAD, at that same
-            incarnation.
 
     metadata_propagation:
       category: Core
       points: 10
       essential: metadata-reaches-another-member
-      hints:
-        metadata-reaches-another-member:
-          - You have something new to say about yourself. Who hears it at once, and what exactly do they hear?
-          - Look at the actions that updateMetadata returns, and at the metadata in the claim that they carry (K1, G4).
-          - >-
-            updateMetadata sends Gossip at once, with your own claim: the incarnation one higher, and all your metadata
-            in it.
 
     leave:
       category: Edge
       points: 5
       essential: the-goodbye-is-announced
-      hints:
-        the-goodbye-is-announced:
-          - How do the others learn that you have not crashed, but gone on purpose?
-          - Look at what leave returns, and at the claim that it carries (L1, G4).
-          - leave makes you LEFT, one incarnation higher, and sends that claim at once, as Gossip.
 
     fanout_limit:
       category: Safety
       points: 10
       essential: a-tick-in-a-big-cluster-stays-within-the-fanout
-      hints:
-        a-tick-in-a-big-cluster-stays-within-the-fanout:
-          - There is much to tell, and a big cluster to tell it to. How many members does one tick contact?
-          - "Look at the Gossip part of tick: over whom does it loop, and when does it stop (G3)?"
-          - A tick contacts at most fanout members, and the pinged one is one of them. The rest of the news waits for
-            later ticks.
 
 # A second class, for 100 more points that are reported separately.
 bonus:
