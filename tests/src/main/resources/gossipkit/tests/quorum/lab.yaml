@@ -1,4 +1,4 @@
-# The card of this lab: what it asks for, what that is worth, and what learners are told of it. The build compares it
+# What this lab asks for, what that is worth, and what learners are told of it. The build compares it
 # with the checks, the instructions and the mutants.
 
 id: quorum

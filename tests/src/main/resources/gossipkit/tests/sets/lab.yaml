@@ -1,4 +1,4 @@
-# The card of this lab: what it asks for, what that is worth, and what learners are told of it. The build compares it
+# What this lab asks for, what that is worth, and what learners are told of it. The build compares it
 # with the checks, the instructions and the mutants.
 
 id: sets
@@ -145,14 +145,14 @@ exercise:
         - Keep dots beyond a gap in the cloud, and raise the clock only over numbers that you have seen. Keep every
           alive dot, by dot.
     M3.news-is-true:
-      says: merge returns true if it changed the stage of a dot, or a count
+      says: the result of merge is true if it changed the stage of a dot, or a count
       hints:
         - "Does merge return true for every kind of change: a new dot, a dot that dies, a dot that is dead when it
           arrives, an increment, a decrement?"
         - Compare state() before and after the last merge. A change need not show in elements() or counter().
         - Let each part of merge tell whether it changed something, run all parts, and only then combine their results.
     M3.no-news-is-false:
-      says: merge returns false if it changed nothing
+      says: the result of merge is false if it changed nothing
       hints:
         - Why does merge take this state for news? The replica knew all of it before.
         - "Look at what sets your result to true: an equal count, a dot that the clock covers already, or Long objects

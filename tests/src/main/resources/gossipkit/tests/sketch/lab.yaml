@@ -1,4 +1,4 @@
-# The card of this lab: what it asks for, what that is worth, and what learners are told of it. The build compares it
+# What this lab asks for, what that is worth, and what learners are told of it. The build compares it
 # with the checks, the instructions and the mutants.
 
 id: sketch
@@ -231,7 +231,7 @@ exercise:
         - Look for a kept value that merge does not renew, and for a second copy of the ranks.
         - Keep the ranks in one field, and let merge change that field.
     M3.true-if-it-fits:
-      says: a merge returns true if shape, salt and precision are those of the settings
+      says: the result of a merge is true if shape, salt and precision are those of the settings
       hints:
         - The settings are equal, and merge returned false. Do you compare with equals, and does the result depend on
           anything else?

@@ -16,6 +16,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,12 +55,13 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
     static Optional<CourseLaunch> of(List<String> line, String variable) {
         List<String> folders = new ArrayList<>();
         List<String> rest = new ArrayList<>();
-        for (int index = 0; index < line.size(); index++) {
-            String word = line.get(index);
+        Iterator<String> words = line.iterator();
+        while (words.hasNext()) {
+            String word = words.next();
             if (rest.contains("--") || !word.equals(OPTION) && !word.startsWith(OPTION + "=")) {
                 rest.add(word);
             } else if (word.equals(OPTION)) {
-                folders.add(++index < line.size() ? line.get(index) : "");
+                folders.add(words.hasNext() ? words.next() : "");
             } else {
                 folders.add(word.substring(OPTION.length() + 1));
             }

@@ -147,7 +147,7 @@ class CourseTest {
             @Checks("merge")      | // later          | line 15: these checks would not run
             @Check(rules = "V1")  | // later          | line 19: name the rules that it checks
             @Example              | // later          | line 19: a check needs
-            rules = "V1"          | rules = "V9"      | line 19: the card has no rule V9
+            rules = "V1"          | rules = "V9"      | line 19: lab.yaml has no rule V9
             sixtyMergesWithItselfKeepAValue | statesMayComeInAnyOrder | two checks have the id
             """)
     void aCheckThatWouldNotCountStopsEveryCommand(String from, String to, String message) throws Exception {

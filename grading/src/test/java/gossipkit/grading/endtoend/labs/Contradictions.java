@@ -78,7 +78,8 @@ final class Contradictions {
         List<String> wanted = lastList(expected);
         List<String> given = lastList(actual);
         boolean isChoice = expected.contains(" of [");
-        boolean orderAlone = !isChoice && !wanted.equals(given) && sorted(wanted).equals(sorted(given));
+        boolean orderAlone =
+                !isChoice && !wanted.equals(given) && sorted(wanted).equals(sorted(given));
         require(
                 !orderAlone || ABOUT_ORDER.matcher(message.clause().orElse("")).find(),
                 "only the order differs, and the clause demands none");
@@ -101,7 +102,9 @@ final class Contradictions {
             if (entry.cells().size() == 2) {
                 String held = entry.cells().get(0);
                 String should = entry.cells().get(1);
-                require(entry.differs() != held.equals(should), "the mark of " + entry.name() + " does not fit its cells");
+                require(
+                        entry.differs() != held.equals(should),
+                        "the mark of " + entry.name() + " does not fit its cells");
                 require(
                         !isNamedAsWrong(entry.name(), should),
                         "\"should hold\" has the wrong value of " + entry.name() + ": " + should);
@@ -116,7 +119,9 @@ final class Contradictions {
         return !value.isEmpty()
                 && !expected.contains("returned")
                 && Stream.of(value, bare + " " + value).anyMatch(failure.found()::equals)
-                && Pattern.compile("\\b" + Pattern.quote(bare) + "\\b").matcher(expected).find()
+                && Pattern.compile("\\b" + Pattern.quote(bare) + "\\b")
+                        .matcher(expected)
+                        .find()
                 && !expected.contains(value);
     }
 

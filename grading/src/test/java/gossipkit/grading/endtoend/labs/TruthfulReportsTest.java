@@ -63,10 +63,12 @@ class TruthfulReportsTest {
     @Tag("weekly")
     void ofTheMutantsThatPitMakesOfAVariant() throws Ungradable {
         Lab lab = Labs.of(System.getProperty("lab", "sets"));
-        CompiledSubject variant = subjects.compile(Samples.right(lab, subjects.kit()).get(1));
+        CompiledSubject variant =
+                subjects.compile(Samples.right(lab, subjects.kit()).get(1));
         ClassByteArraySource others = ClassloaderByteArraySource.fromContext();
         Mutater pit = new GregorMutater(
-                name -> Optional.ofNullable(variant.classes().get(name.replace('/', '.'))).or(() -> others.getBytes(name)),
+                name -> Optional.ofNullable(variant.classes().get(name.replace('/', '.')))
+                        .or(() -> others.getBytes(name)),
                 method -> true,
                 Mutator.newDefaults());
         List<CompiledSubject> mutants = new ArrayList<>();

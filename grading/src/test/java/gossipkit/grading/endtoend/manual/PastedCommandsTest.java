@@ -28,9 +28,7 @@ class PastedCommandsTest {
     void eachCommandOfEachPageCanBePasted() throws IOException {
         List<String> found = new ArrayList<>();
         for (Path page : Pages.of(Checkout.KIT.root())) {
-            if (!page.equals(Checkout.KIT.root().resolve("README.md"))) {
-                misfits(Markdown.read(page)).forEach(command -> found.add(page + ": " + command));
-            }
+            misfits(Markdown.read(page)).forEach(command -> found.add(page + ": " + command));
         }
 
         assertThat(found).isEmpty();

@@ -45,7 +45,7 @@ public final class SimulatedLabs {
         try {
             return (SimulatedLab<?>) type.getConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
-            throw new GraderFault("a card names a simulation that cannot be made: " + type, e);
+            throw new GraderFault("a lab.yaml names a simulation that cannot be made: " + type, e);
         }
     }
 }

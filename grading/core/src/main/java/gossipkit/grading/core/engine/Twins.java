@@ -1,8 +1,8 @@
 package gossipkit.grading.core.engine;
 
-import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.Instances;

@@ -35,7 +35,7 @@ public final class CardNode {
 
     /** @throws UsageError if the text is no YAML */
     public static CardNode read(String file, String text) {
-        return readIfAny(file, text, "the card").orElseThrow(() -> new UsageError(file + " is empty"));
+        return readIfAny(file, text, "the file").orElseThrow(() -> new UsageError(file + " is empty"));
     }
 
     /** @param name what errors call the whole */

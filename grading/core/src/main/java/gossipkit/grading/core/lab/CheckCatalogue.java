@@ -63,7 +63,7 @@ public final class CheckCatalogue {
                 throw new GraderFault("the check " + check.id() + " is hidden, but a guarantee cannot be");
             }
             if (lab.guarantee(check.id()).isEmpty()) {
-                throw new GraderFault("the check " + check.id() + " is about no guarantee in the card of " + lab);
+                throw new GraderFault("the check " + check.id() + " is about no guarantee in the lab.yaml of " + lab);
             }
         }
         return lab.guarantees().stream()
@@ -85,7 +85,8 @@ public final class CheckCatalogue {
         }
         for (Guarantee guarantee : lab.guarantees()) {
             if (catalogue.check(guarantee.check()).isEmpty()) {
-                throw new GraderFault("the card of " + lab + " has a guarantee without a check: " + guarantee.check());
+                throw new GraderFault(
+                        "the lab.yaml of " + lab + " has a guarantee without a check: " + guarantee.check());
             }
         }
         return catalogue;
@@ -120,7 +121,7 @@ public final class CheckCatalogue {
         Item item = lab.item(checks.value())
                 .or(() -> Optional.of(Item.GUARANTEES).filter(none -> none.id().equals(checks.value())))
                 .orElseThrow(() -> new GraderFault(type.getName() + " is about the item " + checks.value()
-                        + ", which the card of " + lab + " does not have"));
+                        + ", which the lab.yaml of " + lab + " does not have"));
         Set<String> leftOut =
                 lab.exercise().imported().map(Part.Imported::leftOut).orElse(Set.of());
         return checksIn(item, hidden, type, List.of()).filter(check -> !leftOut.contains(check.id()));

@@ -48,7 +48,7 @@ public record CheckInfo(
                 .flatMap(one -> Stream.of(one.rules()))
                 .map(rule -> lab.rule(rule)
                         .orElseThrow(() -> new GraderFault("the check " + id + " names the rule " + rule
-                                + ", which the card of " + lab + " does not have")))
+                                + ", which the lab.yaml of " + lab + " does not have")))
                 .toList();
         return new CheckInfo(
                 lab,

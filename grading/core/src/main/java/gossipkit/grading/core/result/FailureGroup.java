@@ -1,6 +1,5 @@
 package gossipkit.grading.core.result;
 
-import java.util.Set;
 import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.lab.Rule;
 import java.util.Comparator;
@@ -8,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -92,7 +92,8 @@ public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport>
                 ? TELLING_FIRST.thenComparing(failed -> failed.item().item())
                 : TELLING_FIRST;
         return all.stream()
-                .sorted(order.thenComparing(failed -> !early.contains(failed.cause())).thenComparingLong(failed -> -counts.get(failed.cause()))
+                .sorted(order.thenComparing(failed -> !early.contains(failed.cause()))
+                        .thenComparingLong(failed -> -counts.get(failed.cause()))
                         .thenComparingInt(Failed::calls))
                 .collect(Collectors.groupingBy(Failed::cause, LinkedHashMap::new, Collectors.toList()))
                 .values()

@@ -37,13 +37,16 @@ class HintsTest {
 
     @Test
     void aSceneAddsWhatIsSpecialInIt() {
-        assertThat(report("overwrite.many-turns-leave-one-value", Outcome.FAILED, BROKEN).hints().get(0))
+        assertThat(report("overwrite.many-turns-leave-one-value", Outcome.FAILED, BROKEN)
+                        .hints()
+                        .get(0))
                 .isEqualTo(CLAUSE.hints().get(0) + " This check plays up to 300 turns.");
     }
 
     @Test
     void aCallThatDoesNotEndGetsNoHintAboutTheRuleOfItsCheck() {
-        assertThat(report("overwrite.many-turns-leave-one-value", Outcome.TIMED_OUT, Failure.of("too many steps")).hints())
+        assertThat(report("overwrite.many-turns-leave-one-value", Outcome.TIMED_OUT, Failure.of("too many steps"))
+                        .hints())
                 .first()
                 .asString()
                 .startsWith("Which loop");

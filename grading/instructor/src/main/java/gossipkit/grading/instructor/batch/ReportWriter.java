@@ -1,9 +1,9 @@
 package gossipkit.grading.instructor.batch;
 
-import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Rubric;
@@ -104,11 +104,7 @@ final class ReportWriter implements Pipeline.Reports {
         writeFiles(order.out(), submission, report, Subject.Starter.argumentFor(report.lab()), feedback);
         if (order.seed().hidden()) {
             writeFiles(
-                    order.privateOut(),
-                    submission,
-                    full,
-                    PathOrder.withSlashes(placeOf(submission, full)),
-                    feedback);
+                    order.privateOut(), submission, full, PathOrder.withSlashes(placeOf(submission, full)), feedback);
         }
         add(Grade.of(submission, report));
         gathering.add(Entry.of(submission.name(), submission.folder(), report, compared, millis), report);

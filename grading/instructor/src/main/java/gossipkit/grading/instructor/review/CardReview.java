@@ -58,7 +58,7 @@ final class CardReview {
         review.reviewDeterminism();
         review.reviewGuarantees();
         review.reviewClassicMistakes();
-        return Finding.of("the card fits the checks", checks.checks().size() + " checks", review.flaws);
+        return Finding.of("lab.yaml fits the checks", checks.checks().size() + " checks", review.flaws);
     }
 
     private void reviewPart(Part part) {
@@ -153,7 +153,7 @@ final class CardReview {
                 .filter(rule ->
                         lab.clauses().keySet().stream().map(RuleBroken::ruleOf).noneMatch(rule.id()::equals))
                 .findFirst()
-                .map(rule -> "needs three hints, or the card needs a clause of the rule " + rule);
+                .map(rule -> "needs three hints, or lab.yaml needs a clause of the rule " + rule);
     }
 
     private void reviewClauses() {

@@ -77,7 +77,7 @@ final class CheckClasses {
         String item = type.getAnnotation(Checks.class).value();
         boolean ofGuarantees = lab.item(item).isEmpty() && item.equals(Checks.GUARANTEES);
         if (lab.item(item).isEmpty() && !ofGuarantees) {
-            flaws.add(source(kit, type).flaw("the card has no item " + item, "@Checks("));
+            flaws.add(source(kit, type).flaw("lab.yaml has no item " + item, "@Checks("));
         }
         List<Method> methods =
                 ReflectionSupport.findMethods(type, CheckCatalogue::isCheck, HierarchyTraversalMode.TOP_DOWN);
@@ -113,6 +113,6 @@ final class CheckClasses {
         return Stream.of(check.rules())
                 .filter(rule -> lab.rule(rule).isEmpty())
                 .findFirst()
-                .map(rule -> "the card has no rule " + rule);
+                .map(rule -> "lab.yaml has no rule " + rule);
     }
 }

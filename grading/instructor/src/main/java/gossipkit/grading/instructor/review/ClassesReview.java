@@ -81,7 +81,7 @@ final class ClassesReview {
     private List<Flaw> flawsOf(Path folder) {
         Path file = folder.resolve(lab.exercise().file());
         if (!Files.isRegularFile(file)) {
-            return List.of(new Flaw(file, "this file is missing; the card names the class"));
+            return List.of(new Flaw(file, "this file is missing; lab.yaml names the class"));
         }
         try (LoadedSubject loaded = subjects.load(subjects.find(folder))) {
             return loaded.bonus().problem().map(why -> Flaw.parse(folder, why)).orElse(List.of());

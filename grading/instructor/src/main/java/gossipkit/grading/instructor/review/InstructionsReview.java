@@ -57,7 +57,7 @@ final class InstructionsReview {
         List<Flaw> flaws = lab.parts().stream()
                 .flatMap(part -> new InstructionsReview(kit, lab, part).flaws(checks).stream())
                 .toList();
-        return Finding.of("the instructions fit the card", lab.items().size() + " tasks", flaws);
+        return Finding.of("the instructions fit lab.yaml", lab.items().size() + " tasks", flaws);
     }
 
     private boolean isExercise() {
@@ -108,13 +108,13 @@ final class InstructionsReview {
         missing.removeAll(texts);
         if (missing.isEmpty() && texts.size() == expected.size() && !texts.equals(expected)) {
             int first = Arrays.mismatch(texts.toArray(), expected.toArray());
-            flaws.add(
-                    page.flawAt(found.get(first).start(), "in the card's order, this is next: " + expected.get(first)));
+            flaws.add(page.flawAt(
+                    found.get(first).start(), "in the order of lab.yaml, this is next: " + expected.get(first)));
         }
         Set<String> seen = new HashSet<>();
         for (MatchResult one : found) {
             if (!expected.contains(one.group())) {
-                String what = missing.isEmpty() ? "the card does not have this" : "the card says: " + missing.remove();
+                String what = missing.isEmpty() ? "lab.yaml does not have this" : "lab.yaml says: " + missing.remove();
                 flaws.add(page.flawAt(one.start(), what));
             } else if (!seen.add(one.group())) {
                 flaws.add(page.flawAt(one.start(), "this is here twice: " + one.group()));
@@ -178,7 +178,7 @@ final class InstructionsReview {
     private void reviewLinks() {
         for (MatchResult link : page.matches(RULE_LINK)) {
             if (lab.rule(link.group(1)).isEmpty()) {
-                flaws.add(page.flawAt(link.start(), "the card has no rule " + link.group(1)));
+                flaws.add(page.flawAt(link.start(), "lab.yaml has no rule " + link.group(1)));
             } else if (!link.group(2).equals(anchor(link.group(1)))) {
                 flaws.add(page.flawAt(link.start(), link.group() + " leads to another rule"));
             }
@@ -219,7 +219,7 @@ final class InstructionsReview {
                     .mapToObj(found::group)
                     .toList()
                     .equals(expected)) {
-                flaws.add(page.flawAt(found.start(), "the card has " + what + " " + String.join(" and ", expected)));
+                flaws.add(page.flawAt(found.start(), "lab.yaml has " + what + " " + String.join(" and ", expected)));
             }
         }
     }

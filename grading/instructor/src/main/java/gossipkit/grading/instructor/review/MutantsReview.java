@@ -65,10 +65,10 @@ final class MutantsReview {
                 .forEach(other -> flaws.add(diff.flaw("the lab " + other.lab() + " has this id too", "id:")));
         boolean mayNameNone = mutant.rule().isEmpty() && lab.isImported();
         if (!mayNameNone && lab.rule(mutant.rule()).isEmpty()) {
-            flaws.add(diff.flaw("the card has no rule " + mutant.rule(), "\nrule:"));
+            flaws.add(diff.flaw("lab.yaml has no rule " + mutant.rule(), "\nrule:"));
         }
         if (lab.item(mutant.declared()).isEmpty()) {
-            flaws.add(diff.flaw("the card has no item " + mutant.declared(), "\ndeclared:"));
+            flaws.add(diff.flaw("lab.yaml has no item " + mutant.declared(), "\ndeclared:"));
         }
         return flaws;
     }

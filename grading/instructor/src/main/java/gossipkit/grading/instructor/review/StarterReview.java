@@ -40,7 +40,7 @@ final class StarterReview {
         }
         for (MatchResult todo : starter.matches(TODO)) {
             if (!tasks.contains(todo.group(1))) {
-                flaws.add(starter.flawAt(todo.start(), "the card has no task " + todo.group(1)));
+                flaws.add(starter.flawAt(todo.start(), "lab.yaml has no task " + todo.group(1)));
             }
         }
         for (MatchResult method : starter.matches(METHOD)) {

@@ -78,12 +78,12 @@ class StaleLabTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            compare .10 points.; compare (15 points); the card says: ### Task 1: compare (10 points)
-            `compare` . Basic; `compare` | Hard; the card says: | 1 | `compare` | Basic | 10 |
+            compare .10 points.; compare (15 points); lab.yaml says: ### Task 1: compare (10 points)
+            `compare` . Basic; `compare` | Hard; lab.yaml says: | 1 | `compare` | Basic | 10 |
             Rules\\sthat\\scount:\\s.C1..#c1.; Rules that count: [E1](#e1); name these rules: [C1](#c1)
-            .C1..#c1.; [C9](#c9); the card has no rule C9
-            you need 70; you need 60; the card has the pass mark 70
-            plan 3 hours; plan 2 hours; the card has the hours 3 and 5
+            .C1..#c1.; [C9](#c9); lab.yaml has no rule C9
+            you need 70; you need 60; lab.yaml has the pass mark 70
+            plan 3 hours; plan 2 hours; lab.yaml has the hours 3 and 5
             ..DEBRIEF.md.; ](AFTER.md); there is no file AFTER.md
             """)
     void instructionsThatDifferFromTheCard(String regex, String replacement, String message) {
@@ -159,7 +159,7 @@ class StaleLabTest {
                 part.imported());
 
         assertThat(flaws(CheckClasses.review(kit, changed(withoutTheFirstRule, LAB.hints()))))
-                .anyMatch(flaw -> flaw.matches(".*/CompareChecks.java:\\d+: the card has no rule C1"));
+                .anyMatch(flaw -> flaw.matches(".*/CompareChecks.java:\\d+: lab.yaml has no rule C1"));
     }
 
     private static Lab changed(Part exercise, Map<String, List<String>> hints) {

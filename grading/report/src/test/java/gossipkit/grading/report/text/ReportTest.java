@@ -169,8 +169,20 @@ class ReportTest {
     @Test
     void aSceneIsShownBeforeAHistoryUnlessItIsLong() {
         CheckReport like = broken("leave.history", "L1", 2);
-        CheckReport history = new CheckReport(like.id(), false, false, like.rules(), like.outcome(), like.broken(), like.message(),
-                List.of(), Optional.empty(), Optional.empty(), false, true, like.suspects());
+        CheckReport history = new CheckReport(
+                like.id(),
+                false,
+                false,
+                like.rules(),
+                like.outcome(),
+                like.broken(),
+                like.message(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                true,
+                like.suspects());
 
         assertThat(ids(history, broken("leave.scene", "L1", 9))).containsExactly("leave.scene");
         assertThat(ids(broken("leave.scene", "L1", 404), history)).containsExactly("leave.history");
