@@ -269,7 +269,8 @@ exercise:
     L2.a-bucket-for-each:
       says: each neighbour has a bucket of its own, found by its whole address
       hints:
-        - Without the messages of other neighbours, this failure goes away. What is the key of your buckets?
+        - Without the messages of other neighbours, this failure goes away. What is the key of your buckets, and what do
+          those messages take from the bucket of all?
         - By L2, the neighbour that brings a message pays, and not its origin. Each new address gets a full bucket,
           however many there are.
         - Keep a map from the Address in from to its bucket, with host and port.

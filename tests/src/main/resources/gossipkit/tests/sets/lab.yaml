@@ -87,7 +87,8 @@ exercise:
     E4.element-is-gone:
       says: remove lets all dots die that are alive with the element, whoever made them
       hints:
-        - Does remove find every dot that is alive with the element, also a second one, and one of another replica?
+        - Does remove find every dot that is alive with the element, also a second one, or one of another replica? Does
+          it compare texts with equals?
         - If state() shows no such dot alive, the mistake is in elements(). Compare texts with equals.
         - Go through all dots that are alive, and take out each one with that element. Do not stop at the first.
     E4.dot-stays-seen:

@@ -833,7 +833,7 @@ exercise:
         - If you keep your own entry apart from the others, you have to add it (G1).
         - Build the Sync from the same members as allMembers(), yourself included.
     G1.sync-has-whole-view:
-      says: a Sync carries all members of the view, except those that were DEAD or LEFT when first heard of
+      says: a Sync carries all members of the view, except those of which the only claim so far was DEAD or LEFT
       hints:
         - Look at how you build the updates of a Sync. Which filter or limit leaves out this member?
         - Check the state filter and maxPiggyback, and that you merge the SyncRequest first (G1).
@@ -864,8 +864,8 @@ exercise:
       says: a message has at most one update about each member and, unless it is a Sync or SyncRequest, at most
         maxPiggyback
       hints:
-        - Count the updates in the message above, and look for a member that is in it twice. Then look at the code that
-          fills it.
+        - Does the message above have more updates than maxPiggyback, or one member twice? Look at the code that fills
+          it.
         - Compulsory claims take room too, and may also be in the queue (G1).
         - >-
           Collect the updates in a map by member id: the compulsory ones first, then queued ones while the size is below

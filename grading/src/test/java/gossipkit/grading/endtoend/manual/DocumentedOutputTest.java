@@ -1,5 +1,7 @@
 package gossipkit.grading.endtoend.manual;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
@@ -25,13 +27,14 @@ import picocli.CommandLine;
 class DocumentedOutputTest {
 
     private static final Pattern REPORT = Pattern.compile("```\n((?:not )?passed: .*?)```", Pattern.DOTALL);
-    private static final int LINES_MAX = 25;
+    private static final int LINES_MAX = 40;
 
     @Test
     void theReadmeShowsOneRealFailureInAFewLines() throws IOException {
-        String report = kit("grade", "mutant:unbounded-piggyback", "--item", "fanout_limit");
-        int end = report.indexOf('\n', report.indexOf("    replay")) + 1;
-        String failure = report.substring(0, end);
+        String report = kit("grade", "mutant:relay-keeps-the-ack", "--hint", "2");
+        String failure = Stream.of("not passed: .*?\n", "  BROKEN.*?(?=    hint)", "  \\S+  FAILED\n.*?(?=    replay)")
+                .map(part -> Pattern.compile(part, Pattern.DOTALL).matcher(report).results().findFirst().orElseThrow().group())
+                .collect(Collectors.joining("\n"));
 
         assertThat(failure.lines().count()).isLessThanOrEqualTo(LINES_MAX);
         assertShown(Path.of("../README.md"), List.of(failure));

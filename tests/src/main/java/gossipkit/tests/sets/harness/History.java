@@ -38,6 +38,9 @@ public final class History {
     private final Map<String, List<Meaning>> past = new HashMap<>();
     private final Map<Integer, Parcel> boxes = new HashMap<>();
 
+    /** The state that each replica told after its last call, if the model looked. */
+    private final Map<String, SetState> written = new HashMap<>();
+
     /** The replicas that were called since the model looked at them. */
     private final Set<String> unseen = new LinkedHashSet<>();
 
@@ -121,6 +124,7 @@ public final class History {
     private void restart(Step step, List<Parcel> first, Meaning saved) {
         replicas.remove(step.replica());
         past.remove(step.replica());
+        written.remove(step.replica());
         first.forEach(parcel -> merge(step, parcel));
         merge(step, new Parcel(saved));
     }
@@ -195,6 +199,7 @@ public final class History {
         boolean inOrder = given.whole() && !before.hasGaps() && !given.meaning().hasGaps();
         int task = inOrder ? MERGE : ANY_ORDER;
         referee.begins(withElements ? task : COUNTER);
+        SetState writtenBefore = written.get(name);
         boolean answer =
                 replica(name).merge(given.state() == null ? given.meaning().normalForm() : given.state());
         Meaning expected = before.and(given.meaning());
@@ -206,9 +211,12 @@ public final class History {
         judge.compareCounts(COUNTER, "C3", name, expected, after.meaning());
         compareViews(name, after, "M1.elements-follow", task);
         boolean changed = !after.meaning().equals(before);
-        String what = "the result of the last merge, which " + (changed ? "changed" : "did not change")
-                + " the state of " + name;
-        referee.noteUnlessEqual(task, Clauses.ofAnswer(changed), what, changed, answer);
+        // Only a state that is not in normal form can be written anew without news. That is the mistake then.
+        boolean rewritten = !changed && looks && writtenBefore != null && !writtenBefore.equals(after.state());
+        if (!rewritten || !answer) {
+            String what = "the result of the last merge, which changed " + (changed ? "a dot or a count" : "no dot and no count") + " in " + name;
+            referee.noteUnlessEqual(task, Clauses.ofAnswer(changed), what, changed, answer);
+        }
         if (step.whole() && step.action() == Step.Action.MERGE) {
             boxes.put(step.box(), after);
         }
@@ -219,9 +227,11 @@ public final class History {
         Holdings.offer(() -> Holdings.of(name, Meaning.of(replica(name).state()).texts(), expected.texts()));
         Parcel now = new Parcel(expected);
         unseen.add(name);
+        written.remove(name);
         if (looks) {
             unseen.remove(name);
             SetState state = replica(name).state();
+            written.put(name, state);
             SetState right = expected.normalForm();
             now = new Parcel(right.equals(state) ? expected : Meaning.of(state), state, true);
             if (!right.equals(state) && now.meaning().equals(expected)) {

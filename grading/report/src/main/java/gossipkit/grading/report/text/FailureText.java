@@ -52,6 +52,10 @@ public final class FailureText {
         return String.join("\n", lines) + "\n";
     }
 
+    boolean showsSeveralHints() {
+        return hintSteps > 1;
+    }
+
     /** Its hints, and the command that runs it again. */
     List<String> advice(CheckReport check) {
         List<String> lines = new ArrayList<>();

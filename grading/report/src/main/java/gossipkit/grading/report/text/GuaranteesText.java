@@ -47,12 +47,15 @@ public final class GuaranteesText {
                     + sentence(report.lab(), check) + waiting);
             if (!check.passed() && !check.isUnwritten()) {
                 check.message().ifPresent(message -> lines.addAll(Labelled.lines("found", message.found())));
-                lines.addAll(
-                        report.leadingGuarantee().filter(check::equals).isPresent()
-                                ? failures.advice(check)
-                                : failures.replay(check));
+                lines.addAll(showsHints(report, check) ? failures.advice(check) : failures.replay(check));
             }
         }
         return String.join("\n", lines) + "\n";
+    }
+
+    /** A guarantee breaks for many reasons. So a reader who gets one hint gets that of the broken rule, if there is one. */
+    private boolean showsHints(GradeReport report, CheckReport guarantee) {
+        return report.leadingGuarantee().filter(guarantee::equals).isPresent()
+                && (report.mistakes().isEmpty() || failures.showsSeveralHints());
     }
 }
