@@ -1001,7 +1001,7 @@ exercise:
           above in it?
         - Check the filter for the state and for yourself (G5).
         - Pick from the others that are ALIVE or SUSPECT in your view now.
-    G5.not-to-itself:
+    G5.not-the-own-address:
       says: a member sends nothing to its own address
       hints:
         - Look at where the receiver of this message comes from. Do you compare it with your own address, by equals?
@@ -1038,7 +1038,7 @@ exercise:
           is listed twice?
         - Two seeds are the same only if their addresses are equal. A seed that you already know is asked too (J1).
         - Put the seeds into a LinkedHashSet, remove your own address, and return one SyncRequest for each of the rest.
-    J1.not-to-itself:
+    J1.not-the-own-address:
       says: bootstrap skips a seed that is the member's own address
       hints:
         - Look at the loop over the seeds in bootstrap. Does it compare each seed with your own address, by equals?

@@ -1,7 +1,5 @@
 package gossipkit.grading.endtoend.manual;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
@@ -15,6 +13,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,7 +33,12 @@ class DocumentedOutputTest {
     void theReadmeShowsOneRealFailureInAFewLines() throws IOException {
         String report = kit("grade", "mutant:relay-keeps-the-ack", "--hint", "2");
         String failure = Stream.of("not passed: .*?\n", "  BROKEN.*?(?=    hint)", "  \\S+  FAILED\n.*?(?=    replay)")
-                .map(part -> Pattern.compile(part, Pattern.DOTALL).matcher(report).results().findFirst().orElseThrow().group())
+                .map(part -> Pattern.compile(part, Pattern.DOTALL)
+                        .matcher(report)
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group())
                 .collect(Collectors.joining("\n"));
 
         assertThat(failure.lines().count()).isLessThanOrEqualTo(LINES_MAX);

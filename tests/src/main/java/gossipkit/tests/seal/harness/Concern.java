@@ -34,6 +34,13 @@ public enum Concern {
     }
 
     /** As a {@link Referee} knows it. */
+    static Concern ofRule(String rule) {
+        return Stream.of(values())
+                .filter(one -> one.rules.contains(rule))
+                .findFirst()
+                .orElse(ROBUSTNESS);
+    }
+
     int task() {
         return task;
     }

@@ -35,6 +35,9 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /** How many there are: the tries of a check that plays them. */
     public static final int COUNT = 100;
 
+    /** Stands for the rules S1 to S3, of the messages that a gate seals. */
+    public static final String SEALING = "S1";
+
     /** In milliseconds. The last ones are beyond an int, and as far as from 1970 to today. */
     static final List<Long> WAITS =
             List.of(1L, 7L, 100L, 333L, 999L, 1_000L, 2_500L, 31_000L, 3_700_000L, 1L << 32, 1_700_000_000_000L);
@@ -191,5 +194,10 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /** The first task must not wait for {@code admit}. */
     private static void demandSealing() {
         Scene.begin(SealConfig.defaults()).gate(Scene.ALICE).seal("hello");
+    }
+
+    /** The same for the concern that has that rule; R1 stands for a call that throws. */
+    public static void demand(String rule, List<Move> history) {
+        demand(Concern.ofRule(rule), history);
     }
 }

@@ -228,4 +228,18 @@ public final class ObservedGate {
             throw new RuleBroken("R1", call + " to throw a NullPointerException", outcome);
         }
     }
+
+    /** For a check that blames its own rule, if the gate seals nothing. */
+    public Sealed seal(String rule, String text) {
+        try {
+            return seal(text);
+        } catch (RuleBroken wrong) {
+            throw new RuleBroken(rule, wrong.expected(), wrong.found());
+        }
+    }
+
+    /** For a check that blames its own rule, if the verdict is another one. */
+    public void demand(String rule, Verdict expected, String from, Sealed message) {
+        Demands.demandEqual(rule, "the verdict on " + Tale.name(message, from), expected, admit(from, message));
+    }
 }

@@ -20,6 +20,24 @@ public final class Traffic {
     private final Map<String, Long> highest = new HashMap<>();
     private final Map<String, Sealed> sealed = new HashMap<>();
 
+    /** Which wrong verdicts a check is about. */
+    public enum Concern {
+        /** All. */
+        ANY,
+        /** A true message is refused. */
+        TRUTH,
+        /** Something was checked without a token, or refused for want of one. */
+        TOKENS;
+
+        private boolean includes(RuleBroken wrong) {
+            return switch (this) {
+                case ANY -> true;
+                case TRUTH -> wrong.expected().startsWith("ACCEPTED");
+                case TOKENS -> wrong.rule().matches("A4|L\\d");
+            };
+        }
+    }
+
     private Traffic(SealConfig config, long lowest) {
         this.lowest = lowest;
         this.scene = Scene.begin(config);
@@ -33,19 +51,34 @@ public final class Traffic {
      *     not the next message of its origin is a repetition
      */
     public static void demand(Referee referee, SealConfig config, long lowest, List<Delivery> deliveries) {
-        Traffic traffic = new Traffic(config, lowest);
-        ObservedGate gate = traffic.scene.gate(Scene.ALICE);
+        new Traffic(config, lowest).firstMistake(deliveries).ifPresent(wrong -> {
+            referee.note(gossipkit.tests.seal.harness.Concern.of(wrong).task(), wrong);
+            Scene.demandBasics();
+        });
+    }
+
+    /** The same for a check that blames its own rule, if the first wrong verdict is of that concern. */
+    public static void demand(String rule, Concern concern, SealConfig config, long lowest, List<Delivery> deliveries) {
+        new Traffic(config, lowest)
+                .firstMistake(deliveries)
+                .filter(concern::includes)
+                .ifPresent(wrong -> {
+                    throw new RuleBroken(rule, wrong.expected(), wrong.found());
+                });
+    }
+
+    private Optional<RuleBroken> firstMistake(List<Delivery> deliveries) {
+        ObservedGate gate = scene.gate(Scene.ALICE);
         for (Delivery delivery : deliveries) {
-            traffic.scene.pass(delivery.waitMillis());
-            Sealed genuine = traffic.sealed(delivery);
+            scene.pass(delivery.waitMillis());
+            Sealed genuine = sealed(delivery);
             Optional<RuleBroken> wrong =
                     gate.judge(delivery.from(), delivery.forged() ? Scene.forged(genuine, "node3 leaves") : genuine);
             if (wrong.isPresent()) {
-                referee.note(Concern.of(wrong.get()).task(), wrong.get());
-                Scene.demandBasics();
-                return;
+                return wrong;
             }
         }
+        return Optional.empty();
     }
 
     /** A repetition is the same message, and not another one with its number. */

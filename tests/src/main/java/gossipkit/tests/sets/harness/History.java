@@ -214,7 +214,8 @@ public final class History {
         // Only a state that is not in normal form can be written anew without news. That is the mistake then.
         boolean rewritten = !changed && looks && writtenBefore != null && !writtenBefore.equals(after.state());
         if (!rewritten || !answer) {
-            String what = "the result of the last merge, which changed " + (changed ? "a dot or a count" : "no dot and no count") + " in " + name;
+            String what = "the result of the last merge, which changed "
+                    + (changed ? "a dot or a count" : "no dot and no count") + " in " + name;
             referee.noteUnlessEqual(task, Clauses.ofAnswer(changed), what, changed, answer);
         }
         if (step.whole() && step.action() == Step.Action.MERGE) {

@@ -126,7 +126,7 @@ final class Answers {
             Clause.J1_OWN_CLAIM_ONLY.note(
                     referee, text(request), text((SyncRequest) wrong.get().message()));
         } else if (found.contains(new Send(self.address(), request))) {
-            Clause.J1_NOT_TO_ITSELF.note(
+            Clause.J1_NOT_THE_OWN_ADDRESS.note(
                     referee,
                     "no SyncRequest to the seed " + self.address() + ", the address of " + self.id() + " itself",
                     "SyncRequests to " + Wording.ofAny(receivers(found)));

@@ -141,7 +141,7 @@ final class Sends {
         Set<Address> receivers = new HashSet<>();
         for (Send send : all) {
             if (send.to().equals(view.self().address())) {
-                Clause.G5_NOT_TO_ITSELF.note(
+                Clause.G5_NOT_THE_OWN_ADDRESS.note(
                         referee, "no message to " + send.to() + ", the address of the member itself", Wording.of(send));
             } else if (!receivers.add(send.to())) {
                 Clause.G5_ONE_MESSAGE_PER_ADDRESS.note(

@@ -46,13 +46,10 @@ final class Minimisation {
         }
         // The points are decided by now, so these calls need not fit into what the grade has left.
         subject.budget().renew();
-        PrintedOutput dropped = new PrintedOutput();
-        try (dropped) {
-            Binding binding = Binding.bind(subject, seed, new CallSample());
-            Optional<Shortest> shortest = new Minimisation(subject, killSwitch, failed).run();
-            binding.requireNoFault();
-            return shortest;
-        }
+        Binding binding = Binding.bind(subject, seed, new CallSample());
+        Optional<Shortest> shortest = new Minimisation(subject, killSwitch, failed).run();
+        binding.requireNoFault();
+        return shortest;
     }
 
     private Optional<Shortest> run() {

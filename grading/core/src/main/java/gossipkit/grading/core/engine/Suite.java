@@ -52,9 +52,13 @@ public final class Suite {
      * points are decided.
      */
     public List<CheckResult> minimised(LoadedSubject subject, List<CheckResult> results) {
-        return results.stream()
-                .map(result -> result.run().isPresent() ? minimised(subject, result) : result)
-                .toList();
+        // What the subject prints here is in the diagrams, and must not reach the screen.
+        PrintedOutput dropped = new PrintedOutput();
+        try (dropped) {
+            return results.stream()
+                    .map(result -> result.run().isPresent() ? minimised(subject, result) : result)
+                    .toList();
+        }
     }
 
     private CheckResult minimised(LoadedSubject subject, CheckResult failed) {

@@ -28,8 +28,8 @@ final class Hints {
                 || failure.flatMap(Failure::todo).isPresent()) {
             return List.of();
         }
-        // A card without clauses has hints by check, which are meant for every failure of the check.
-        if (check.lab().clauses().isEmpty() && !check.hints().isEmpty() && outcome != Outcome.TIMED_OUT) {
+        // Several hints by check take the place of clauses, and are meant for every failure of the check.
+        if (check.hints().size() > 1 && !check.isGuarantee() && outcome != Outcome.TIMED_OUT) {
             return check.hints();
         }
         return switch (outcome) {

@@ -106,7 +106,7 @@ class HiddenChecksTest {
     @Test
     void whoeverHasTheSecretCanReplayAFailureByTheNameOfItsCheck() throws IOException {
         Path page = folder.resolve("run.html");
-        String check = "leave.the-goodbye-is-announced";
+        String check = "probe_cycle.tick-pings-a-member";
         StringWriter out = new StringWriter();
         int status = kit(CheckCatalogue.of(Swim.LAB))
                 .setOut(new PrintWriter(out))

@@ -135,7 +135,8 @@ class StaleLabTest {
     @Test
     void aCardWhoseHintsAndChecksDiffer() {
         Map<String, List<String>> hints = new TreeMap<>(LAB.hints());
-        hints.put("compare.gone", hints.remove("compare.null-is-refused"));
+        hints.put("compare.gone", List.of("one"));
+        hints.put("compare.null-is-refused", List.of("one", "two"));
 
         assertThat(flaws(CardReview.review(kit, CheckCatalogue.of(changed(LAB.exercise(), hints)))))
                 .satisfiesExactly(
