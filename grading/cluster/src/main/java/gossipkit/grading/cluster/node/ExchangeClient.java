@@ -93,7 +93,8 @@ final class ExchangeClient {
         } catch (Malformed e) {
             throw new IOException("its answer is not a memberlist message (" + e.getMessage() + "). " + CHECK_PORT, e);
         } catch (SocketTimeoutException e) {
-            throw silence(e);
+            // Older Alertmanagers leave a connection without TLS open, and say nothing.
+            throw tls.isEmpty() && usesTls(to) ? new IOException(Handshakes.USES_TLS, e) : silence(e);
         } catch (IOException e) {
             throw new IOException(whyClosed(to, e), e);
         }

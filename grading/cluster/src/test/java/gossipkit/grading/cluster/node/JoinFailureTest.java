@@ -1,5 +1,8 @@
 package gossipkit.grading.cluster.node;
 
+import gossipkit.grading.cluster.tls.Handshakes;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -72,6 +75,21 @@ class JoinFailureTest {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> client(Duration.ofSeconds(1)).exchange(addressOf(silent), QUESTION))
                     .hasMessageContainingAll("did not answer within 1 s", "gossip port");
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void aPortThatIsSilentExceptToAHandshakeUsesTls() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
+            Future<Exchange> answer = ForkJoinPool.commonPool()
+                    .submit(() -> client(Duration.ofSeconds(3)).exchange(addressOf(server), QUESTION));
+            try (Socket plain = server.accept();
+                    Socket probe = server.accept()) {
+                probe.getOutputStream().write(Handshakes.FIRST_BYTE);
+
+                assertThatThrownBy(answer::get).hasMessageContaining("it uses TLS");
+            }
         }
     }
 
