@@ -5,7 +5,7 @@
 <section class="card stack" aria-labelledby="rules">
 <h2 id="rules">Rules, most failures first</h2>
 @if(page.report().rules().isEmpty())
-<p class="soft">No graded submission fails a check.</p>
+<p class="soft">No graded submission fails a check that names a rule.</p>
 @else
 <p class="soft">How many submissions fail a check of the rule. A check can cover several rules. Open a rule to see the smallest failure in the class.</p>
 <ol class="rules">

@@ -1,8 +1,5 @@
 package gossipkit.grading.cluster.node;
 
-import gossipkit.grading.cluster.tls.Handshakes;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.Future;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +7,7 @@ import gossipkit.grading.cluster.memberlist.Encryption;
 import gossipkit.grading.cluster.memberlist.Envelope;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.memberlist.PacketReader;
+import gossipkit.grading.cluster.tls.Handshakes;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
 import java.io.IOException;
@@ -23,6 +21,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;

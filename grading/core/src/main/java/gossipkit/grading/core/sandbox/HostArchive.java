@@ -1,6 +1,9 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.ClassArchives;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -61,7 +64,8 @@ public final class HostArchive {
     /** Puts the host's jar into a folder, with its archive if there is one. */
     static void install(Path folder) throws IOException {
         Optional<Path> archives = ClassArchives.folder().filter(place -> Files.exists(place.resolve(FILE)));
-        if (archives.isEmpty()) {
+        // The jar of the archive lacks the vocabularies of a course's own labs.
+        if (archives.isEmpty() || Labs.all().stream().map(Lab::id).anyMatch(ActiveCourse::owns)) {
             HostJar.write(folder.resolve(JAR));
             return;
         }

@@ -70,7 +70,7 @@ final class LabCommand implements Callable<Integer> {
             summary = new LabImport(course, name, progress::show).from(folder, className);
         }
         PrintWriter out = spec.commandLine().getOut();
-        out.println(summary + "\nNext: " + KitCommand.of("verify", "--lab", name, "--course", course.root()));
+        out.println(summary + "\nNext: " + KitCommand.of("verify", "--lab", name));
         out.flush();
         return ExitStatus.OK.code();
     }

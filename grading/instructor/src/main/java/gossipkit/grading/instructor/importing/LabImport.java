@@ -183,8 +183,8 @@ public final class LabImport {
                 "Learners write:   " + exercise.reference().name(),
                 "Learners get:     " + names(exercise.vocabulary()) + ", the starter and the tests",
                 "You keep:         the source of " + names(exercise.solution()),
-                "Known mistakes:   " + "the " + trial.diffs().size() + " of " + trial.mutations()
-                        + " mutants that the tests kill"));
+                "Known mistakes:   " + trial.diffs().size() + " of " + trial.mutations()
+                        + " mutants: those that the tests kill"));
         trial.leftOut().forEach((id, why) -> lines.add("Does not count:   " + id + ": " + why));
         if (!exercise.unused().isEmpty()) {
             lines.add("Not imported:     " + names(exercise.unused())

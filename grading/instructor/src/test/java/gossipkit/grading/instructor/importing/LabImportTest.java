@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.core.base.ClassArchives;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.instructor.authoring.KitProcess;
@@ -92,7 +93,7 @@ class LabImportTest {
         assertThat(importFrom(SHELF))
                 .contains(
                         "filling.is-not-ready: it is skipped", "filling.a-new-book-is-there: it passes without calling")
-                .containsPattern("the [1-9]\\d of \\d+ mutants");
+                .containsPattern("[1-9]\\d of \\d+ mutants");
         Files.writeString(folder.resolve("course/course.yaml"), "");
         Path submission = Files.createDirectory(folder.resolve("ada"));
         Files.copy(SHELF.resolve(SOURCES + "Shelf.java"), submission.resolve("Shelf.java"));
@@ -119,7 +120,12 @@ class LabImportTest {
                 out.toString(),
                 "--course",
                 folder.resolve("course").toString());
-        Process kit = new ProcessBuilder(KitProcess.command(List.of(), line))
+        // As after the launcher has written its archives, which know no course.
+        Path archives = Files.createDirectories(folder.resolve("archives"));
+        Files.writeString(archives.resolve("host.jar"), "without the lab");
+        Files.writeString(archives.resolve("host.jsa"), "without the lab");
+        Process kit = new ProcessBuilder(
+                        KitProcess.command(List.of("-D" + ClassArchives.FOLDER + "=" + archives), line))
                 .redirectErrorStream(true)
                 .start();
         String said = new String(kit.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

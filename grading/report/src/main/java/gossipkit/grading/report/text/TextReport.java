@@ -142,7 +142,9 @@ public final class TextReport {
                     + report.isolation().note()));
         }
         line(paint.weak("  fingerprint of the checks: " + Fingerprint.of(report.lab())));
-        if (report.verdict() == Verdict.GRADED && report.items().size() == 1) {
+        if (report.verdict() == Verdict.GRADED
+                && report.items().size() == 1
+                && report.lab().items().size() > 1) {
             line("  only the item " + report.items().get(0).item().id() + " was graded");
         }
         List<CheckReport> inFull = Stream.of(report.items(), report.bonusItems())
