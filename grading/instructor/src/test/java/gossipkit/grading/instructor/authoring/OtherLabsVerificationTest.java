@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A class of its own, so that it runs beside the flagship's {@link VerificationTest}, which takes as long. */
 @Tag("exhaustive")
+@Tag("weekly")
 class OtherLabsVerificationTest {
 
     static Stream<Lab> labs() {

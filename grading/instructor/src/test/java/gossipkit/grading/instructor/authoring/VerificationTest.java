@@ -22,6 +22,7 @@ class VerificationTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void theFlagshipKeepsAllItsPromises() {
         assertKeepsItsPromises(Labs.flagship());
     }

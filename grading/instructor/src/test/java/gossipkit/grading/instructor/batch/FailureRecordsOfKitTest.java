@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -45,5 +46,24 @@ class FailureRecordsOfKitTest {
         assertThat(record.failedBy(mutants.get(0)))
                 .as("delete " + file + ", and run " + command)
                 .contains(checks.failed(mutants.get(0), checks.catalogue().base(), FailureRecord.SEED));
+    }
+
+    /** Grading all mutants is left to the weekly tests, so each other build relies on the records. */
+    @ParameterizedTest
+    @MethodSource("labs")
+    void eachMutantFailsTheItemThatItDeclares(Lab lab) {
+        Path file = subjects.kit().failures(lab);
+        assumeTrue(Files.exists(file));
+        CheckCatalogue catalogue = CheckCatalogue.of(lab);
+        FailureRecord record = new FailureRecord(file, new MutantChecks(subjects, catalogue));
+
+        assertThat(KnownMutants.ofBase(KnownMutants.of(lab, subjects.mutants().list())))
+                .isNotEmpty()
+                .allSatisfy(mutant -> assertThat(record.failedBy(mutant).orElse(List.of()))
+                        .as(mutant.id())
+                        .containsAnyElementsOf(
+                                catalogue.of(lab.item(mutant.declared()).orElseThrow()).stream()
+                                        .map(CheckInfo::id)
+                                        .toList()));
     }
 }
