@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Modifier;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 final class ExceptionShapes {
 
     private static final int CHARS_MAX = 4_000;
+    private static final int CAUSES_MAX = 16;
 
     /** Where a class lies would tell a learner's test which implementation it calls. */
     private static final Pattern SUBJECT_PACKAGE = Pattern.compile("gossipkit\\.(solution|exercise)\\.\\w+\\.");
@@ -79,12 +81,19 @@ final class ExceptionShapes {
 
     private Object[] parts(Throwable thrown) {
         String message = withoutPackage(message(thrown));
-        Throwable cause = thrown.getCause();
         return Shape.parts(
                 message == null ? null : message.substring(0, Math.min(message.length(), CHARS_MAX)),
-                cause instanceof Exception ? cause : null,
+                causeOf(thrown),
                 withLines ? thrown.getClass().getName() : typeOf(thrown).getName(),
                 withLines ? newestLine(thrown) : null);
+    }
+
+    /** Null also if the causes go in a circle or on and on: no copy of them could be made. */
+    private static Throwable causeOf(Throwable thrown) {
+        List<Throwable> causes = Stream.iterate(thrown.getCause(), Exception.class::isInstance, Throwable::getCause)
+                .limit(CAUSES_MAX + 1)
+                .toList();
+        return causes.isEmpty() || causes.size() > CAUSES_MAX ? null : causes.get(0);
     }
 
     /** If the vocabulary builds the message, the copy does so again: it needs what the constructor was given. */
