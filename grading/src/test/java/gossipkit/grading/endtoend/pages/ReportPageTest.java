@@ -110,8 +110,8 @@ class ReportPageTest {
         browser.run("arguments[0].focus()", scroll);
         browser.press(Keys.TAB);
 
-        assertThat(told.getText()).isEqualTo("0 ms, node1 to node4, Ping 1: tick(); node2..node6 ALIVE@0");
-        browser.point("details[open] details[open] .step:nth-of-type(2) .label");
+        assertThat(told.getText()).isEqualTo("0 ms, node2 to node1, Sync: node2..node6 ALIVE@0");
+        browser.point("details[open] details[open] .step:nth-of-type(4) .label");
         assertThat(told.getText()).startsWith("0 ms, node1 to node6, node5, Gossip: ");
     }
 
