@@ -43,6 +43,7 @@ class UntidySubmissionsTest {
     }
 
     @Tag("exhaustive")
+    @Tag("weekly")
     @ParameterizedTest
     @MethodSource("eachLabInEachIsolation")
     void theReferenceAmongLeftoversGetsAllPointsOfItsFirstTask(Lab lab, String isolation) throws Exception {

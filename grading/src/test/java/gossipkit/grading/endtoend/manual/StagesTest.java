@@ -62,6 +62,7 @@ class StagesTest {
     @ParameterizedTest
     @MethodSource("stages")
     @Tag("exhaustive")
+    @Tag("weekly")
     void whatIsDoneHasFullPointsAndWhatIsNotWrittenBreaksNoRule(Lab lab, int tasksDone) throws IOException, Ungradable {
         GradeReport report = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly())
                 .grade(subjects.load(referenceAfter(lab, tasksDone)), tasksDone, Optional.empty());

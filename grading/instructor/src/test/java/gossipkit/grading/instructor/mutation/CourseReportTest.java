@@ -66,6 +66,7 @@ class CourseReportTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void labsThatTakeTurnsAtTheTopKeepTheirOwnHistories() {
         report("--lab", "versions").ending(0);
         report("--lab", "seal").ending(0);
