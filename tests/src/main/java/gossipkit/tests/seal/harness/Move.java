@@ -154,7 +154,7 @@ public sealed interface Move extends Simplifiable<Move> {
 
         @Override
         public List<Move> simpler() {
-            Stream<Move> nearer = Tame.below(back, 0).stream().map(tame -> new Again(tame.intValue()));
+            Stream<Move> nearer = Tame.fewer(back, 0).stream().map(Again::new);
             return Stream.concat(Stream.of(new Message(Scene.BOB, Leap.NEXT)), nearer)
                     .toList();
         }
@@ -227,9 +227,7 @@ public sealed interface Move extends Simplifiable<Move> {
     }
 
     private static List<Move> lower(int value, IntFunction<Move> with) {
-        return Tame.below(value, 1).stream()
-                .map(tame -> with.apply(tame.intValue()))
-                .toList();
+        return Tame.fewer(value, 1).stream().map(with::apply).toList();
     }
 
     private static <E extends Enum<E>> Stream<E> earlier(E constant) {
