@@ -7,10 +7,8 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Where classes were loaded from. */
@@ -51,21 +49,6 @@ public final class CodeSources {
         }
         try (FileSystem jar = FileSystems.newFileSystem(place)) {
             reader.read(jar.getPath("/"));
-        }
-    }
-
-    /** Adds to a hash the names and contents of those files at one place of the class path that are wanted. */
-    public static void addTo(Sha256 hash, Path place, Predicate<String> wanted) {
-        try {
-            read(place, root -> {
-                for (Map.Entry<String, Path> file : filesIn(root).entrySet()) {
-                    if (wanted.test(file.getKey())) {
-                        hash.addPart(file.getKey()).addPart(Files.readAllBytes(file.getValue()));
-                    }
-                }
-            });
-        } catch (IOException e) {
-            throw new GraderFault("the kit's own files in " + place + " cannot be read: " + e.getMessage(), e);
         }
     }
 

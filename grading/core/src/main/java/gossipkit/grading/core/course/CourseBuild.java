@@ -88,7 +88,7 @@ public final class CourseBuild {
         Sha256 key = new Sha256()
                 .addPart(kit.hash())
                 .addPart(Runtime.version().toString())
-                .addPart(sources.hash(any -> true));
+                .addPart(sources.hash());
         String stem = key.hex().substring(0, DIGITS);
         Path vocabularies = cache.resolve(stem + "-exercise.jar");
         if (!Files.exists(vocabularies)) {
@@ -108,15 +108,10 @@ public final class CourseBuild {
         index.setProperty(ActiveCourse.FOLDER, course.root().toString());
         index.setProperty(ActiveCourse.VOCABULARIES, vocabularies.toString());
         index.setProperty(ActiveCourse.CHECKS, checks.toString());
-        // Cards are not in these hashes, as they are not in those of the kit's labs.
         for (Source source : sources.all()) {
             String lab = source.lab();
             for (boolean hidden : source.isHidden() ? List.of(true) : List.of(true, false)) {
-                index.computeIfAbsent(
-                        ActiveCourse.hashKey(lab, hidden),
-                        key -> sources.hash(one -> one.lab().equals(lab)
-                                && (hidden || !one.isHidden())
-                                && !one.name().endsWith("/lab.yaml")));
+                index.computeIfAbsent(ActiveCourse.hashKey(lab, hidden), key -> sources.hash(lab, hidden));
             }
         }
         StringWriter text = new StringWriter();

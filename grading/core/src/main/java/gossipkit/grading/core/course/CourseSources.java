@@ -2,6 +2,7 @@ package gossipkit.grading.core.course;
 
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The files of a course that go onto the class path. Starters, references and mutants do not. */
 final class CourseSources {
@@ -97,9 +98,17 @@ final class CourseSources {
         return all;
     }
 
-    String hash(Predicate<Source> wanted) {
+    /** Of all files, as they are. */
+    String hash() {
         Sha256 hash = new Sha256();
-        all().stream().filter(wanted).forEach(one -> hash.addPart(one.name()).addPart(one.content()));
+        all().forEach(one -> hash.addPart(one.name()).addPart(one.content()));
         return hash.hex();
+    }
+
+    /** Of the code that decides the grades of that lab. */
+    String hash(String lab, boolean withHiddenChecks) {
+        return SourceCode.hash(SourceCode.of(all().stream()
+                .filter(one -> one.lab().equals(lab) && (withHiddenChecks || !one.isHidden()))
+                .collect(Collectors.toMap(Source::name, Source::content, (vocabulary, check) -> check))));
     }
 }

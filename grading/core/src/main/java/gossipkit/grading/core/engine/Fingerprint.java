@@ -1,9 +1,11 @@
 package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.lab.CardNode;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -11,11 +13,13 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The fingerprint of a lab's checks: two kits with the same one give a submission the same grade for the same seed. It
- * covers the {@link SourceHashes sources that grade} and the lab's card, which has the points, and what a course changes of these.
+ * Answers "have the checks changed?". Each hash covers the {@link SourceHashes code that grades}, what a course adds to
+ * it, and as much of the labs' cards as its users depend on. Comments and layout change none.
  */
 public final class Fingerprint {
 
@@ -24,14 +28,21 @@ public final class Fingerprint {
 
     private static final int DIGITS = 12;
 
+    /** The values of a card that are only read by people. */
+    static final Pattern PROSE = Pattern.compile("/(title|place|hours)\\b|/(exercise|bonus)/rules/"
+            + "|/((exercise|bonus)/(clauses|items)|guarantees)/[^/=]+/(hints|says|category)\\b"
+            + "|/classicMistakes/[^/=]+/name=");
+    /** The values of a card that a batch applies anew to the results that it has kept. */
+    static final Pattern MARKING =
+            Pattern.compile("/(title|place|hours|passMark|classicMistakes)\\b|/(exercise|bonus)/items/[^/=]+/points=");
+
     private static SortedMap<String, String> hashes;
 
     private Fingerprint() {}
 
-    /** The fingerprint of that lab in the running kit. */
+    /** The fingerprint of a lab: two kits with the same one give a submission the same grade for the same seed. */
     public static String of(Lab lab) {
-        String card = Resource.text(Labs.class, "/gossipkit/tests/" + lab + "/lab.yaml");
-        Sha256 hash = new Sha256().addPart(sourceHash(lab, "")).addPart(card.replace("\r\n", "\n"));
+        Sha256 hash = new Sha256().addPart(sourceHash(lab, "", true)).addPart(hash(Labs.card(lab.id()), PROSE));
         if (!marking(lab).equals(marking(Labs.whole(lab.id())))) {
             hash.addPart(marking(lab));
         }
@@ -46,15 +57,43 @@ public final class Fingerprint {
                         " ", lab.passMark() + " " + lab.terms().dropped() + lab.classicMistakes(), ""));
     }
 
-    /** A hash of that lab's checks and of all that they use, without the grader, the card and a course's hidden checks. A handout has none. */
-    public static String ofChecks(Lab lab) {
-        return sourceHash(lab, SourceHashes.CHECKS);
+    /**
+     * A hash of what decides which of a lab's checks a class fails, without the grader. A handout has none.
+     *
+     * @param withCourse whether the hidden checks of a course count
+     */
+    public static String ofChecks(Lab lab, boolean withCourse) {
+        return new Sha256()
+                .addPart(sourceHash(lab, SourceHashes.CHECKS, withCourse))
+                .addPart(hash(Labs.card(lab.id()), PROSE, MARKING))
+                .hex();
+    }
+
+    /**
+     * A hash of all that a kept grade of any lab depends on. That includes the kit's version and the texts of rules and
+     * hints, which its report holds, but not the points. A batch and the workers of its queue must have the same.
+     */
+    public static String ofSuite() {
+        Sha256 hash = new Sha256().addPart(KitVersion.text()).addPart(ofKit());
+        ActiveCourse.sourceHashes().forEach(hash::addPart);
+        Labs.names().forEach(lab -> hash.addPart(hash(Labs.card(lab), MARKING)));
+        return hash.hex();
+    }
+
+    static String hash(CardNode card, Pattern... leftOut) {
+        Sha256 hash = new Sha256();
+        card.values().stream()
+                .filter(value ->
+                        Stream.of(leftOut).noneMatch(keys -> keys.matcher(value).lookingAt()))
+                .forEach(hash::addPart);
+        return hash.hex();
     }
 
     /** The text of {@link #RESOURCE} for a grader that has only those labs, with or without their hidden checks. */
     public static String resourceFor(Collection<Lab> labs, boolean withHiddenChecks) {
         SortedMap<String, String> chosen = new TreeMap<>();
-        labs.forEach(lab -> chosen.put(lab.id(), sourceHash(lab, withHiddenChecks ? "" : SourceHashes.SHOWN)));
+        labs.forEach(lab ->
+                chosen.put(lab.id(), sourceHash(lab, withHiddenChecks ? "" : SourceHashes.SHOWN, withHiddenChecks)));
         return format(chosen);
     }
 
@@ -70,9 +109,9 @@ public final class Fingerprint {
     }
 
     /** A course's own lab may use any part of the kit. */
-    private static String sourceHash(Lab lab, String variant) {
+    private static String sourceHash(Lab lab, String variant, boolean withHiddenOfCourse) {
         String ofKit = ActiveCourse.owns(lab.id()) ? ofKit() : stored(lab + variant);
-        return ActiveCourse.sourceHash(lab.id(), variant.isEmpty())
+        return ActiveCourse.sourceHash(lab.id(), withHiddenOfCourse)
                 .map(ofCourse -> new Sha256().addPart(ofKit).addPart(ofCourse).hex())
                 .orElse(ofKit);
     }

@@ -4,6 +4,8 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.SourceCode;
+import gossipkit.grading.core.base.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,8 +23,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * For each lab, a hash of the sources that decide its grades. Class files would not do, because each compiler writes
- * other bytes. The build stores the hashes in this module's jar, for kits that come without the sources.
+ * For each lab, a hash of the {@link SourceCode code} that decides its grades. Class files would not do, because each
+ * compiler writes other bytes. The build stores the hashes in this module's jar, for kits that come without the sources.
  */
 public final class SourceHashes {
 
@@ -36,9 +38,6 @@ public final class SourceHashes {
     private static final Pattern LAB_CARD = Pattern.compile("gossipkit/tests/([a-z]+)/lab\\.yaml");
     /** The package of a lab's vocabulary or checks, as a path or as Java writes it. */
     private static final Pattern LAB_PACKAGE = Pattern.compile("gossipkit[./](?:tests[./])?([a-z]+)(?=[./])");
-    /** Starters and the scenes of a viva grade nothing. A lab's card is added at run time. */
-    private static final Pattern LEFT_OUT = Pattern.compile(
-            "gossipkit/exercise/.*|gossipkit/tests/[a-z]+/(viva/.*|lab\\.yaml)|.*/(package-info\\.java|\\.[^/]*|[^/]*~)");
 
     private static final Pattern HIDDEN = Pattern.compile("gossipkit/tests/[a-z]+/hidden/.*");
     /** This library chooses the inputs of the checks. */
@@ -47,22 +46,21 @@ public final class SourceHashes {
     private static final String SHARED = "";
 
     private final SortedSet<String> labs = new TreeSet<>();
-    /** The text of each file by its path, grouped by the package of a lab that it lies in, or {@link #SHARED}. */
+    /** The hash of each file by its path, grouped by the package of a lab that it lies in, or {@link #SHARED}. */
     private final SortedMap<String, SortedMap<String, String>> packages = new TreeMap<>();
     /** The packages of labs that the files of each group name. */
     private final Map<String, Set<String>> references = new TreeMap<>();
 
-    private SourceHashes(SortedMap<String, String> files) {
+    private SourceHashes(SortedMap<String, byte[]> files) {
         files.keySet().stream()
                 .map(LAB_CARD::matcher)
                 .filter(Matcher::matches)
                 .forEach(card -> labs.add(card.group(1)));
-        files.forEach((path, text) -> {
-            if (!LEFT_OUT.matcher(path).matches()) {
-                String owner = labPackagesIn(path).stream().findFirst().orElse(SHARED);
-                packages.computeIfAbsent(owner, any -> new TreeMap<>()).put(path, text);
-                references.computeIfAbsent(owner, any -> new TreeSet<>()).addAll(labPackagesIn(text));
-            }
+        SourceCode.of(files).forEach((path, code) -> {
+            String owner = labPackagesIn(path).stream().findFirst().orElse(SHARED);
+            packages.computeIfAbsent(owner, any -> new TreeMap<>())
+                    .put(path, new Sha256().add(code).hex());
+            references.computeIfAbsent(owner, any -> new TreeSet<>()).addAll(labPackagesIn(code));
         });
     }
 
@@ -80,10 +78,10 @@ public final class SourceHashes {
             SortedMap<String, String> used = sources.usedBy(lab);
             String hidden = "gossipkit/tests/" + lab + "/hidden/";
             used.keySet().removeIf(path -> HIDDEN.matcher(path).matches() && !path.startsWith(hidden));
-            hashes.put(lab, hash(used));
-            hashes.put(lab + CHECKS, hash(withoutGrader(used)));
+            hashes.put(lab, SourceCode.hash(used));
+            hashes.put(lab + CHECKS, SourceCode.hash(withoutGrader(used)));
             used.keySet().removeIf(path -> path.startsWith(hidden));
-            hashes.put(lab + SHOWN, hash(used));
+            hashes.put(lab + SHOWN, SourceCode.hash(used));
         }
         return hashes;
     }
@@ -118,14 +116,8 @@ public final class SourceHashes {
                 .toList();
     }
 
-    private static String hash(SortedMap<String, String> files) {
-        Sha256 hash = new Sha256();
-        files.forEach((path, text) -> hash.addPart(path).addPart(text));
-        return hash.hex();
-    }
-
-    private static SortedMap<String, String> read(Path root) {
-        SortedMap<String, String> files = new TreeMap<>();
+    private static SortedMap<String, byte[]> read(Path root) {
+        SortedMap<String, byte[]> files = new TreeMap<>();
         try {
             for (String module : MODULES) {
                 for (String kind : List.of("java", "resources")) {
@@ -134,7 +126,9 @@ public final class SourceHashes {
             }
             Path pom = root.resolve("pom.xml");
             if (Files.exists(pom)) {
-                JQWIK.matcher(text(pom)).results().forEach(version -> files.put("jqwik", version.group()));
+                JQWIK.matcher(TextFile.read(pom))
+                        .results()
+                        .forEach(version -> files.put("jqwik", version.group().getBytes(StandardCharsets.UTF_8)));
             }
         } catch (IOException e) {
             throw new GraderFault("the kit's sources in " + root + " cannot be read: " + e.getMessage(), e);
@@ -142,18 +136,13 @@ public final class SourceHashes {
         return files;
     }
 
-    private static void addAll(Path folder, String module, SortedMap<String, String> files) throws IOException {
+    private static void addAll(Path folder, String module, SortedMap<String, byte[]> files) throws IOException {
         if (Files.isDirectory(folder)) {
             for (Map.Entry<String, Path> file : CodeSources.filesIn(folder).entrySet()) {
                 // Several modules may have a service file of one name.
                 String path = file.getKey().startsWith("gossipkit/") ? file.getKey() : module + "/" + file.getKey();
-                files.put(path, text(file.getValue()));
+                files.put(path, Files.readAllBytes(file.getValue()));
             }
         }
-    }
-
-    /** The same with the line ends of any system. */
-    private static String text(Path file) throws IOException {
-        return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).replace("\r\n", "\n");
     }
 }

@@ -3,6 +3,7 @@ package gossipkit.grading.core.lab;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,25 @@ public final class CardNode {
     /** @param name what errors call the whole */
     static Optional<CardNode> readIfAny(String file, String text, String name) {
         return YamlText.parse(file, text).map(root -> new CardNode(file, name, root, root));
+    }
+
+    /** Each single value in it after the keys that lead there, as in {@code /hours/pass=5}, in the order of the file. */
+    public List<String> values() {
+        List<String> values = new ArrayList<>();
+        addValues("", node, values);
+        return values;
+    }
+
+    private static void addValues(String path, Node node, List<String> values) {
+        if (node instanceof MappingNode mapping) {
+            for (NodeTuple pair : mapping.getValue()) {
+                addValues(path + "/" + ((ScalarNode) pair.getKeyNode()).getValue(), pair.getValueNode(), values);
+            }
+        } else if (node instanceof SequenceNode list) {
+            list.getValue().forEach(element -> addValues(path, element, values));
+        } else {
+            values.add(path + "=" + ((ScalarNode) node).getValue());
+        }
     }
 
     /** The value of that key. */

@@ -31,7 +31,11 @@ final class LabCard {
 
     /** @throws UsageError if something in it is missing or wrong, with the line */
     static Lab read(String file, String text) {
-        return new LabCard(CardNode.read(file, text)).lab();
+        return read(CardNode.read(file, text));
+    }
+
+    static Lab read(CardNode card) {
+        return new LabCard(card).lab();
     }
 
     private Lab lab() {

@@ -31,6 +31,7 @@ public final class Labs {
     private static final Pattern NAME = Pattern.compile("[a-z]+");
     private static final String FOLDER = "gossipkit/tests/";
     private static final String CARD = "/lab.yaml";
+    private static final Map<String, CardNode> CARDS = new ConcurrentHashMap<>();
     private static final Map<String, Lab> READ = new ConcurrentHashMap<>();
 
     private static final Map<String, Lab> SET = new ConcurrentHashMap<>();
@@ -85,8 +86,13 @@ public final class Labs {
         if (!has(id)) {
             throw new UsageError("no lab \"" + id + "\": there are " + String.join(", ", names()));
         }
-        return READ.computeIfAbsent(
-                id, name -> LabCard.read(cardFile(name), Resource.text(Labs.class, "/" + FOLDER + name + CARD)));
+        return READ.computeIfAbsent(id, name -> LabCard.read(card(name)));
+    }
+
+    /** The parsed card of a lab that exists. */
+    public static CardNode card(String id) {
+        return CARDS.computeIfAbsent(
+                id, name -> CardNode.read(cardFile(name), Resource.text(Labs.class, "/" + FOLDER + name + CARD)));
     }
 
     /** For errors. The card of a course's own lab is a file that its instructor edits. */
@@ -105,7 +111,8 @@ public final class Labs {
                 .toList();
     }
 
-    private static List<String> names() {
+    /** The names of all of them, in the order of the alphabet. */
+    public static List<String> names() {
         Stream<String> ofCourse = ActiveCourse.folder().stream().flatMap(course -> course.ownLabs().stream());
         return Stream.concat(namesOfKit().stream(), ofCourse.filter(Labs::has))
                 .sorted()

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.Sha256;
 import java.util.ArrayList;
 import java.util.List;

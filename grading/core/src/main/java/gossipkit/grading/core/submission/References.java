@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.JavaLexer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

@@ -2,6 +2,7 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.lab.Lab;
 import java.io.IOException;
 import java.util.HashSet;

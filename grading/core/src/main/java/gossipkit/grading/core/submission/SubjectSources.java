@@ -1,6 +1,7 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.FileSelection;
+import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.lab.Lab;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -64,6 +65,14 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
             }
         }
         return needed;
+    }
+
+    /** A hash of its code. Comments and layout do not change it, so it cannot stand for a report that has line numbers. */
+    public String codeHash() {
+        SortedMap<String, String> code = new TreeMap<>(files);
+        code.keySet().removeIf(file -> file.endsWith("package-info.java"));
+        code.replaceAll((file, text) -> SourceCode.ofJava(text));
+        return SourceCode.hash(code);
     }
 
     /** The same under another name. */

@@ -3,7 +3,9 @@ package gossipkit.grading.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.lab.CardNode;
 import gossipkit.grading.core.lab.Labs;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FingerprintTest {
 
     private static final String CHECKS = "tests/src/main/java/gossipkit/tests/";
+    private static final String RESOURCES = "tests/src/main/resources/gossipkit/tests/";
     private static final String VOCABULARY = "exercise/src/main/java/gossipkit/";
 
     @TempDir
@@ -28,7 +31,11 @@ class FingerprintTest {
         write("tests/src/main/resources/gossipkit/tests/tides/lab.yaml", "");
         write("tests/src/main/resources/gossipkit/tests/waves/lab.yaml", "");
         write(CHECKS + "tides/Ebb.java", "class Ebb {\n}\n");
-        write(CHECKS + "waves/Surf.java", "import gossipkit.tides.Level;");
+        write(CHECKS + "waves/Surf.java", "import gossipkit.tides.Level; class Surf { Level level; }");
+        write(
+                CHECKS + "tides/Chart.java",
+                "class Chart { gossipkit.tests.simulation.Settings of = f(\"coast.svg\"); }");
+        write(CHECKS + "simulation/Settings.java", "package gossipkit.tests.simulation; class Settings { Unit unit; }");
     }
 
     @ParameterizedTest
@@ -36,6 +43,17 @@ class FingerprintTest {
         CHECKS + "tides/Ebb.java, tides tides.checks tides.shown",
         CHECKS + "tides/hidden/Flood.java, tides tides.checks",
         CHECKS + "tides/viva/Scene.java, ''",
+        CHECKS + "tides/debrief/LabExperiments.java, ''",
+        CHECKS + "tides/simulation/Harbour.java, ''",
+        CHECKS + "tides/package-info.java, ''",
+        CHECKS + "Experiments.java, ''",
+        CHECKS + "simulation/Picture.java, ''",
+        CHECKS + "simulation/Settings.java, tides tides.checks tides.shown waves waves.checks waves.shown",
+        CHECKS + "simulation/Unit.java, tides tides.checks tides.shown waves waves.checks waves.shown",
+        RESOURCES + "tides/NOTES.md, ''",
+        RESOURCES + "tides/moon.png, ''",
+        RESOURCES + "tides/coast.svg, tides tides.checks tides.shown",
+        RESOURCES + "tides/table.csv, tides tides.checks tides.shown",
         CHECKS + "Check.java, tides tides.checks tides.shown waves waves.checks waves.shown",
         VOCABULARY + "tides/Level.java, tides tides.checks tides.shown waves waves.checks waves.shown",
         VOCABULARY + "waves/Height.java, waves waves.checks waves.shown",
@@ -60,12 +78,63 @@ class FingerprintTest {
     }
 
     @Test
-    void lineEndsMakeNoDifference() {
+    void commentsAndLayoutMakeNoDifference() {
+        write(RESOURCES + "purity/allowed.txt", "java.util.List\n");
+        write(RESOURCES + "tides/ports.yaml", "ports: [a, b]\n");
         Map<String, String> before = SourceHashes.of(root);
 
-        write(CHECKS + "tides/Ebb.java", "class Ebb {\r\n}\r\n");
+        write(CHECKS + "tides/Ebb.java", "/** Falls. */\r\nclass   Ebb{ // slowly\r\n}");
+        write(RESOURCES + "purity/allowed.txt", "# Why.\r\n\r\njava.util.List\r\n");
+        write(RESOURCES + "tides/ports.yaml", "# Why.\nports:   [a,\n  b]\n");
 
         assertThat(SourceHashes.of(root)).isEqualTo(before);
+    }
+
+    @Test
+    void aPackageThatOnlyACommentNamesIsNoDependency() {
+        write(CHECKS + "tides/Ebb.java", "import gossipkit.waves.Height; /** See {@link Height}. */ class Ebb {}");
+        String before = SourceHashes.of(root).get("tides");
+
+        write(VOCABULARY + "waves/Height.java", "class Height {}");
+
+        assertThat(SourceHashes.of(root)).containsEntry("tides", before);
+    }
+
+    @Test
+    void theLinesOfAJunitTestCountBecauseReportsNameThem() {
+        String test = "import org.junit.jupiter.api.Test; class EbbTest { @Test void falls() {} }";
+        write(CHECKS + "tides/EbbTest.java", test);
+        String before = SourceHashes.of(root).get("tides");
+
+        write(CHECKS + "tides/EbbTest.java", "\n" + test);
+
+        assertThat(SourceHashes.of(root).get("tides")).isNotEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "id: sets | id:   'sets' # a comment | false | false",
+                "title: A set | title: One set | false | false",
+                "C3: merge keeps | C3: merge must keep | false | true",
+                "Sum both maps anew | Add both maps anew | false | true",
+                "says: no add is lost | says: each add stays | false | true",
+                "passMark: 70 | passMark: 60 | true | false",
+                "points: 15 | points: 16 | true | false",
+                "essential: the-second-delta-comes-first | essential: a-gap-stays-open | true | true",
+                "queries: [elements, | queries: [ | true | true"
+            })
+    void anEditOfACardCountsForThoseWhoDependOnIt(String text, String edited, boolean grade, boolean keptReport) {
+        String card = Resource.text(Labs.class, "/gossipkit/tests/sets/lab.yaml");
+        CardNode before = CardNode.read("card", card);
+        CardNode after = CardNode.read("card", card.replace(text, edited));
+
+        assertThat(card).contains(text);
+        assertThat(!Fingerprint.hash(before, Fingerprint.PROSE).equals(Fingerprint.hash(after, Fingerprint.PROSE)))
+                .isEqualTo(grade);
+        assertThat(!Fingerprint.hash(before, Fingerprint.MARKING).equals(Fingerprint.hash(after, Fingerprint.MARKING)))
+                .isEqualTo(keptReport);
     }
 
     @Test

@@ -45,7 +45,7 @@ public final class FailureRecord {
         this.file = file;
         this.checks = checks;
         Sha256 hash =
-                new Sha256().addPart(Fingerprint.ofChecks(checks.catalogue().lab()));
+                new Sha256().addPart(Fingerprint.ofChecks(checks.catalogue().lab(), false));
         this.covered =
                 checks.catalogue().base().stream().filter(FailureRecord::covers).toList();
         covered.stream().map(CheckInfo::id).forEach(hash::addPart);

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.submission.KnownMutant;
 import java.util.List;
@@ -28,7 +29,7 @@ final class KeptMistakes {
         this.checks = checks;
         this.seed = seed;
         this.folder = folder;
-        Sha256 hash = new Sha256().addPart(SuiteHash.ofKit());
+        Sha256 hash = new Sha256().addPart(Fingerprint.ofSuite());
         mutants.forEach(mutant -> hash.addPart(mutant.id()).addPart(checks.hash(mutant)));
         this.file = "mutants-" + hash.hex() + "-" + seed + ".json";
         List<String> earlier = folder.names().stream()

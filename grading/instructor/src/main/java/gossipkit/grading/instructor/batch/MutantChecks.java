@@ -58,7 +58,7 @@ public final class MutantChecks {
     String hash(KnownMutant mutant) {
         return hashes.computeIfAbsent(mutant, any -> {
             try {
-                return GradeKey.hash(subjects.mutants().sources(mutant));
+                return subjects.mutants().sources(mutant).codeHash();
             } catch (Ungradable why) {
                 throw why.asFault();
             }

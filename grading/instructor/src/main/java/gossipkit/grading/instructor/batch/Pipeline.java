@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
@@ -84,7 +85,7 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
 
     /** One for all that are identical; a submission that cannot be read has its report already. */
     private Collection<Job> jobs(JobKind kind, List<Submission> submissions) {
-        String suite = SuiteHash.ofKit();
+        String suite = Fingerprint.ofSuite();
         Map<GradeKey, Job> jobs = new LinkedHashMap<>();
         for (Submission submission : submissions) {
             try {

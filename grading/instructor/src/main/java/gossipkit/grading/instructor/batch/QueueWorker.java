@@ -9,6 +9,7 @@ import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.submission.Ungradable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ public final class QueueWorker implements AutoCloseable {
     }
 
     private List<Task<?>> tasks(Optional<Seed> hidden) {
-        String suite = SuiteHash.ofKit();
+        String suite = Fingerprint.ofSuite();
         List<Task<?>> tasks = new ArrayList<>(List.of(task(suite, Optional.empty())));
         if (hidden.isPresent()) {
             tasks.add(task(suite, hidden));

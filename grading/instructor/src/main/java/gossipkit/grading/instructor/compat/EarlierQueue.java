@@ -7,6 +7,7 @@ import gossipkit.grading.compat.NumberSeed;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.WireText;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -16,7 +17,6 @@ import gossipkit.grading.instructor.batch.GradeRequest;
 import gossipkit.grading.instructor.batch.Graders;
 import gossipkit.grading.instructor.batch.Job;
 import gossipkit.grading.instructor.batch.JobKind;
-import gossipkit.grading.instructor.batch.SuiteHash;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -58,7 +58,7 @@ public final class EarlierQueue {
 
     private final GradeQueue queue;
     private final Consumer<String> notices;
-    private final String suite = SuiteHash.ofKit();
+    private final String suite = Fingerprint.ofSuite();
 
     /** @param queue stays the caller's to close */
     public EarlierQueue(GradeQueue queue, Consumer<String> notices) {

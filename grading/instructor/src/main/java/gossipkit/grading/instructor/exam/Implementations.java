@@ -12,7 +12,6 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.TrustedCompiler;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.batch.GradeKey;
 import gossipkit.grading.instructor.mutation.Samples;
 import java.util.List;
 import java.util.stream.Stream;
@@ -91,7 +90,7 @@ public final class Implementations {
     String hash(List<KnownMutant> some) {
         Sha256 hash = new Sha256();
         Stream.concat(Samples.right(lab, kit).stream(), some.stream().map(this::sourcesOf))
-                .forEach(sources -> hash.addPart(sources.name()).addPart(GradeKey.hash(sources)));
+                .forEach(sources -> hash.addPart(sources.name()).addPart(sources.codeHash()));
         return hash.hex();
     }
 

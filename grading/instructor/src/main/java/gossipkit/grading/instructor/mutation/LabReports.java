@@ -1,9 +1,7 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
-import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -11,7 +9,6 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.remote.host.Host;
 import java.util.List;
 
 /** Makes the report of a lab. Its known mutants are graded only if something has changed since the last time. */
@@ -53,21 +50,13 @@ public final class LabReports {
     private String fingerprint(SubjectSources reference, List<KnownMutant> known, MutantRun run) throws Ungradable {
         Lab lab = reference.lab();
         Sha256 hash = new Sha256()
-                .addPart(new LabCode(kit, lab).fingerprint())
-                .addPart(Resource.text(Lab.class, "/gossipkit/tests/" + lab + "/lab.yaml"))
+                .addPart(Fingerprint.of(lab))
+                .addPart(Fingerprint.ofSuite())
                 .addPart(run.seedText())
-                .addPart(reference.files().toString());
-        addGrader(hash);
+                .addPart(reference.codeHash());
         for (KnownMutant mutant : known) {
-            hash.addPart(mutant.toString())
-                    .addPart(mutants.sources(mutant).files().toString());
+            hash.addPart(mutant.toString()).addPart(mutants.sources(mutant).codeHash());
         }
         return hash.hex();
-    }
-
-    private static void addGrader(Sha256 hash) {
-        for (Class<?> module : List.of(Host.class, Grader.class, MutantRun.class)) {
-            CodeSources.addTo(hash, CodeSources.of(module), name -> name.startsWith("gossipkit/grading/"));
-        }
     }
 }

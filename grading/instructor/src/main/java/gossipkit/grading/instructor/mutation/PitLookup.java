@@ -1,18 +1,25 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Finds PIT's results for a lab: in files that the user names, in the cache, or in the file of Maven's last run. Results
@@ -60,7 +67,7 @@ public final class PitLookup {
     /** The results that there are. */
     public PitFindings find(CheckCatalogue checks) {
         Lab lab = checks.lab();
-        String code = new LabCode(kit, lab).fingerprint();
+        String code = Fingerprint.ofChecks(lab, true);
         return new PitFindings(
                 outcome(PitTarget.reference(lab, kit), code, checks),
                 PitTarget.variants(lab, kit).stream()
@@ -75,7 +82,7 @@ public final class PitLookup {
      */
     public void update(CheckCatalogue checks, Consumer<String> progress) {
         Lab lab = checks.lab();
-        String code = new LabCode(kit, lab).fingerprint();
+        String code = Fingerprint.ofChecks(lab, true);
         List<PitTarget> targets = new ArrayList<>(List.of(PitTarget.reference(lab, kit)));
         targets.addAll(PitTarget.variants(lab, kit));
         Path log = cache.folder().resolve("pit.log");
@@ -126,10 +133,32 @@ public final class PitLookup {
     }
 
     private Optional<PitResults> ifCurrent(PitXml xml, PitTarget target, CheckCatalogue checks) {
-        return new LabCode(kit, target.lab()).changedAfter(xml.written())
+        return isOlderThanASource(xml, target.lab())
                 ? Optional.empty()
                 : xml.results(
                         PitXml.referencePackage(target.lab()), target.sources().files(), checks.checks());
+    }
+
+    /** The sources are those of the reference and of the checks, without the starters and the other labs. */
+    private boolean isOlderThanASource(PitXml xml, Lab lab) {
+        String foreign = Labs.names().stream()
+                .filter(other -> !other.equals(lab.id()) && !lab.over().containsKey(other))
+                // The simulator, which all labs share, uses the flagship's vocabulary.
+                .map(other -> (other.equals(Labs.FLAGSHIP) ? "tests/" : "(tests/)?") + other)
+                .collect(Collectors.joining("|", "gossipkit/(exercise|", ")/.*"));
+        try {
+            SortedMap<String, Path> sources = CodeSources.filesIn(kit.solution(lab));
+            for (String module : List.of("exercise", "tests")) {
+                Path folder = kit.root().resolve(module + "/src/main/java");
+                sources.putAll(Files.isDirectory(folder) ? CodeSources.filesIn(folder) : Map.of());
+            }
+            sources.keySet().removeIf(name -> name.matches(foreign) || !name.endsWith(".java"));
+            return sources.values().stream()
+                    .anyMatch(
+                            file -> file.toFile().lastModified() > xml.written().toMillis());
+        } catch (IOException e) {
+            throw new GraderFault("the code of the lab " + lab + " cannot be read: " + e.getMessage(), e);
+        }
     }
 
     private static String fingerprint(PitTarget target, String code) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.WireText;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.fixtures.Swim;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class KeysTest {
 
     @Test
     void theSuiteHasOneHash() {
-        assertThat(SuiteHash.ofKit()).matches("[0-9a-f]{64}").isEqualTo(SuiteHash.ofKit());
+        assertThat(Fingerprint.ofSuite()).matches("[0-9a-f]{64}").isEqualTo(Fingerprint.ofSuite());
     }
 
     @Test

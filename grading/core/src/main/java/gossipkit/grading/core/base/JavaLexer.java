@@ -1,14 +1,14 @@
-package gossipkit.grading.core.submission;
+package gossipkit.grading.core.base;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Splits Java into words, literals and single signs, without comments. It accepts any text in linear time, which a
+ * Splits Java into words, literals and signs, without comments. It accepts any text in linear time, which a
  * parser does not: it runs in the grader's own process, on files that may be broken or hostile.
  */
-final class JavaLexer {
+public final class JavaLexer {
 
     private static final Set<String> TYPE_KEYWORDS = Set.of("class", "interface", "enum", "record");
     private static final String TEXT_BLOCK = "\"\"\"";
@@ -20,7 +20,8 @@ final class JavaLexer {
         this.text = text;
     }
 
-    static List<String> tokens(String text) {
+    /** The tokens of that source. */
+    public static List<String> tokens(String text) {
         JavaLexer lexer = new JavaLexer(text);
         List<String> tokens = new ArrayList<>();
         while (lexer.position < text.length()) {
@@ -34,24 +35,24 @@ final class JavaLexer {
     }
 
     /** The token at that index; an empty one before the first and after the last. */
-    static String at(List<String> tokens, int index) {
+    public static String at(List<String> tokens, int index) {
         return index >= 0 && index < tokens.size() ? tokens.get(index) : "";
     }
 
     /** Whether the token is an identifier or a keyword. */
-    static boolean isWord(String token) {
+    public static boolean isWord(String token) {
         return !token.isEmpty() && isWordPart(token.charAt(0)) && !Character.isDigit(token.charAt(0));
     }
 
     /** Whether the token at that index is the name in the declaration of a type. */
-    static boolean declaresType(List<String> tokens, int index) {
+    public static boolean declaresType(List<String> tokens, int index) {
         return TYPE_KEYWORDS.contains(at(tokens, index - 1))
                 && isWord(at(tokens, index))
                 && !at(tokens, index - 2).equals(".");
     }
 
     /** The words from that index on that are joined by dots: {@code java.util.List} has three. */
-    static List<String> dottedName(List<String> tokens, int index) {
+    public static List<String> dottedName(List<String> tokens, int index) {
         List<String> words = new ArrayList<>();
         for (int next = index; isWord(at(tokens, next)); next += 2) {
             words.add(tokens.get(next));
@@ -89,6 +90,9 @@ final class JavaLexer {
             skipLiteral(TEXT_BLOCK);
         } else if (first == '"' || first == '\'') {
             skipLiteral(String.valueOf(first));
+        } else if (text.startsWith("++", position) || text.startsWith("--", position)) {
+            // The only signs that mean something else with a space between them.
+            position += 2;
         } else {
             position++;
             while (isWordPart(first) && position < text.length() && isWordPart(text.charAt(position))) {
