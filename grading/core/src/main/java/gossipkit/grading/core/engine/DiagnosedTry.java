@@ -14,6 +14,7 @@ record DiagnosedTry(TryExecutionResult result, Optional<Diagnosis> diagnosis) {
     /** Runs the try: for the worker thread. */
     static DiagnosedTry of(TryExecutor executor, List<Object> sample) {
         long before = GuardedObject.calls();
+        GuardedObject.takeNull();
         try {
             TryExecutionResult result = executor.execute(sample);
             if (!result.isFalsified()) {

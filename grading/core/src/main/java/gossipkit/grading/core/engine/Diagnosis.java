@@ -94,6 +94,10 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
                     Thrown.of(thrown).failure(call.map(Legible::line).orElse("the submission")),
                     kind);
         }
+        Optional<String> returnedNull = GuardedObject.takeNull();
+        if (thrown instanceof NullPointerException && returnedNull.isPresent()) {
+            return of(Outcome.CRASHED, Failure.of(safe(Legible.line(returnedNull.get()) + " returned null")), "null");
+        }
         // The simulator stops runs that never end, and says so: that is about the subject, too.
         if (thrown instanceof AssertionError || isOfSimulator(thrown)) {
             return of(Outcome.FAILED, Failure.of(safe(String.valueOf(thrown.getMessage()))), kind);

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 final class GuardedObject implements InvocationHandler {
 
     private static Crash lastCrash;
+    private static String lastNull;
     private static long calls;
     private static volatile Throwable firstStop;
 
@@ -54,6 +55,14 @@ final class GuardedObject implements InvocationHandler {
     static void forgetRun() {
         lastCrash = null;
         firstStop = null;
+        lastNull = null;
+    }
+
+    /** The last call that has returned null, since this was last asked. */
+    static Optional<String> takeNull() {
+        Optional<String> call = Optional.ofNullable(lastNull);
+        lastNull = null;
+        return call;
     }
 
     /**
@@ -117,10 +126,12 @@ final class GuardedObject implements InvocationHandler {
     }
 
     private Object call(Object proxy, Method method, Object[] arguments) {
-        return guarded(
-                () -> object.invoke(proxy, method, arguments),
-                () -> CallName.of(method, arguments) + " of " + name,
-                budget);
+        Supplier<String> call = () -> CallName.of(method, arguments) + " of " + name;
+        Object result = guarded(() -> object.invoke(proxy, method, arguments), call, budget);
+        if (result == null && method.getReturnType() != void.class) {
+            lastNull = call.get();
+        }
+        return result;
     }
 
     /**

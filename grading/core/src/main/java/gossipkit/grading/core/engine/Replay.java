@@ -90,6 +90,7 @@ public final class Replay {
 
     /** One run of a check, for the worker thread. */
     static Optional<Diagnosis> invoke(CheckInfo check, List<Object> arguments) {
+        GuardedObject.takeNull();
         try {
             Constructor<?> constructor = check.type().getDeclaredConstructor();
             constructor.setAccessible(true);
