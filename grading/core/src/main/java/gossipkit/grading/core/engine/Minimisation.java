@@ -7,8 +7,9 @@ import gossipkit.tests.Minimiser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** Plays the histories that the {@link Minimiser} tries for one failed check. */
+/** Plays the histories that the {@link Minimiser} tries for one run of a check. */
 final class Minimisation {
 
     /** Counted in calls, since a limit in seconds would give other reports on other machines. */
@@ -22,7 +23,6 @@ final class Minimisation {
     private final CheckInfo check;
     private final List<Object> arguments;
     private final List<String> awkward = new ArrayList<>();
-    private Diagnosis wanted;
     private long callsLeft = CALLS_MAX;
 
     /**
@@ -32,11 +32,11 @@ final class Minimisation {
      */
     record Shortest(List<Object> arguments, List<String> awkward) {}
 
-    private Minimisation(LoadedSubject subject, KillSwitch killSwitch, CheckResult failed) {
+    Minimisation(LoadedSubject subject, KillSwitch killSwitch, CheckInfo check, List<Object> arguments) {
         this.subject = subject;
         this.killSwitch = killSwitch;
-        this.check = failed.check();
-        this.arguments = new ArrayList<>(failed.sample());
+        this.check = check;
+        this.arguments = new ArrayList<>(arguments);
     }
 
     /** Empty if the check has no history, or its failure does not come again or is too costly to look for. */
@@ -47,31 +47,36 @@ final class Minimisation {
         // The points are decided by now, so these calls need not fit into what the grade has left.
         subject.budget().renew();
         Binding binding = Binding.bind(subject, seed, new CallSample());
-        Optional<Shortest> shortest = new Minimisation(subject, killSwitch, failed).run();
+        Optional<Shortest> shortest =
+                new Minimisation(subject, killSwitch, failed.check(), failed.sample()).withSameMistake();
         binding.requireNoFault();
         return shortest;
     }
 
-    private Optional<Shortest> run() {
-        wanted = play(arguments).orElse(null);
-        if (wanted == null || wanted.isCostly()) {
-            return Optional.empty();
-        }
-        for (int index = 0; index < arguments.size(); index++) {
-            if (Minimiser.isHistory(arguments.get(index))) {
-                minimise(index, (List<?>) arguments.get(index));
-            }
-        }
-        return Optional.of(new Shortest(arguments, awkward));
+    private Optional<Shortest> withSameMistake() {
+        return play(arguments)
+                .filter(wanted -> !wanted.isCostly())
+                .map(wanted ->
+                        shortest(found -> found.filter(wanted::isSameMistake).isPresent()));
     }
 
-    private <T> void minimise(int index, List<T> history) {
+    /** @param isWanted asked after each run, with its failure */
+    Shortest shortest(Predicate<Optional<Diagnosis>> isWanted) {
+        for (int index = 0; index < arguments.size(); index++) {
+            if (Minimiser.isHistory(arguments.get(index))) {
+                minimise(index, (List<?>) arguments.get(index), isWanted);
+            }
+        }
+        return new Shortest(arguments, awkward);
+    }
+
+    private <T> void minimise(int index, List<T> history, Predicate<Optional<Diagnosis>> isWanted) {
         Minimiser.Result result = Minimiser.minimise(
                 history,
                 candidate -> {
                     List<Object> changed = new ArrayList<>(arguments);
                     changed.set(index, candidate);
-                    return play(changed).filter(wanted::isSameMistake).isPresent();
+                    return isWanted.test(play(changed));
                 },
                 () -> callsLeft <= 0);
         arguments.set(index, result.steps());

@@ -77,7 +77,7 @@ final class RecordedMember {
         allowance.left--;
     }
 
-    private static Object repeatable(Object argument) {
+    static Object repeatable(Object argument) {
         if (argument instanceof RandomGenerator random) {
             long seed = random.nextLong();
             return (RandomGenerator) () -> seed;

@@ -7,6 +7,7 @@ import gossipkit.grading.remote.host.CallName;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Run;
 import gossipkit.tests.Subject;
+import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Moment;
 import gossipkit.tests.story.Story;
 import java.lang.reflect.Method;
@@ -84,6 +85,31 @@ final class RunRecorder implements AutoCloseable {
         }
         Story story = calls.story();
         return () -> story;
+    }
+
+    /** The run up to the answer of the call that is under way. Ask the result once the run is over. */
+    Supplier<Story> untilAnswer() {
+        Run run = run();
+        boolean notedOnReturn = run == calls;
+        Supplier<Moment> bookmark = run.bookmark();
+        return () -> {
+            Story whole = run.story();
+            long end = bookmark.get().at() + (notedOnReturn ? 1 : 0);
+            int before = Math.max(0, bookmark.get().events());
+            long answer = whole.events().stream()
+                    .skip(before)
+                    .takeWhile(event -> event.at() <= end && (notedOnReturn || !beginsCall(event, whole)))
+                    .count();
+            List<Event> events = whole.events().subList(0, before + (int) answer);
+            Story.Prelude prelude = whole.prelude().events() < events.size() ? whole.prelude() : Story.Prelude.NONE;
+            return new Story(whole.header(), whole.unit(), events, whole.earlier(), end, prelude, whole.alone());
+        };
+    }
+
+    private static boolean beginsCall(Event event, Story story) {
+        return event instanceof Event.Called
+                || event instanceof Event.Sent sent && sent.input()
+                || event instanceof Event.Arrived && !story.alone();
     }
 
     /** What the last calls of that run have printed. */

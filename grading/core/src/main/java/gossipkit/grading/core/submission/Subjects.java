@@ -111,10 +111,19 @@ public final class Subjects implements SubjectLoader {
      * @throws Ungradable as {@link #compile}, for the fault of either
      */
     public CompiledSubject compileTogether(SubjectSources sources) throws Ungradable {
-        CompiledSubject compiled = compiler.compile(sources);
+        CompiledSubject compiled = compileWithoutGate(sources);
         CompiledSubject withTraps = compiled.with(gate(compiled.lab()).rewrite(compiled.classes()));
         requireAllowed(withTraps);
         return withTraps;
+    }
+
+    /**
+     * Base and bonus as javac makes them, for a tool that changes the kit's own classes.
+     *
+     * @throws Ungradable if they do not compile
+     */
+    public CompiledSubject compileWithoutGate(SubjectSources sources) throws Ungradable {
+        return compiler.compile(sources);
     }
 
     /** @throws Ungradable if the classes have forbidden code that is not behind a trap */

@@ -1,7 +1,12 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.engine.MutationAnalysis;
+import gossipkit.grading.core.engine.Witness;
+import gossipkit.grading.core.result.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import org.pitest.mutationtest.engine.MutationDetails;
 
 /**
  * A mutation that PIT tried.
@@ -15,6 +20,7 @@ import java.util.Optional;
  * @param status PIT's word for what came of it, such as {@code KILLED}
  * @param killedBy the ids of the checks that noticed
  * @param proof why no check can notice; empty if one did, or if that is open
+ * @param witness how a survivor compares with its original; empty if no run reaches it, or the result is from a file
  */
 public record PitMutation(
         String file,
@@ -25,9 +31,63 @@ public record PitMutation(
         String description,
         String status,
         List<String> killedBy,
-        Optional<String> proof) {
+        Optional<String> proof,
+        Optional<Witness> witness) {
 
     private static final List<String> UNNOTICED = List.of("SURVIVED", "NO_COVERAGE");
+
+    /** One that is not tried yet, in those sources. */
+    static PitMutation of(MutationDetails details, SortedMap<String, String> sources) {
+        return of(
+                sources,
+                details.getFilename(),
+                details.getLineNumber(),
+                details.getMethod(),
+                details.getMutator(),
+                details.getDescription());
+    }
+
+    /** The same from the fields of PIT's XML. */
+    static PitMutation of(
+            SortedMap<String, String> sources,
+            String file,
+            int line,
+            String method,
+            String mutator,
+            String description) {
+        String source = line < 1
+                ? ""
+                : sources.getOrDefault(file, "")
+                        .lines()
+                        .skip(line - 1L)
+                        .findFirst()
+                        .orElse("");
+        return new PitMutation(
+                file,
+                line,
+                source.strip(),
+                file.replace(".java", ".") + method,
+                mutator.substring(mutator.lastIndexOf('.') + 1),
+                description,
+                "NOT_STARTED",
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    PitMutation with(MutationAnalysis.Fate fate) {
+        if (fate instanceof MutationAnalysis.Killed killed) {
+            String how = killed.outcome() == Outcome.TIMED_OUT ? "TIMED_OUT" : "KILLED";
+            return with(how, List.of(killed.check().id()), Optional.empty());
+        }
+        return fate instanceof MutationAnalysis.Survived survived
+                ? with("SURVIVED", List.of(), Optional.of(survived.witness()))
+                : with("NO_COVERAGE", List.of(), Optional.empty());
+    }
+
+    PitMutation with(String result, List<String> killers, Optional<Witness> evidence) {
+        return new PitMutation(file, line, source, method, mutator, description, result, killers, proof, evidence);
+    }
 
     /** Whether no check noticed. */
     public boolean survived() {
@@ -43,7 +103,16 @@ public record PitMutation(
     PitMutation provenBy(EquivalentMutations equivalent) {
         return survived()
                 ? new PitMutation(
-                        file, line, source, method, mutator, description, status, killedBy, equivalent.proof(this))
+                        file,
+                        line,
+                        source,
+                        method,
+                        mutator,
+                        description,
+                        status,
+                        killedBy,
+                        equivalent.proof(this),
+                        witness)
                 : this;
     }
 

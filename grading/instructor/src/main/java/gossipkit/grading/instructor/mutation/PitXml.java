@@ -70,38 +70,23 @@ final class PitXml {
                         (one, other) -> one));
         List<PitMutation> mutations = new ArrayList<>();
         for (PitFile.Entry entry : file.in(packageName)) {
-            String source = sourceLine(sources, entry);
-            if (NO_CODE.matcher(source).matches()) {
+            PitMutation mutation = PitMutation.of(
+                    sources,
+                    entry.text("sourceFile"),
+                    entry.line(),
+                    entry.text("mutatedMethod"),
+                    entry.text("mutator"),
+                    entry.text("description"));
+            if (NO_CODE.matcher(mutation.source()).matches()) {
                 return Optional.empty();
             }
-            mutations.add(mutation(entry, source, checkIds));
+            mutations.add(
+                    mutation.with(entry.status(), killers(entry.text("killingTests"), checkIds), Optional.empty()));
         }
         mutations.sort(Comparator.comparing(PitMutation::file)
                 .thenComparingInt(PitMutation::line)
                 .thenComparing(PitMutation::toString));
         return Optional.of(new PitResults(List.copyOf(mutations)));
-    }
-
-    private static PitMutation mutation(PitFile.Entry entry, String source, Map<String, String> checkIds) {
-        String file = entry.text("sourceFile");
-        String mutator = entry.text("mutator");
-        return new PitMutation(
-                file,
-                entry.line(),
-                source,
-                file.replace(".java", ".") + entry.text("mutatedMethod"),
-                mutator.substring(mutator.lastIndexOf('.') + 1),
-                entry.text("description"),
-                entry.status(),
-                killers(entry.text("killingTests"), checkIds),
-                Optional.empty());
-    }
-
-    private static String sourceLine(SortedMap<String, String> sources, PitFile.Entry entry) {
-        List<String> lines =
-                sources.getOrDefault(entry.text("sourceFile"), "").lines().toList();
-        int line = entry.line();
-        return line < 1 || line > lines.size() ? "" : lines.get(line - 1).strip();
     }
 
     /** The ids of the checks in a list of tests that PIT separates by bars, sorted. */

@@ -84,6 +84,7 @@ final class SmallReport {
                 "replaced 1 with 0",
                 status,
                 List.of(killers),
+                Optional.empty(),
                 Optional.empty());
     }
 

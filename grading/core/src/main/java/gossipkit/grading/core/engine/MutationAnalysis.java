@@ -1,0 +1,130 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.host.Coverage;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out which mutants of one correct class the checks kill. It grades the class once, and notes which mutations
+ * each run reaches. A mutant then gets only the runs that reach its mutation, until one fails: first the run that has
+ * killed the last mutant, then the others from the shortest.
+ */
+public final class MutationAnalysis {
+
+    private final LoadedSubject original;
+    private final SamplePlayer player;
+    private final List<CoveredRun> runs = new ArrayList<>();
+    private Sample lastKiller;
+
+    private record CoveredRun(Sample sample, BitSet probes) {}
+
+    /** What has become of a mutant. */
+    public sealed interface Fate {}
+
+    /** @param outcome what the check comes to on the mutant */
+    public record Killed(CheckInfo check, Outcome outcome) implements Fate {}
+
+    /** Runs reach the mutation, and all of them pass. */
+    public record Survived(Witness witness) implements Fate {}
+
+    /** No run reaches the mutation. */
+    public record NotCovered() implements Fate {}
+
+    /**
+     * @param probed the same class with a probe of {@link Coverage} before each instruction that a mutant changes
+     * @throws GraderFault if the class does not pass all checks
+     */
+    public MutationAnalysis(CheckCatalogue catalogue, LoadedSubject original, LoadedSubject probed, long seed) {
+        this.original = original;
+        this.player = new SamplePlayer(seed, new KillSwitch(KillSwitch.limit()));
+        List<CheckInfo> checks = original.bonus().instances().isPresent() ? catalogue.checks() : catalogue.base();
+        SuiteResult result =
+                new Suite(catalogue, SuiteSettings.explaining()).run(original, seed, checks, Progress.NONE);
+        for (CheckResult check : result.checks()) {
+            if (!check.passed()) {
+                throw new GraderFault("without any mutation, it fails the check "
+                        + check.check().id());
+            }
+        }
+        PrintedOutput dropped = new PrintedOutput();
+        try (dropped) {
+            result.passed().forEach(sample -> runs.add(covered(probed, sample)));
+        }
+        runs.sort(Comparator.comparingLong(run -> run.sample().calls()));
+    }
+
+    private CoveredRun covered(LoadedSubject probed, Sample sample) {
+        // Bound anew, or a run that another check has played already would reach nothing.
+        player.bind(probed, null);
+        long callsBefore = GuardedObject.calls();
+        Coverage.take();
+        Coverage.beginCall();
+        Optional<Diagnosis> failure = player.play(probed, sample, null);
+        Coverage.endCall();
+        if (failure.isPresent()) {
+            throw new GraderFault(
+                    "without any mutation, a run of the check " + sample.check().id() + " fails when it is repeated: "
+                            + failure.get().failure().found());
+        }
+        Sample counted = new Sample(sample.check(), sample.arguments(), GuardedObject.calls() - callsBefore);
+        return new CoveredRun(counted, Coverage.take());
+    }
+
+    /**
+     * @param probe the number of the probe before its mutation
+     * @throws GraderFault if the machine has failed
+     */
+    public Fate judge(LoadedSubject mutant, int probe) {
+        List<Sample> samples = runs.stream()
+                .filter(run -> run.probes().get(probe))
+                .map(CoveredRun::sample)
+                .sorted(Comparator.comparing(sample -> sample != lastKiller))
+                .toList();
+        PrintedOutput dropped = new PrintedOutput();
+        try (dropped) {
+            return samples.isEmpty() ? new NotCovered() : judge(new Shadow(mutant, original), samples);
+        }
+    }
+
+    private Fate judge(Shadow shadow, List<Sample> samples) {
+        WitnessSearch search = new WitnessSearch(shadow, player);
+        player.bind(shadow.subject(), null);
+        for (Sample sample : samples) {
+            search.watch(sample);
+            Optional<Diagnosis> failure = player.play(shadow.subject(), sample, null);
+            failure.flatMap(Diagnosis::fault)
+                    .filter(GraderFault.class::isInstance)
+                    .ifPresent(fault -> {
+                        throw (GraderFault) fault;
+                    });
+            // A check that crashes or gives up has noticed nothing.
+            if (failure.isPresent() && failure.get().outcome() != Outcome.NOT_RUN) {
+                lastKiller = sample;
+                return new Killed(sample.check(), failure.get().outcome());
+            }
+        }
+        return new Survived(search.witness(mostFrequentCheck(samples)));
+    }
+
+    private static String mostFrequentCheck(List<Sample> samples) {
+        return samples.stream()
+                .collect(Collectors.groupingBy(sample -> sample.check().id(), TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .max(Map.Entry.comparingByValue())
+                .orElseThrow()
+                .getKey();
+    }
+}

@@ -1,0 +1,147 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.submission.Bonus;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.host.CallName;
+import gossipkit.grading.remote.host.Footprint;
+import gossipkit.grading.remote.host.Steps;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A mutant whose calls also go to the class that it came from, until the two answer differently. The checks get only
+ * the mutant's answers.
+ */
+final class Shadow {
+
+    private final LoadedSubject subject;
+    private Consumer<Difference> listener;
+    private boolean halted;
+    private long callsOfRun;
+    private long callsInAll;
+
+    /** What a call returned, or threw. */
+    record Answer(Object value, Throwable thrown) {
+
+        static Answer of(GuardedObject.Call<?> call) {
+            try {
+                return new Answer(call.make(), null);
+            } catch (Throwable thrown) {
+                return new Answer(null, thrown);
+            }
+        }
+
+        /** The messages of exceptions are free. */
+        boolean isSameAs(Answer other) {
+            return thrown == null || other.thrown == null
+                    ? thrown == other.thrown && Objects.deepEquals(value, other.value)
+                    : thrown.getClass().getName().equals(other.thrown.getClass().getName());
+        }
+
+        Object deliver() throws Throwable {
+            if (thrown != null) {
+                throw thrown;
+            }
+            return value;
+        }
+    }
+
+    /**
+     * The first call of a run that the two answer differently.
+     *
+     * @param number of that call in the run, from 1
+     */
+    record Difference(long number, String member, String call, Answer original, Answer mutant) {}
+
+    Shadow(LoadedSubject mutant, LoadedSubject original) {
+        Optional<Instances> bonus = mutant.bonus()
+                .instances()
+                .map(own -> pairs(own, original.bonus().instances().orElseThrow()));
+        this.subject = new LoadedSubject(
+                mutant.name(),
+                mutant.lab(),
+                mutant.isolation(),
+                pairs(mutant.instances(), original.instances()),
+                new Bonus(bonus, Optional.empty()),
+                mutant.budget());
+    }
+
+    /** What the checks are to be bound to. */
+    LoadedSubject subject() {
+        return subject;
+    }
+
+    /** A run begins. The listener hears of its first difference, before the check gets that answer. */
+    void compare(Consumer<Difference> newListener) {
+        listener = newListener;
+        halted = false;
+        callsOfRun = 0;
+    }
+
+    /** From now on only the mutant is called. */
+    void stopComparing() {
+        listener = null;
+    }
+
+    /** Ends the run: until the next one begins, each further call throws. */
+    void halt() {
+        halted = true;
+    }
+
+    /** How many calls both have answered, in all runs. */
+    long calls() {
+        return callsInAll;
+    }
+
+    private Instances pairs(Instances mutants, Instances originals) {
+        return arguments -> {
+            Object[] shared =
+                    Stream.of(arguments).map(RecordedMember::repeatable).toArray();
+            if (listener == null) {
+                return mutants.make(shared);
+            }
+            InvocationHandler original = originals.make(shared);
+            Steps.begin();
+            return new Pair(CallName.nameOf(arguments), mutants.make(shared), original);
+        };
+    }
+
+    private final class Pair implements InvocationHandler {
+
+        private final String name;
+        private final InvocationHandler mutant;
+        private final InvocationHandler original;
+
+        Pair(String name, InvocationHandler mutant, InvocationHandler original) {
+            this.name = name;
+            this.mutant = mutant;
+            this.original = original;
+        }
+
+        @Override
+        public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+            if (halted) {
+                throw new AssertionError("the run is over");
+            }
+            if (listener == null || Footprint.isAskedBy(method)) {
+                return mutant.invoke(proxy, method, arguments);
+            }
+            Answer expected = Answer.of(() -> original.invoke(proxy, method, arguments));
+            // The steps of the original must not count against the mutant's limits.
+            Steps.begin();
+            Answer found = Answer.of(() -> mutant.invoke(proxy, method, arguments));
+            callsOfRun++;
+            callsInAll++;
+            if (!expected.isSameAs(found)) {
+                listener.accept(new Difference(callsOfRun, name, CallName.of(method, arguments), expected, found));
+                stopComparing();
+            }
+            return found.deliver();
+        }
+    }
+}

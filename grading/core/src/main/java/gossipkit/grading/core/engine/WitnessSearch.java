@@ -1,0 +1,126 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Legible;
+import gossipkit.grading.core.diagram.Diagram;
+import gossipkit.grading.core.result.Mismatch;
+import gossipkit.grading.core.result.SampleJson;
+import gossipkit.grading.core.result.Token;
+import gossipkit.grading.remote.host.CallName;
+import gossipkit.tests.Contrast;
+import gossipkit.tests.Minimiser;
+import gossipkit.tests.story.Story;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Notes in which runs a mutant answers differently from its original, and draws the shortest. */
+final class WitnessSearch {
+
+    /** Histories that differ alike shrink to about the same run. */
+    private static final int HISTORIES_MAX = 8;
+
+    private static final int ANSWER_CHARS_MAX = 600;
+
+    private final Shadow shadow;
+    private final SamplePlayer player;
+    private final List<Found> found = new ArrayList<>();
+    private Shadow.Difference difference;
+    private Mismatch answers;
+    private Supplier<Story> story;
+
+    /** @param length the number of the call that differs */
+    private record Found(Sample sample, long length) {
+
+        boolean isHistory() {
+            return sample.arguments().stream().anyMatch(Minimiser::isHistory);
+        }
+    }
+
+    WitnessSearch(Shadow shadow, SamplePlayer player) {
+        this.shadow = shadow;
+        this.player = player;
+    }
+
+    /** That run is played next. */
+    void watch(Sample sample) {
+        if (found.stream().filter(Found::isHistory).limit(HISTORIES_MAX).count() < HISTORIES_MAX) {
+            shadow.compare(first -> found.add(new Found(sample, first.number())));
+        } else {
+            shadow.stopComparing();
+        }
+    }
+
+    /** @param otherwise the check to name if no answer has differed */
+    Witness witness(String otherwise) {
+        long calls = shadow.calls();
+        Comparator<Found> byLength = Comparator.comparingLong(Found::length);
+        Optional<Sample> history =
+                found.stream().filter(Found::isHistory).min(byLength).map(earliest -> minimised(earliest.sample()));
+        Optional<Sample> scene =
+                found.stream().filter(one -> !one.isHistory()).min(byLength).map(Found::sample);
+        return Stream.concat(history.stream(), scene.stream())
+                .map(sample -> new Witness(sample.check().id(), calls, drawn(sample)))
+                .min(Comparator.comparingLong(
+                        witness -> witness.run().map(Witness.Run::length).orElse(Long.MAX_VALUE)))
+                .orElse(new Witness(otherwise, calls, Optional.empty()));
+    }
+
+    private Sample minimised(Sample sample) {
+        player.bind(shadow.subject(), null);
+        compareUntilDifference(() -> {});
+        List<Object> shortest = player.minimised(shadow.subject(), sample, outcome -> {
+            boolean differs = difference != null;
+            compareUntilDifference(() -> {});
+            return differs;
+        });
+        return new Sample(sample.check(), shortest, sample.calls());
+    }
+
+    private Optional<Witness.Run> drawn(Sample sample) {
+        try (RunRecorder recorder = new RunRecorder()) {
+            compareUntilDifference(() -> story = recorder.untilAnswer());
+            player.bind(shadow.subject(), recorder);
+            player.play(shadow.subject(), sample, recorder);
+        }
+        Token token = new Token(sample.check().id(), player.seed(), SampleJson.write(sample.arguments()));
+        return Optional.ofNullable(difference)
+                .map(last -> new Witness.Run(
+                        last.number(),
+                        Harmless.line(Legible.line(call(last)), Harmless.CHARS_MAX),
+                        Optional.ofNullable(sample.check().lab().isImported() ? null : answers),
+                        Diagram.of(story.get(), Optional.of(last.member())),
+                        token.toString()));
+    }
+
+    private void compareUntilDifference(Runnable atDifference) {
+        difference = null;
+        shadow.compare(first -> {
+            difference = first;
+            // Now, because the check may empty what it gets.
+            answers = answers(first);
+            atDifference.run();
+            shadow.halt();
+        });
+    }
+
+    private static String call(Shadow.Difference difference) {
+        return difference.call() + (difference.member().equals(CallName.NAMELESS) ? "" : " of " + difference.member());
+    }
+
+    private static Mismatch answers(Shadow.Difference difference) {
+        Shadow.Answer original = difference.original();
+        Shadow.Answer mutant = difference.mutant();
+        return Mismatch.of(text(original, mutant), text(mutant, original)).within(ANSWER_CHARS_MAX, ANSWER_CHARS_MAX);
+    }
+
+    private static String text(Shadow.Answer answer, Shadow.Answer other) {
+        if (answer.thrown() != null) {
+            return "throws " + Thrown.typeOf(answer.thrown());
+        }
+        return answer.value() == null ? "returns" : Contrast.text(answer.value(), other.value());
+    }
+}

@@ -1,0 +1,60 @@
+package gossipkit.grading.instructor.mutation;
+
+import gossipkit.grading.core.engine.MutationAnalysis;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.submission.CompiledBonus;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs the checks on PIT's mutants of one correct class, in this process, and under the limits of a grade. */
+final class PitRun {
+
+    /** The default seed of a grade. */
+    static final long SEED = 1;
+
+    private final Subjects subjects;
+    private final SubjectSources sources;
+    private final CompiledSubject original;
+    private final PitMutants mutants;
+
+    /** @throws Ungradable if the class does not compile */
+    PitRun(Subjects subjects, SubjectSources sources) throws Ungradable {
+        this.subjects = subjects;
+        this.sources = sources;
+        this.original = subjects.compileWithoutGate(sources);
+        this.mutants = new PitMutants(original);
+    }
+
+    /** All mutations, none of them tried. */
+    List<PitMutation> mutations() {
+        return mutants.details().stream()
+                .map(details -> PitMutation.of(details, sources.files()))
+                .toList();
+    }
+
+    /**
+     * @param progress told about each mutant that is done
+     * @throws gossipkit.grading.core.base.GraderFault if the unchanged class does not pass the checks
+     */
+    List<PitMutation> run(CheckCatalogue checks, Progress progress) throws Ungradable {
+        MutationAnalysis analysis = new MutationAnalysis(checks, load(original), load(mutants.probed()), SEED);
+        List<PitMutation> results = new ArrayList<>(mutations());
+        for (int number = 0; number < results.size(); number++) {
+            results.set(number, results.get(number).with(analysis.judge(load(mutants.mutant(number)), number)));
+            progress.ended(number + 1, results.size());
+        }
+        return results;
+    }
+
+    private LoadedSubject load(CompiledSubject classes) throws Ungradable {
+        return subjects.load(
+                sources.hasBonus() ? classes.with(new CompiledBonus(Optional.of(classes), Optional.empty())) : classes);
+    }
+}
