@@ -34,7 +34,7 @@ public final class Fingerprint {
             + "|/classicMistakes/[^/=]+/name=");
     /** The values of a card that a batch applies anew to the results that it has kept. */
     static final Pattern MARKING =
-            Pattern.compile("/(title|place|hours|passMark|classicMistakes)\\b|/(exercise|bonus)/items/[^/=]+/points=");
+            Pattern.compile("/(title|place|hours|passMark)\\b|/(exercise|bonus)/items/[^/=]+/points=");
 
     private static SortedMap<String, String> hashes;
 
@@ -66,6 +66,14 @@ public final class Fingerprint {
         return new Sha256()
                 .addPart(sourceHash(lab, SourceHashes.CHECKS, withCourse))
                 .addPart(hash(Labs.card(lab.id()), PROSE, MARKING))
+                .hex();
+    }
+
+    /** The same with the grader and with the hidden checks of a course. */
+    public static String withGrader(Lab lab) {
+        return new Sha256()
+                .addPart(sourceHash(lab, "", true))
+                .addPart(ofChecks(lab, true))
                 .hex();
     }
 

@@ -59,6 +59,11 @@ public final class Grader {
         return catalogue.lab();
     }
 
+    /** The checks that it runs. */
+    public CheckCatalogue catalogue() {
+        return catalogue;
+    }
+
     /** As {@link #grade(LoadedSubject, long, Optional, Progress)}, with nobody listening. */
     public GradeReport grade(LoadedSubject subject, long seed, Optional<Item> item) {
         return grade(subject, seed, item, Progress.NONE);

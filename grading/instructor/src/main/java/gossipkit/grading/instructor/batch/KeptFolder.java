@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The folder {@code kept}: results that a later batch need not compute again, each with a checksum. */
-public final class KeptFolder {
+final class KeptFolder {
 
     /** No result is nearly as large. A larger file is not read into memory. */
     private static final int BYTES_MAX = 50_000_000;
@@ -28,7 +28,7 @@ public final class KeptFolder {
      * @param notices told of each file that cannot be used
      * @throws UsageError if the folder cannot be written to
      */
-    public KeptFolder(Path folder, Consumer<String> notices) {
+    KeptFolder(Path folder, Consumer<String> notices) {
         this.folder = folder;
         this.files = new OutputFolder(folder);
         this.notices = notices;
@@ -39,7 +39,7 @@ public final class KeptFolder {
      *
      * @param what was graded, for a notice
      */
-    public <T> Optional<T> find(String name, Class<T> kind, String what) {
+    <T> Optional<T> find(String name, Class<T> kind, String what) {
         Path file = folder.resolve(name);
         try {
             Optional<T> kept = Files.size(file) > BYTES_MAX
@@ -58,7 +58,7 @@ public final class KeptFolder {
     }
 
     /** Keeps a result for later calls. */
-    public void keep(String name, Record result) {
+    void keep(String name, Record result) {
         files.write(name, Checksummed.write(name, result));
     }
 

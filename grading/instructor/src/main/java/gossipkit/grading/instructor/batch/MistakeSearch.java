@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Part;
@@ -11,6 +12,9 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
 import gossipkit.grading.instructor.classroom.KnownMistakes.KnownMistake;
 import gossipkit.grading.instructor.classroom.Likeness;
+import gossipkit.grading.instructor.mutation.FailureRecord;
+import gossipkit.grading.instructor.mutation.MutantRun;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -33,24 +37,24 @@ public final class MistakeSearch {
     private static final int CANDIDATES_MAX = 3;
 
     private final List<KnownMutant> mutants;
-    private final MutantChecks checks;
+    private final CheckCatalogue catalogue;
     private final FailureRecord record;
     private final Seed seed;
-    private final KeptMistakes kept;
+    private final FailureRecord kept;
     private final Map<KnownMutant, List<String>> failed = new HashMap<>();
 
     /**
      * @param mutants those of the exercise itself
+     * @param committed the file of the lab's record
      * @param seed that of the batch
      * @param folder for what later calls need not find out again
      */
-    public MistakeSearch(
-            List<KnownMutant> mutants, MutantChecks checks, FailureRecord record, Seed seed, KeptFolder folder) {
+    public MistakeSearch(List<KnownMutant> mutants, MutantRun run, Path committed, Seed seed, Path folder) {
         this.mutants = mutants;
-        this.checks = checks;
-        this.record = record;
+        this.catalogue = run.catalogue();
+        this.record = FailureRecord.committed(committed, run);
         this.seed = seed;
-        this.kept = new KeptMistakes(checks, mutants, seed, folder);
+        this.kept = FailureRecord.kept(folder.resolve("mutants-" + seed + ".txt"), run, seed.value());
     }
 
     /**
@@ -71,7 +75,7 @@ public final class MistakeSearch {
         List<CheckInfo> unrecorded =
                 all().stream().filter(check -> !FailureRecord.covers(check)).toList();
         List<KnownMutant> toComplete = unrecorded.isEmpty() ? List.of() : recorded;
-        recorded.forEach(mutant -> failed.put(mutant, record.failedBy(mutant).orElseThrow()));
+        recorded.forEach(mutant -> failed.put(mutant, record.failed(mutant)));
         List<List<String>> toCompare = seed.value() == FailureRecord.SEED ? List.of() : failures;
         int total = toComplete.size() + missing.size() + toCompare.size();
         int done = 0;
@@ -80,7 +84,7 @@ public final class MistakeSearch {
             progress.ended(++done, total);
         }
         for (KnownMutant mutant : missing) {
-            failed.put(mutant, kept.failed(mutant, all()));
+            failed.put(mutant, kept.failed(mutant));
             progress.ended(++done, total);
         }
         failed.replaceAll((mutant, ids) ->
@@ -98,18 +102,15 @@ public final class MistakeSearch {
     }
 
     private void tellOfGrading(List<KnownMutant> missing, Consumer<String> notices) {
-        long count = missing.stream().filter(mutant -> !kept.has(mutant)).count();
+        int count = kept.missing(missing).size();
         if (count > 0) {
             notices.accept("grading " + count + " of the " + mutants.size() + " mutants to compare with"
                     + (ActiveCourse.folder().isPresent()
                             ? ""
                             : ". To do this"
                                     + " once for all classes, run "
-                                    + KitCommand.of(
-                                            "mutants",
-                                            "--record",
-                                            "--lab",
-                                            checks.catalogue().lab()) + " in a checkout"));
+                                    + KitCommand.of("mutants", "--record", "--lab", catalogue.lab())
+                                    + " in a checkout"));
         }
     }
 
@@ -139,8 +140,7 @@ public final class MistakeSearch {
         List<CheckInfo> different = all().stream()
                 .filter(check -> some.contains(check.id()) != others.contains(check.id()))
                 .toList();
-        Optional<String> determinism =
-                checks.catalogue().lab().exercise().determinism().map(Part.Determinism::check);
+        Optional<String> determinism = catalogue.lab().exercise().determinism().map(Part.Determinism::check);
         return different.stream().anyMatch(check -> determinism.equals(Optional.of(check.id()))) ? all() : different;
     }
 
@@ -156,6 +156,6 @@ public final class MistakeSearch {
     }
 
     private List<CheckInfo> all() {
-        return checks.catalogue().base();
+        return catalogue.base();
     }
 }

@@ -2,7 +2,9 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Labs;
@@ -10,11 +12,9 @@ import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.batch.BatchOrder;
-import gossipkit.grading.instructor.batch.FailureRecord;
-import gossipkit.grading.instructor.batch.KeptFolder;
 import gossipkit.grading.instructor.batch.MistakeSearch;
-import gossipkit.grading.instructor.batch.MutantChecks;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
+import gossipkit.grading.instructor.mutation.MutantRun;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -41,9 +41,12 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
                         .filter(id -> named.contains(names.getOrDefault(id, id)))
                         .toList())
                 .toList();
-        MutantChecks checks = new MutantChecks(equipment.subjects(), catalogue);
-        FailureRecord record = new FailureRecord(equipment.kit().failures(order.lab()), checks);
-        return new MistakeSearch(mutants, checks, record, order.seed(), new KeptFolder(order.kept(), notices))
+        MutantRun run = new MutantRun(
+                equipment.subjects(),
+                new Grader(catalogue, SuiteSettings.outcomesOnly()),
+                order.seed().value(),
+                1);
+        return new MistakeSearch(mutants, run, equipment.kit().failures(order.lab()), order.seed(), order.kept())
                 .find(byIds, order.lab().terms(), progress, notices)
                 .named(names);
     }

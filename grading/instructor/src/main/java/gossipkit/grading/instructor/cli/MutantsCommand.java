@@ -12,8 +12,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
-import gossipkit.grading.instructor.batch.FailureRecord;
-import gossipkit.grading.instructor.batch.MutantChecks;
+import gossipkit.grading.instructor.mutation.FailureRecord;
 import gossipkit.grading.instructor.mutation.KillMatrix;
 import gossipkit.grading.instructor.mutation.MatrixJson;
 import gossipkit.grading.instructor.mutation.MatrixText;
@@ -80,7 +79,7 @@ final class MutantsCommand implements Callable<Integer> {
 
     @Option(
             names = "--record",
-            description = "Update mutants/failures, which saves kit batch from grading the mutants.")
+            description = "Update mutants/failures, which saves kit batch and kit report from grading the mutants.")
     private boolean record;
 
     MutantsCommand(Equipment equipment) {
@@ -135,13 +134,11 @@ final class MutantsCommand implements Callable<Integer> {
     }
 
     private void record(Lab one) {
-        List<KnownMutant> mutants =
-                KnownMutants.ofBase(KnownMutants.of(one, equipment.mutants().get()));
-        MutantChecks checks =
-                new MutantChecks(equipment.subjects(), equipment.checks().apply(one));
+        List<KnownMutant> mutants = KnownMutants.of(one, equipment.mutants().get());
         int graded;
         try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "mutants of " + one)) {
-            graded = new FailureRecord(equipment.kit().failures(one), checks).update(mutants, progress);
+            graded = FailureRecord.committed(equipment.kit().failures(one), seeds.explainedRun(equipment, one))
+                    .update(mutants, progress);
         }
         PrintWriter screen = spec.commandLine().getOut();
         screen.println(

@@ -9,7 +9,6 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.mutation.PitFindings;
 import gossipkit.grading.instructor.mutation.PitLookup;
-import gossipkit.grading.instructor.mutation.ResultCache;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -39,7 +38,7 @@ final class PitCommand implements Callable<Integer> {
         KitFolder kit = equipment.kit();
         PrintWriter err = spec.commandLine().getErr();
         PrintWriter out = spec.commandLine().getOut();
-        PitLookup pit = new PitLookup(kit, ResultCache.of(kit), List.of(), err::println);
+        PitLookup pit = new PitLookup(kit, List.of(), err::println);
         for (Lab one : lab.equals("*") ? Labs.all() : List.of(Labs.of(lab))) {
             CheckCatalogue checks = equipment.checks().apply(one);
             try (ProgressLine progress = new ProgressLine(err, one.id())) {

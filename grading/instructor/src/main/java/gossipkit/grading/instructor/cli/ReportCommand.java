@@ -12,7 +12,6 @@ import gossipkit.grading.instructor.mutation.InstructorReport;
 import gossipkit.grading.instructor.mutation.LabReports;
 import gossipkit.grading.instructor.mutation.MinimumScore;
 import gossipkit.grading.instructor.mutation.PitLookup;
-import gossipkit.grading.instructor.mutation.ResultCache;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -90,9 +89,8 @@ final class ReportCommand implements Callable<Integer> {
         Optional<MinimumScore> minimum = Optional.ofNullable(minScore).map(MinimumScore::new);
         List<Lab> labs = labs();
         KitFolder kit = equipment.kit();
-        ResultCache cache = ResultCache.of(kit);
-        LabReports labReports = new LabReports(kit, cache);
-        PitLookup pit = new PitLookup(kit, cache, pitFiles, spec.commandLine().getErr()::println);
+        LabReports labReports = new LabReports(kit);
+        PitLookup pit = new PitLookup(kit, pitFiles, spec.commandLine().getErr()::println);
         InstructorFolder folder = new InstructorFolder(out);
 
         List<InstructorReport> reports = new ArrayList<>();

@@ -1,62 +1,67 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
-/** Makes the report of a lab. Its known mutants are graded only if something has changed since the last time. */
+/** Makes the report of a lab. It grades only what is neither in the lab's committed record nor in the cache. */
 public final class LabReports {
 
-    private static final String MATRIX = "known mutants";
-
     private final KitFolder kit;
-    private final ResultCache cache;
     private final KnownMutants mutants;
 
     /** @throws gossipkit.grading.core.base.UsageError if the kit has no mutants */
-    public LabReports(KitFolder kit, ResultCache cache) {
+    public LabReports(KitFolder kit) {
         this.kit = kit;
-        this.cache = cache;
         this.mutants = new KnownMutants(kit);
         mutants.module();
     }
 
-    /** @param progress told about each mutant that is graded */
+    /** @param progress told about each subject that is done */
     public InstructorReport of(Lab lab, MutantRun run, PitFindings pit, Progress progress) {
         SubjectSources reference = PitTarget.reference(lab, kit).sources();
-        List<KnownMutant> known = KnownMutants.of(lab, mutants.list());
+        KillMatrix matrix = matrix(reference, KnownMutants.of(lab, mutants.list()), run, progress);
         try {
-            String fingerprint = fingerprint(reference, known, run);
-            KillMatrix matrix = cache.read(lab, MATRIX, fingerprint, CachedMatrix.class)
-                    .map(CachedMatrix::matrix)
-                    .orElseGet(() -> {
-                        KillMatrix graded = run.run(known, progress);
-                        cache.write(lab, MATRIX, fingerprint, CachedMatrix.of(graded));
-                        return graded;
-                    });
             return InstructorReport.of(matrix, pit, reference, mutants);
         } catch (Ungradable why) {
             throw why.asFault();
         }
     }
 
-    private String fingerprint(SubjectSources reference, List<KnownMutant> known, MutantRun run) throws Ungradable {
-        Lab lab = reference.lab();
-        Sha256 hash = new Sha256()
-                .addPart(Fingerprint.of(lab))
-                .addPart(Fingerprint.ofSuite())
-                .addPart(run.seedText())
-                .addPart(reference.codeHash());
-        for (KnownMutant mutant : known) {
-            hash.addPart(mutant.toString()).addPart(mutants.sources(mutant).codeHash());
+    KillMatrix matrix(SubjectSources reference, List<KnownMutant> known, MutantRun run, Progress progress) {
+        List<Function<KnownMutant, MutantFailures>> bySeed = new ArrayList<>();
+        FailureRecord committed = FailureRecord.committed(kit.failures(reference.lab()), run);
+        boolean hasAllChecks = run.catalogue().checks().stream().allMatch(FailureRecord::covers);
+        for (long seed : run.seeds()) {
+            FailureRecord cached = FailureRecord.cached(kit, run, seed);
+            bySeed.add(
+                    seed == FailureRecord.SEED && hasAllChecks
+                            ? mutant -> committed.find(mutant).orElseGet(() -> cached.get(mutant))
+                            : cached::get);
         }
-        return hash.hex();
+        return run.matrix(
+                grade(reference, run),
+                known,
+                mutant -> bySeed.stream().map(record -> record.apply(mutant)).toList(),
+                progress);
+    }
+
+    /** A report holds points, texts of the card and line numbers, so this one depends on more than a mutant's line. */
+    private GradeReport grade(SubjectSources reference, MutantRun run) {
+        ResultStore store = ResultStore.inCache(
+                kit,
+                reference.lab(),
+                "grade of the reference",
+                Fingerprint.ofSuite() + Fingerprint.of(reference.lab()));
+        return store.get("seeds " + run.seeds(), reference.files().toString(), GradeReport.class, run::reference);
     }
 }

@@ -1,13 +1,18 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /**
  * What became of one mutant, over all seeds.
@@ -44,6 +49,46 @@ public record MutantResult(
             Map<Item, Points> lost,
             List<String> killedBy) {
         this(mutant, status, score, bonus, lost, killedBy, Optional.empty());
+    }
+
+    /** @param runs one for each seed */
+    static MutantResult of(KnownMutant mutant, List<MutantFailures> runs, CheckCatalogue catalogue) {
+        if (runs.get(0).notCompiled()) {
+            return new MutantResult(mutant, Status.NOT_COMPILED, Points.ZERO, Optional.empty(), Map.of(), List.of());
+        }
+        List<List<ItemReport>> grades =
+                runs.stream().map(run -> run.items(catalogue)).toList();
+        Map<Item, Points> lost = new TreeMap<>();
+        grades.stream()
+                .flatMap(List::stream)
+                .filter(item -> !item.isFull())
+                .forEach(item -> lost.merge(
+                        item.item(),
+                        Points.of(item.item().points()).minus(item.points()),
+                        BinaryOperator.maxBy(Comparator.naturalOrder())));
+        List<String> killers = new ArrayList<>(runs.get(0).killers());
+        runs.forEach(run -> killers.retainAll(run.killers()));
+        Status notKilled = runs.stream().anyMatch(MutantFailures::timedOut) ? Status.TIMED_OUT : Status.SURVIVED;
+        Status status = runs.stream().anyMatch(run -> run.killers().isEmpty()) ? notKilled : Status.KILLED;
+        Optional<Points> bonus = Optional.of(best(grades, true)).filter(points -> mutant.bonus());
+        return new MutantResult(
+                mutant,
+                status,
+                best(grades, false),
+                bonus,
+                lost,
+                killers,
+                runs.get(0).first());
+    }
+
+    private static Points best(List<List<ItemReport>> grades, boolean ofBonus) {
+        return grades.stream()
+                .map(items -> items.stream()
+                        .filter(item -> item.item().bonus() == ofBonus)
+                        .map(ItemReport::points)
+                        .reduce(Points.ZERO, Points::plus))
+                .max(Points::compareTo)
+                .orElseThrow();
     }
 
     /** What can become of a mutant. */

@@ -4,31 +4,27 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.result.ItemReport;
-import gossipkit.grading.core.result.Outcome;
-import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.mutation.MutantResult.Status;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * Grades mutants, after the reference or without it, all in this JVM, each in a class loader of its own. Mistakes in
@@ -40,6 +36,7 @@ public final class MutantRun {
     private final Grader grader;
     private final long seed;
     private final int seeds;
+    private final Map<KnownMutant, String> hashes = new HashMap<>();
 
     /**
      * @param subjects has the reference and the mutants
@@ -54,9 +51,13 @@ public final class MutantRun {
         this.seeds = seeds;
     }
 
-    /** Which seeds it uses, as a key for kept results. */
-    public String seedText() {
-        return seed + "+" + seeds;
+    /** The checks that it runs. */
+    public CheckCatalogue catalogue() {
+        return grader.catalogue();
+    }
+
+    List<Long> seeds() {
+        return LongStream.range(seed, seed + seeds).boxed().toList();
     }
 
     /**
@@ -67,10 +68,21 @@ public final class MutantRun {
      * @throws GraderFault if a check crashed, or a mutant's diff does not fit
      */
     public KillMatrix run(List<KnownMutant> mutants, Progress progress) {
-        GradeReport reference = reference();
+        return matrix(reference(), mutants, mutant -> grade(mutant, seeds()), progress);
+    }
+
+    /** @param failures gives those of a mutant, for each seed */
+    KillMatrix matrix(
+            GradeReport reference,
+            List<KnownMutant> mutants,
+            Function<KnownMutant, List<MutantFailures>> failures,
+            Progress progress) {
         progress.ended(1, mutants.size() + 1);
-        List<MutantResult> results = results(mutants, (done, total) -> progress.ended(done + 1, total + 1));
-        return new KillMatrix(seed, seeds, reference, results);
+        return new KillMatrix(
+                seed,
+                seeds,
+                reference,
+                results(mutants, failures, (done, total) -> progress.ended(done + 1, total + 1)));
     }
 
     /**
@@ -81,19 +93,24 @@ public final class MutantRun {
      * @throws GraderFault as {@link #run}
      */
     public List<MutantResult> results(List<KnownMutant> mutants, Progress progress) {
+        return results(mutants, mutant -> grade(mutant, seeds()), progress);
+    }
+
+    private List<MutantResult> results(
+            List<KnownMutant> mutants, Function<KnownMutant, List<MutantFailures>> failures, Progress progress) {
         List<MutantResult> results = new ArrayList<>();
         for (KnownMutant mutant : mutants) {
-            results.add(result(mutant));
+            results.add(MutantResult.of(mutant, failures.apply(mutant), catalogue()));
             progress.ended(results.size(), mutants.size());
         }
         return results;
     }
 
-    private GradeReport reference() {
-        try {
-            LoadedSubject solution =
-                    subjects.load(subjects.reference(grader.lab()).sources());
-            List<GradeReport> reports = reports(solution);
+    GradeReport reference() {
+        try (LoadedSubject solution =
+                subjects.load(subjects.reference(grader.lab()).sources())) {
+            List<GradeReport> reports =
+                    seeds().stream().map(one -> report(solution, one)).toList();
             return reports.stream()
                     .filter(report -> !report.isPerfect())
                     .findFirst()
@@ -103,46 +120,68 @@ public final class MutantRun {
         }
     }
 
-    private MutantResult result(KnownMutant mutant) {
-        try {
-            LoadedSubject subject = subjects.load(subjects.mutant(mutant).sources());
-            List<GradeReport> reports = reports(subject);
-            boolean lineFound = isMistakeAmong(reports.get(0).suspects().lines(), subject);
-            Optional<Points> bonus =
-                    Optional.of(best(reports, GradeReport::bonus)).filter(points -> mutant.bonus());
-            Points score = best(reports, GradeReport::score);
-            Optional<FirstFailure> first =
-                    reports.get(0).firstFailure().map(group -> FirstFailure.of(group, lineFound));
-            return new MutantResult(mutant, status(reports), score, bonus, lost(reports), killers(reports), first);
+    /** What a whole grade finds, for each of those seeds. */
+    List<MutantFailures> grade(KnownMutant mutant, List<Long> some) {
+        return withLoaded(
+                        mutant,
+                        subject -> some.stream()
+                                .map(one -> failures(report(subject, one), subject))
+                                .toList())
+                .orElse(List.of(MutantFailures.NOT_COMPILED));
+    }
+
+    /** What those checks alone find. */
+    MutantFailures check(KnownMutant mutant, List<CheckInfo> checks, long one) {
+        Suite suite = new Suite(catalogue(), SuiteSettings.outcomesOnly());
+        return withLoaded(
+                        mutant,
+                        subject ->
+                                suite.run(subject, one, checks, Progress.NONE).checks())
+                .map(results ->
+                        MutantFailures.of(results.stream().map(CheckReport::of).toList(), Optional.empty()))
+                .orElse(MutantFailures.NOT_COMPILED);
+    }
+
+    /** The hash of the reference with that mistake in it. */
+    String codeHash(KnownMutant mutant) {
+        return hashes.computeIfAbsent(
+                mutant, any -> sources(subjects.mutant(mutant)).codeHash());
+    }
+
+    /** Empty if it does not compile. */
+    private <T> Optional<T> withLoaded(KnownMutant mutant, Function<LoadedSubject, T> use) {
+        try (LoadedSubject subject = subjects.load(sources(subjects.mutant(mutant)))) {
+            return Optional.of(use.apply(subject));
         } catch (Ungradable why) {
             if (why.verdict() != Verdict.NOT_COMPILED) {
                 throw why.asFault();
             }
-            return new MutantResult(mutant, Status.NOT_COMPILED, Points.ZERO, Optional.empty(), Map.of(), List.of());
+            return Optional.empty();
         }
     }
 
-    private boolean isMistakeAmong(List<Place> suspects, LoadedSubject mutant) throws Ungradable {
-        return !suspects.isEmpty()
+    private static SubjectSources sources(Subject subject) {
+        try {
+            return subject.sources();
+        } catch (Ungradable why) {
+            throw why.asFault();
+        }
+    }
+
+    private MutantFailures failures(GradeReport report, LoadedSubject mutant) {
+        List<Place> suspects = report.suspects().lines();
+        boolean lineFound = !suspects.isEmpty()
                 && !Collections.disjoint(
                         suspects,
                         ChangedLines.of(
-                                subjects.reference(grader.lab()).sources().files(),
+                                sources(subjects.reference(grader.lab())).files(),
                                 mutant.origin().orElseThrow()));
+        return MutantFailures.of(
+                report.allFailures(), report.firstFailure().map(group -> FirstFailure.of(group, lineFound)));
     }
 
-    private static Points best(List<GradeReport> reports, Function<GradeReport, Points> points) {
-        return reports.stream().map(points).max(Points::compareTo).orElseThrow();
-    }
-
-    private List<GradeReport> reports(LoadedSubject subject) {
-        return LongStream.range(seed, seed + seeds)
-                .mapToObj(one -> grader.grade(subject, one, Optional.empty()))
-                .map(MutantRun::graded)
-                .toList();
-    }
-
-    private static GradeReport graded(GradeReport report) {
+    private GradeReport report(LoadedSubject subject, long one) {
+        GradeReport report = grader.grade(subject, one, Optional.empty());
         if (report.verdict() != Verdict.GRADED) {
             throw new GraderFault(report.subject() + ": " + report.reason().orElse("no grade"));
         }
@@ -150,42 +189,5 @@ public final class MutantRun {
             throw new GraderFault(report.subject() + ": the bonus cannot be graded: " + problem);
         });
         return report;
-    }
-
-    private static Status status(List<GradeReport> reports) {
-        boolean failed =
-                reports.stream().allMatch(report -> failures(report).findAny().isPresent());
-        boolean stopped = reports.stream()
-                .anyMatch(report -> checks(report).anyMatch(check -> check.outcome() == Outcome.TIMED_OUT));
-        return failed ? Status.KILLED : stopped ? Status.TIMED_OUT : Status.SURVIVED;
-    }
-
-    private static Map<Item, Points> lost(List<GradeReport> reports) {
-        Map<Item, Points> lost = new TreeMap<>();
-        for (GradeReport report : reports) {
-            for (ItemReport item : report.allItems()) {
-                Points missing = Points.of(item.item().points()).minus(item.points());
-                if (missing.compareTo(Points.ZERO) > 0) {
-                    lost.merge(item.item(), missing, BinaryOperator.maxBy(Comparator.naturalOrder()));
-                }
-            }
-        }
-        return lost;
-    }
-
-    private static List<String> killers(List<GradeReport> reports) {
-        Set<String> killers = new LinkedHashSet<>(failures(reports.get(0)).toList());
-        reports.forEach(report -> killers.retainAll(failures(report).toList()));
-        return List.copyOf(killers);
-    }
-
-    private static Stream<String> failures(GradeReport report) {
-        return checks(report)
-                .filter(check -> check.outcome() == Outcome.FAILED || check.outcome() == Outcome.CRASHED)
-                .map(CheckReport::id);
-    }
-
-    private static Stream<CheckReport> checks(GradeReport report) {
-        return report.allItems().stream().flatMap(item -> item.checks().stream());
     }
 }

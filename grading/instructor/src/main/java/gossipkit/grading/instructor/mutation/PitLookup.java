@@ -30,7 +30,7 @@ public final class PitLookup {
     private static final String OF_MAVEN = "solution/target/pit-reports/mutations.xml";
 
     private final KitFolder kit;
-    private final ResultCache cache;
+    private final Path log;
     private final List<PitXml> named = new ArrayList<>();
     private final Optional<PitXml> ofMaven;
 
@@ -39,9 +39,9 @@ public final class PitLookup {
      * @param warnings told if Maven's file is passed over
      * @throws UsageError if a named file cannot be read, or is about no lab
      */
-    public PitLookup(KitFolder kit, ResultCache cache, List<Path> files, Consumer<String> warnings) {
+    public PitLookup(KitFolder kit, List<Path> files, Consumer<String> warnings) {
         this.kit = kit;
-        this.cache = cache;
+        this.log = ResultStore.cache(kit).resolve("pit.log");
         for (Path file : files) {
             PitXml xml = PitXml.read(file);
             if (Labs.all().stream().noneMatch(xml::covers)) {
@@ -67,11 +67,10 @@ public final class PitLookup {
     /** The results that there are. */
     public PitFindings find(CheckCatalogue checks) {
         Lab lab = checks.lab();
-        String code = Fingerprint.ofChecks(lab, true);
         return new PitFindings(
-                outcome(PitTarget.reference(lab, kit), code, checks),
+                outcome(PitTarget.reference(lab, kit), checks),
                 PitTarget.variants(lab, kit).stream()
-                        .map(variant -> outcome(variant, code, checks))
+                        .map(variant -> outcome(variant, checks))
                         .toList());
     }
 
@@ -82,36 +81,34 @@ public final class PitLookup {
      */
     public void update(CheckCatalogue checks, Consumer<String> progress) {
         Lab lab = checks.lab();
-        String code = Fingerprint.ofChecks(lab, true);
         List<PitTarget> targets = new ArrayList<>(List.of(PitTarget.reference(lab, kit)));
         targets.addAll(PitTarget.variants(lab, kit));
-        Path log = cache.folder().resolve("pit.log");
         for (PitTarget target : targets) {
-            if (cached(target, code).isEmpty() && namedFile(target, checks).isEmpty()) {
+            if (cached(target).isEmpty() && namedFile(target, checks).isEmpty()) {
                 String doing =
                         "PIT %d of %d, %s, ".formatted(targets.indexOf(target) + 1, targets.size(), target.name());
                 PitResults results = mavensFile(target, checks)
                         .orElseGet(() -> PitProcess.run(
                                 target, checks, log, seconds -> progress.accept(doing + seconds + " s")));
-                cache.write(lab, target.name(), fingerprint(target, code), results);
+                store(target).put(target.name(), fingerprint(target), results);
             }
         }
     }
 
-    private PitOutcome outcome(PitTarget target, String code, CheckCatalogue checks) {
+    private PitOutcome outcome(PitTarget target, CheckCatalogue checks) {
         boolean isNamed = about(target, named).isPresent();
         Optional<PitResults> results =
-                isNamed ? namedFile(target, checks) : cached(target, code).or(() -> mavensFile(target, checks));
+                isNamed ? namedFile(target, checks) : cached(target).or(() -> mavensFile(target, checks));
         boolean hasRun = isNamed
-                || Files.exists(cache.file(target.lab(), target.name()))
+                || Files.exists(store(target).file())
                 || about(target, ofMaven.stream().toList()).isPresent();
         return results.map(found -> PitResults.of(found.mutations(), EquivalentMutations.read(target.proofs())))
                 .map(found -> PitOutcome.current(target.name(), found))
                 .orElse(PitOutcome.missing(target.name(), hasRun));
     }
 
-    private Optional<PitResults> cached(PitTarget target, String code) {
-        return cache.read(target.lab(), target.name(), fingerprint(target, code), PitResults.class);
+    private Optional<PitResults> cached(PitTarget target) {
+        return store(target).find(target.name(), fingerprint(target), PitResults.class);
     }
 
     private Optional<PitResults> namedFile(PitTarget target, CheckCatalogue checks) {
@@ -120,7 +117,7 @@ public final class PitLookup {
 
     /** If the cache was written later, it knows better: a restored source may have an old time. */
     private Optional<PitResults> mavensFile(PitTarget target, CheckCatalogue checks) {
-        long cachedMillis = cache.file(target.lab(), target.name()).toFile().lastModified();
+        long cachedMillis = store(target).file().toFile().lastModified();
         return about(target, ofMaven.stream().toList())
                 .filter(xml -> xml.written().toMillis() > cachedMillis)
                 .flatMap(xml -> ifCurrent(xml, target, checks));
@@ -161,8 +158,13 @@ public final class PitLookup {
         }
     }
 
-    private static String fingerprint(PitTarget target, String code) {
-        Sha256 hash = new Sha256().addPart(code).addPart(PitProcess.SETTINGS.toString());
+    private ResultStore store(PitTarget target) {
+        return ResultStore.inCache(
+                kit, target.lab(), target.name(), Fingerprint.ofChecks(target.lab(), true) + PitProcess.SETTINGS);
+    }
+
+    private static String fingerprint(PitTarget target) {
+        Sha256 hash = new Sha256();
         target.sources().files().forEach((name, text) -> hash.addPart(name).addPart(text));
         return hash.hex();
     }

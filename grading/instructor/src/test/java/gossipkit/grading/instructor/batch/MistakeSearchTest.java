@@ -2,8 +2,11 @@ package gossipkit.grading.instructor.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CourseTerms;
@@ -11,6 +14,8 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.instructor.classroom.KnownMistakes.KnownMistake;
+import gossipkit.grading.instructor.mutation.FailureRecord;
+import gossipkit.grading.instructor.mutation.MutantRun;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Demands;
@@ -138,40 +143,45 @@ class MistakeSearchTest {
             }
         }
         subjects = new Subjects(copy);
-        assertThat(new FailureRecord(file(), checks()).missing(mutants)).isEmpty();
+        Path main = reference.resolve("GossipProtocol.java");
+        Files.writeString(main, Files.readString(main) + "\n// A comment.\n");
+        assertThat(committed().missing(mutants)).isEmpty();
 
         Files.writeString(reference.resolve("Added.java"), "class Added {}");
 
-        assertThat(new FailureRecord(file(), checks()).missing(mutants)).isEqualTo(mutants);
+        assertThat(committed().missing(mutants)).isEqualTo(mutants);
     }
 
     @Test
     void anUpdateGradesOnlyWhatIsMissingAndDropsFormerMutants() {
         record();
 
-        assertThat(new FailureRecord(file(), checks()).update(mutants, Progress.NONE))
-                .isZero();
+        assertThat(committed().update(mutants, Progress.NONE)).isZero();
         assertThat(file()).content().contains(ALWAYS);
-        new FailureRecord(file(), checks()).update(List.of(), Progress.NONE);
+        committed().update(List.of(), Progress.NONE);
         assertThat(file()).content().doesNotContain(ALWAYS);
     }
 
     @Test
-    void gradesAgainIfWhatWasKeptIsEditedOrOutdated() throws IOException {
+    void gradesAgainIfWhatWasKeptIsEdited() throws IOException {
         failed(1, ALWAYS);
-        Path kept;
-        try (Stream<Path> files = Files.list(folder.resolve("kept"))) {
-            kept = files.findFirst().orElseThrow();
-        }
-
+        Path kept = folder.resolve("kept/mutants-1.txt");
         Files.writeString(kept, Files.readString(kept).replace(ALWAYS, NEVER));
-        assertThat(failed(1, ALWAYS)).containsExactly(ALWAYS);
-        Files.move(kept, kept.resolveSibling("mutants-0123-1.json"));
-        assertThat(failed(1, ALWAYS)).containsExactly(ALWAYS);
 
-        assertThat(notices)
-                .anyMatch(notice -> notice.startsWith(kept + " is damaged or was edited"))
-                .anyMatch(notice -> notice.contains("another version of the kit"));
+        assertThat(failed(1, ALWAYS)).containsExactly(ALWAYS);
+        assertThat(notices).hasSize(2).allMatch(notice -> notice.startsWith("grading 1 of the 1 mutants"));
+    }
+
+    @Test
+    void theFilesOfEarlierReleasesAreNotUsedAndStayAsTheyAre() throws IOException {
+        String record = "# Each mutant, a checksum, and its checks.\nsyncs-after-leave 49a3cc408430 " + NEVER + "\n";
+        Path kept = folder.resolve("kept/mutants-0123-1.json");
+        Files.writeString(file(), record);
+        OutputFolder.writeFile(kept, "{}");
+
+        assertThat(failed(1, NEVER)).containsExactly(ALWAYS);
+        assertThat(file()).hasContent(record);
+        assertThat(kept).hasContent("{}");
     }
 
     @Test
@@ -192,23 +202,24 @@ class MistakeSearchTest {
     }
 
     private void record() {
-        new FailureRecord(file(), checks()).update(mutants, Progress.NONE);
+        committed().update(mutants, Progress.NONE);
         RUN.clear();
     }
 
     /** What the mutant is found to fail, in a class of one submission that fails those checks. */
     private List<String> failed(long seed, String... ofSubmission) {
-        MutantChecks checks = checks();
-        KeptFolder kept = new KeptFolder(folder.resolve("kept"), notices::add);
-        List<KnownMistake> found = new MistakeSearch(
-                        mutants, checks, new FailureRecord(file(), checks), Seed.of(seed), kept)
+        List<KnownMistake> found = new MistakeSearch(mutants, run(), file(), Seed.of(seed), folder.resolve("kept"))
                 .find(List.of(List.of(ofSubmission)), terms, Progress.NONE, notices::add)
                 .all();
         return found.get(0).failed();
     }
 
-    private MutantChecks checks() {
-        return new MutantChecks(subjects, catalogue);
+    private FailureRecord committed() {
+        return FailureRecord.committed(file(), run());
+    }
+
+    private MutantRun run() {
+        return new MutantRun(subjects, new Grader(catalogue, SuiteSettings.outcomesOnly()), 1, 1);
     }
 
     private Path file() {

@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -28,12 +27,14 @@ class CourseReportTest {
 
     private static KitCopy copy;
     private static String home;
+    private static KitFolder real;
 
     @TempDir
     private Path out;
 
     @BeforeAll
     static void useACopyOfTheKit() throws IOException {
+        real = KitFolder.find();
         copy = new KitCopy(root);
         copy.mavenHasMutated();
         home = System.setProperty(KitFolder.HOME, root.toString());
@@ -90,21 +91,20 @@ class CourseReportTest {
     }
 
     @Test
-    void aLabThatHasNotChangedIsNotGradedAgain() {
-        report("--lab", "versions").ending(0);
+    void theCommittedRecordGivesTheSameFilesAsGrading(@TempDir Path other) throws IOException {
         Lab lab = Labs.of("versions");
-        Equipment kit = Equipment.ofKit();
-        List<Integer> graded = new ArrayList<>();
+        Path cache = ResultStore.cache(copy.kit()).resolve("versions/mutants-1.txt");
+        report("--lab", "versions").ending(0);
+        Files.delete(cache);
+        Path record = copy.write("mutants/failures/versions.txt", Files.readString(real.failures(lab)), KitCopy.SAVED);
 
-        InstructorReport report = new LabReports(copy.kit(), ResultCache.of(copy.kit()))
-                .of(
-                        lab,
-                        new MutantRun(kit.subjects(), kit.outcomes(lab), 1, 1),
-                        SmallReport.NO_PIT,
-                        (done, total) -> graded.add(done));
+        KitRun.of("report", "--out", other, "--lab", "versions").ending(0);
+        Files.delete(record);
 
-        assertThat(graded).isEmpty();
-        assertThat(report.score().killed()).isPositive();
+        assertThat(cache).as("no mutant was graded").doesNotExist();
+        for (String file : List.of("report.html", "report.md", "mutants.json", "mutation-report.json")) {
+            assertThat(other.resolve(file)).hasSameBinaryContentAs(out.resolve(file));
+        }
     }
 
     @Test

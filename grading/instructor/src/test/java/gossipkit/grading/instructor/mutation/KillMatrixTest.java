@@ -72,7 +72,6 @@ class KillMatrixTest {
                     mute breaks P3, but its first failure names M1 in leave
                     mute breaks P3, but its first failure names no rule in leave
                 """);
-        assertThat(CachedMatrix.of(matrix).matrix()).isEqualTo(matrix);
     }
 
     private static MutantResult naming(String rule) {

@@ -170,6 +170,6 @@ class PitLookupTest {
     }
 
     private PitLookup lookup(Path... files) {
-        return new PitLookup(copy.kit(), ResultCache.of(copy.kit()), List.of(files), warnings::add);
+        return new PitLookup(copy.kit(), List.of(files), warnings::add);
     }
 }

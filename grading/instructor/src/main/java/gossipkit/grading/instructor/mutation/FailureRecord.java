@@ -1,0 +1,118 @@
+package gossipkit.grading.instructor.mutation;
+
+import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the mutants of a lab fail with one seed, in a {@link ResultStore}. */
+public final class FailureRecord {
+
+    /** The seed of the records in {@code mutants/failures}. */
+    public static final long SEED = 1;
+
+    private static final int SUBSET_DIGITS = 12;
+    private static final String COMMENT = """
+            # The checks that each mutant fails with seed %d, and the first failure of its report.
+            # Written by "%s". Do not edit it.
+            """;
+
+    private final MutantRun run;
+    private final long seed;
+    private final ResultStore store;
+
+    private FailureRecord(MutantRun run, long seed, ResultStore store) {
+        this.run = run;
+        this.seed = seed;
+        this.store = store;
+    }
+
+    /** The one that is committed with the lab. Its hash leaves the grader out, or each change of that would outdate it. */
+    public static FailureRecord committed(Path file, MutantRun run) {
+        Lab lab = run.catalogue().lab();
+        String command = KitCommand.IN_FILES.line("mutants", "--record", "--lab", lab);
+        String checks = Fingerprint.ofChecks(lab, ActiveCourse.owns(lab.id()))
+                + ids(run.catalogue().checks().stream().filter(FailureRecord::covers));
+        return new FailureRecord(run, SEED, new ResultStore(file, COMMENT.formatted(SEED, command), checks));
+    }
+
+    /** One in the cache, for what the committed one lacks. */
+    static FailureRecord cached(KitFolder kit, MutantRun run, long seed) {
+        return new FailureRecord(
+                run, seed, ResultStore.inCache(kit, run.catalogue().lab(), "mutants " + seed, withGrader(run)));
+    }
+
+    /** One in the folder of a batch. */
+    public static FailureRecord kept(Path file, MutantRun run, long seed) {
+        return new FailureRecord(run, seed, new ResultStore(file, "", withGrader(run)));
+    }
+
+    private static String withGrader(MutantRun run) {
+        return Fingerprint.withGrader(run.catalogue().lab()) + ids(run.catalogue().checks().stream());
+    }
+
+    private static String ids(Stream<CheckInfo> checks) {
+        Sha256 hash = new Sha256();
+        checks.map(CheckInfo::id).forEach(hash::addPart);
+        return hash.hex();
+    }
+
+    /** The committed record of a kit's lab is the same for all courses: it has none of their hidden checks. */
+    public static boolean covers(CheckInfo check) {
+        return !ActiveCourse.has(check.type()) || ActiveCourse.owns(check.lab().id());
+    }
+
+    /** Those of the mutants that have no line, or an outdated one. */
+    public List<KnownMutant> missing(List<KnownMutant> mutants) {
+        return mutants.stream().filter(mutant -> find(mutant).isEmpty()).toList();
+    }
+
+    /**
+     * Grades the missing ones, and drops the lines of all but these mutants. If interrupted, the next call resumes.
+     *
+     * @return how many it has graded
+     */
+    public int update(List<KnownMutant> mutants, Progress progress) {
+        store.retain(mutants.stream().map(KnownMutant::id).toList());
+        List<KnownMutant> missing = missing(mutants);
+        for (int done = 0; done < missing.size(); done++) {
+            get(missing.get(done));
+            progress.ended(done + 1, missing.size());
+        }
+        return missing.size();
+    }
+
+    Optional<MutantFailures> find(KnownMutant mutant) {
+        return store.find(mutant.id(), run.codeHash(mutant), MutantFailures.class);
+    }
+
+    /** Grades it if it is missing. */
+    MutantFailures get(KnownMutant mutant) {
+        return store.get(
+                mutant.id(),
+                run.codeHash(mutant),
+                MutantFailures.class,
+                () -> run.grade(mutant, List.of(seed)).get(0));
+    }
+
+    /** The ids of the checks that it fails. Grades it if it is missing. */
+    public List<String> failed(KnownMutant mutant) {
+        return get(mutant).killers();
+    }
+
+    /** The same of some checks, which alone are run. */
+    public List<String> failed(KnownMutant mutant, List<CheckInfo> some) {
+        String id = mutant.id() + "/" + ids(some.stream()).substring(0, SUBSET_DIGITS);
+        return store.get(id, run.codeHash(mutant), MutantFailures.class, () -> run.check(mutant, some, seed))
+                .killers();
+    }
+}

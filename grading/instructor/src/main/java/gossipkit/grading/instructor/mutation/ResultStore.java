@@ -1,0 +1,140 @@
+package gossipkit.grading.instructor.mutation;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.WireText;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A file of results that take long to compute. The hash of the checks stands in it once, and under another one the file
+ * counts as empty. Each result is a line: its id, a checksum of the line and of the code that was checked, and JSON.
+ */
+final class ResultStore {
+
+    private static final int DIGITS = 12;
+    private static final Pattern ENTRY = Pattern.compile("(?s)(.+?) (\\p{XDigit}{" + DIGITS + "}) (\\{.*)");
+
+    private final Path file;
+    private final String header;
+    private final SortedMap<String, Entry> entries = new TreeMap<>();
+
+    private record Entry(String checksum, String json) {}
+
+    /**
+     * Reads it, if it exists.
+     *
+     * @param comment what the file is, in lines that begin with {@code #}
+     * @param checks the hash of what all its results depend on
+     */
+    ResultStore(Path file, String comment, String checks) {
+        this.file = file;
+        String checksLine = "checks " + checksum(checks);
+        this.header = comment + checksLine + "\n";
+        List<String> lines = read(file);
+        // After a merge, a file may have two such lines, and results for either.
+        if (lines.stream().filter(line -> line.matches("checks \\w+")).toList().equals(List.of(checksLine))) {
+            lines.stream()
+                    .map(ENTRY::matcher)
+                    .filter(Matcher::matches)
+                    .forEach(line -> entries.put(line.group(1), new Entry(line.group(2), line.group(3))));
+        }
+    }
+
+    /** One in the {@link #cache} of that kit. */
+    static ResultStore inCache(KitFolder kit, Lab lab, String name, String checks) {
+        return new ResultStore(cache(kit).resolve(lab.id()).resolve(name.replace(' ', '-') + ".txt"), "", checks);
+    }
+
+    /**
+     * The folder for results that may be deleted at any time. In a checkout, {@code mvn clean} empties it.
+     *
+     * @throws UsageError if the user of the package has no cache folder
+     */
+    static Path cache(KitFolder kit) {
+        if (kit.isInstalled() && !kit.canWriteCache()) {
+            throw new UsageError(
+                    "cannot write to the cache " + kit.cache() + ": set XDG_CACHE_HOME to a folder of your own");
+        }
+        return kit.cache().resolve("mutation");
+    }
+
+    private static List<String> read(Path file) {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+        } catch (IOException missingOrUnreadable) {
+            return List.of();
+        }
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /**
+     * Empty if the result is missing, edited, or about other code.
+     *
+     * @param code the hash of what this result alone depends on
+     */
+    <T extends Record> Optional<T> find(String id, String code, Class<T> type) {
+        Entry entry = entries.get(id);
+        try {
+            return entry != null && entry.checksum().equals(checksum(id, code, entry.json()))
+                    ? Optional.of(WireText.read(entry.json(), type))
+                    : Optional.empty();
+        } catch (JsonProcessingException anotherFormat) {
+            return Optional.empty();
+        }
+    }
+
+    /** The same, computed and kept if it is not there. */
+    <T extends Record> T get(String id, String code, Class<T> type, Supplier<T> computing) {
+        return find(id, code, type).orElseGet(() -> {
+            T result = computing.get();
+            put(id, code, result);
+            return result;
+        });
+    }
+
+    /** Writes the file at once, so that an interrupted run resumes. */
+    void put(String id, String code, Record result) {
+        String json = WireText.of(result);
+        entries.put(id, new Entry(checksum(id, code, json), json));
+        write();
+    }
+
+    /** Drops all other results. */
+    void retain(Collection<String> ids) {
+        if (entries.keySet().retainAll(ids)) {
+            write();
+        }
+    }
+
+    private void write() {
+        StringBuilder text = new StringBuilder(header);
+        entries.forEach((id, entry) -> text.append(id + " " + entry.checksum() + " " + entry.json() + "\n"));
+        OutputFolder.writeFile(file, text.toString());
+    }
+
+    private static String checksum(String... parts) {
+        Sha256 hash = new Sha256();
+        List.of(parts).forEach(hash::addPart);
+        return hash.hex().substring(0, DIGITS);
+    }
+}
