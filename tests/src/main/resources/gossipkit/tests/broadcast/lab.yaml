@@ -333,8 +333,8 @@ exercise:
     G1.only-missing-messages:
       says: an IHave starts no wait for a message that is remembered
       hints:
-        - The message had come before the IHave, and your class still asked for it. Do you test whether an announced id
-          is remembered?
+        - An IHave named a message that had come already, and a Graft for it followed. Do you test whether an announced
+          id is remembered before you start a wait?
         - Look at the loop over the ids of an IHave.
         - Skip each id that you remember.
     G1.links-stay:

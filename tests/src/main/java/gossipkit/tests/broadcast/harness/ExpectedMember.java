@@ -45,7 +45,9 @@ final class ExpectedMember {
     private final Set<MessageId> forgotten = new HashSet<>();
     private final Map<MessageId, Set<Address>> announcers = new HashMap<>();
     private final Set<MessageId> announcedByStrangers = new HashSet<>();
-    private final Set<MessageId> announcedLate = new HashSet<>();
+    /** When each message was announced while it was remembered. */
+    private final Map<MessageId, Set<Long>> announcedLate = new HashMap<>();
+
     private final Map<MessageId, ExpectedSearch> searches = new TreeMap<>();
     private final ExpectedAnnouncements announcements;
     private String peersClause = "P1.new-peer-is-eager";
@@ -159,7 +161,7 @@ final class ExpectedMember {
                 announcedByStrangers.add(id);
             }
             if (remembered.containsKey(id)) {
-                announcedLate.add(id);
+                announcedLate.computeIfAbsent(id, same -> new HashSet<>()).add(now);
             } else {
                 searches.computeIfAbsent(
                                 id,
@@ -254,7 +256,12 @@ final class ExpectedMember {
         if (!remembers(id)) {
             return "G2.only-holders-once";
         }
-        return !announcedLate.contains(id) ? "G2.not-after-it-came" : isFull() ? KEPT : "G1.only-missing-messages";
+        return !announcedLate.containsKey(id) ? "G2.not-after-it-came" : isFull() ? KEPT : "G1.only-missing-messages";
+    }
+
+    /** Whether an IHave named that message at that time, while it was remembered. */
+    boolean wasAnnouncedLate(MessageId id, long atMillis) {
+        return announcedLate.getOrDefault(id, Set.of()).contains(atMillis);
     }
 
     boolean remembers(MessageId id) {

@@ -32,6 +32,9 @@ public record Input(Kind kind, int peer, int message, int millis) implements Sim
     static final int MESSAGE_MAX = 3;
     private static final int LENGTH_MAX = 30;
 
+    /** A memory that an awkward history seldom fills. */
+    private static final int ROOMY = 50;
+
     /** What can happen. */
     public enum Kind {
         /** The application says something. */
@@ -151,28 +154,22 @@ public record Input(Kind kind, int peer, int message, int millis) implements Sim
         int delays = draw.below(History.DELAYS.size());
         List<Input> inputs = new ArrayList<>();
         inputs.add(setting(Kind.DELAYS, delays));
-        inputs.add(setting(Kind.MEMORY, draw.of(1, 2, 3, 4, 50, 50, 50)));
+        int memory = draw.of(1, 2, 3, 4, ROOMY, ROOMY, ROOMY);
+        inputs.add(setting(Kind.MEMORY, memory));
         if (draw.oneIn(2)) {
             inputs.add(setting(Kind.ADDRESSES, draw.below(OddAddresses.CHOICES.size())));
         }
         int first = 1 + draw.number() % (Messages.AWKWARD_MAX - 1);
+        Episodes episodes = new Episodes(draw, History.DELAYS.get(delays).get(1));
         if (draw.number() % 3 == 0) {
-            inputs.addAll(secondSearch(draw, History.DELAYS.get(delays).get(1), first));
+            inputs.addAll(episodes.secondSearch(first));
         }
         inputs.addAll(any(draw, draw.between(45, 75) - inputs.size(), History.DELAYS.get(delays), first));
+        if (draw.number() % 3 == 1 && memory < ROOMY) {
+            int unused = inputs.stream().mapToInt(Input::message).max().orElseThrow() + 1;
+            inputs.addAll(episodes.searchAfterForgetting(unused, memory));
+        }
         return inputs;
-    }
-
-    /** A wait loses its reason, and others announce the message again while the timer of that wait still runs. */
-    private static List<Input> secondSearch(Draw draw, int graftMillis, int message) {
-        return List.of(
-                new Input(Kind.I_HAVE, 2, message, 0),
-                new Input(Kind.DOWN, 2, 0, 0),
-                new Input(Kind.PASS, 2, 0, graftMillis / draw.between(2, 10)),
-                new Input(Kind.I_HAVE, 3, message, 0),
-                new Input(Kind.I_HAVE, 4, message, 0),
-                new Input(Kind.UP, 2, 0, 0),
-                new Input(Kind.PASS, 2, 0, 3 * graftMillis));
     }
 
     /**

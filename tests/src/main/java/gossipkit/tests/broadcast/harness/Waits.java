@@ -54,13 +54,22 @@ record Waits(BroadcastSettings settings, ExpectedMember expected, BroadcastWords
                     "no Graft " + words.of(id) + ", " + why,
                     text(send, now));
         } else if (!search.mayAskAt(now)) {
-            findings.broken(
-                    search.isFirstWait() ? "G1.first-wait" : "G2.one-holder-per-wait",
-                    request(id, search),
-                    text(send, now));
+            askedAtWrongTime(id, search, text(send, now), now);
         }
         if (search != null) {
             expected.asks(send.to(), search, now);
+        }
+    }
+
+    private void askedAtWrongTime(MessageId id, ExpectedSearch search, String found, long now) {
+        long began = now - settings.graftTimeout().toMillis();
+        if (!search.isFirstWait()) {
+            findings.broken("G2.one-holder-per-wait", request(id, search), found);
+        } else if (expected.wasAnnouncedLate(id, began)) {
+            String why = "because the IHave at " + began + " ms starts no wait: the message was still remembered then";
+            findings.broken("G1.only-missing-messages", "no Graft " + words.of(id) + " yet, " + why, found);
+        } else {
+            findings.broken("G1.first-wait", request(id, search), found);
         }
     }
 
