@@ -69,14 +69,6 @@ public final class Fingerprint {
                 .hex();
     }
 
-    /** The same with the grader and with the hidden checks of a course. */
-    public static String withGrader(Lab lab) {
-        return new Sha256()
-                .addPart(sourceHash(lab, "", true))
-                .addPart(ofChecks(lab, true))
-                .hex();
-    }
-
     /**
      * A hash of all that a kept grade of any lab depends on. That includes the kit's version and the texts of rules and
      * hints, which its report holds, but not the points. A batch and the workers of its queue must have the same.

@@ -86,6 +86,21 @@ class CourseBuildTest {
     }
 
     @Test
+    void aCommentInAHiddenCheckChangesNoHashButItsCodeDoes() {
+        write("checks/sets/More.java", HIDDEN);
+        String first = hashOfSets();
+
+        write("checks/sets/More.java", "// Why.\n" + HIDDEN.replace("{}", "{\n}"));
+        assertThat(hashOfSets()).isEqualTo(first);
+        write("checks/sets/More.java", HIDDEN.replace("{}", "{ int most; }"));
+        assertThat(hashOfSets()).isNotEqualTo(first);
+    }
+
+    private String hashOfSets() {
+        return new CourseSources(new CourseFolder(course)).hash("sets", true);
+    }
+
+    @Test
     void aSourceMayBeSavedAsWindowsDoesAndLieBesideNotesAndLeftovers() throws IOException {
         write("checks/sets/More.java", HIDDEN);
         List<Path> plain = jars();

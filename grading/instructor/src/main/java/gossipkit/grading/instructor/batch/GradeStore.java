@@ -1,17 +1,30 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.base.Checksummed;
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The grades that a batch keeps for the next call, a file for each key. Only one batch at a time can have it open. */
 final class GradeStore implements AutoCloseable {
 
-    private final KeptFolder kept;
+    /** No result is nearly as large. A larger file is not read into memory. */
+    private static final int BYTES_MAX = 50_000_000;
+
+    private final Path folder;
+    private final OutputFolder files;
+    private final Consumer<String> notices;
     private final BatchLock lock;
 
     /**
@@ -19,21 +32,21 @@ final class GradeStore implements AutoCloseable {
      * @throws UsageError if the folder for results cannot be written to, or another batch is writing to it
      */
     GradeStore(BatchOrder order, Consumer<String> notices) {
-        Path folder = order.seed().hidden() ? order.privateOut().resolve(BatchOrder.KEPT) : order.kept();
-        this.kept = new KeptFolder(folder, notices);
+        this.folder = order.seed().hidden() ? order.privateOut().resolve(BatchOrder.KEPT) : order.kept();
+        this.files = new OutputFolder(folder);
+        this.notices = notices;
         this.lock = new BatchLock(order.out());
     }
 
     /** The grade that an earlier call has kept for that job, if it is there and intact. */
     Optional<JobResult> find(Job job) {
-        return kept.find(job.key().fileName(), job.kind().resultType(), job.names())
-                .map(JobResult.class::cast);
+        return read(job.key().fileName(), job.kind().resultType(), job.names()).map(JobResult.class::cast);
     }
 
     /** The same from before a task was dropped, if the checks of that task cannot have changed the others. */
     Optional<JobResult> findWider(Job job) {
         return job.widerKeys()
-                .flatMap(key -> kept.find(key.fileName(), TimedReport.class, job.names()).stream())
+                .flatMap(key -> read(key.fileName(), TimedReport.class, job.names()).stream())
                 .filter(TimedReport::hasIndependentItems)
                 .findFirst()
                 .map(JobResult.class::cast);
@@ -41,7 +54,7 @@ final class GradeStore implements AutoCloseable {
 
     /** Says so if these jobs have to be graded because the kit has changed since an earlier call. */
     void tellIfOutdated(List<Job> open) {
-        Set<String> names = Set.copyOf(kept.names());
+        Set<String> names = names();
         Set<String> ofAnySuite = names.stream().map(GradeKey::withoutSuite).collect(Collectors.toSet());
         boolean gradedBefore = open.stream()
                 .map(job -> job.key().fileName())
@@ -53,13 +66,41 @@ final class GradeStore implements AutoCloseable {
                 && !grades.isEmpty()
                 && grades.stream().noneMatch(open.get(0).key()::hasSuiteOf);
         if (gradedBefore || allOutdated) {
-            kept.tellOutdated("the submissions");
+            notices.accept("the results in " + folder
+                    + " come from another version of the kit or of its checks: grading the submissions again");
         }
     }
 
     /** Keeps it for later calls. */
     void keep(GradeKey key, JobResult graded) {
-        kept.keep(key.fileName(), graded.asRecord());
+        files.write(key.fileName(), Checksummed.write(key.fileName(), graded.asRecord()));
+    }
+
+    /** @param what was graded, for a notice */
+    private <T> Optional<T> read(String name, Class<T> kind, String what) {
+        Path file = folder.resolve(name);
+        try {
+            Optional<T> kept = Files.size(file) > BYTES_MAX
+                    ? Optional.empty()
+                    : Checksummed.read(name, new String(Files.readAllBytes(file), StandardCharsets.UTF_8), kind);
+            if (kept.isEmpty()) {
+                notices.accept(file + " is damaged or was edited: grading " + what + " again");
+            }
+            return kept;
+        } catch (NoSuchFileException notGradedYet) {
+            return Optional.empty();
+        } catch (IOException e) {
+            notices.accept(file + " cannot be read (" + FileErrors.reason(e) + "): grading " + what + " again");
+            return Optional.empty();
+        }
+    }
+
+    private Set<String> names() {
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.map(file -> file.getFileName().toString()).collect(Collectors.toSet());
+        } catch (IOException e) {
+            throw new UsageError("cannot read " + folder + ": " + FileErrors.reason(e), e);
+        }
     }
 
     @Override

@@ -57,7 +57,7 @@ public final class FailureRecord {
     }
 
     private static String withGrader(MutantRun run) {
-        return Fingerprint.withGrader(run.catalogue().lab()) + ids(run.catalogue().checks().stream());
+        return Fingerprint.of(run.catalogue().lab()) + ids(run.catalogue().checks().stream());
     }
 
     private static String ids(Stream<CheckInfo> checks) {
