@@ -169,7 +169,7 @@ final class Diagnosis {
     }
 
     private Verdict play(SealConfig settings, List<Arrival> run) {
-        Time time = new Time();
+        Time time = scene.newClock();
         Seal gate = Subject.make(Seal.class, scene.keyring(rules.self()), settings, time);
         Verdict verdict = null;
         for (Arrival arrival : run) {

@@ -8,6 +8,7 @@ import gossipkit.tests.Trial;
 import gossipkit.tests.seal.harness.Move.Again;
 import gossipkit.tests.seal.harness.Move.Aged;
 import gossipkit.tests.seal.harness.Move.Burst;
+import gossipkit.tests.seal.harness.Move.ClockStart;
 import gossipkit.tests.seal.harness.Move.Cluster;
 import gossipkit.tests.seal.harness.Move.Copy;
 import gossipkit.tests.seal.harness.Move.Crowd;
@@ -33,7 +34,7 @@ import net.jqwik.api.ArbitrarySupplier;
 public final class Histories implements ArbitrarySupplier<List<Move>> {
 
     /** How many there are: the tries of a check that plays them. */
-    public static final int COUNT = 100;
+    public static final int COUNT = 104;
 
     /** Stands for the rules S1 to S3, of the messages that a gate seals. */
     public static final String SEALING = "S1";
@@ -42,8 +43,12 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     static final List<Long> WAITS =
             List.of(1L, 7L, 100L, 333L, 999L, 1_000L, 2_500L, 31_000L, 3_700_000L, 1L << 32, 1_700_000_000_000L);
 
+    /** In milliseconds: within the first second of 1970, as the clock of a simulation starts, and today. */
+    private static final List<Long> CLOCK_STARTS = List.of(0L, 1L, 500L, 1_700_000_000_000L);
+
     private static final int LARGE = 3;
     private static final int MESSAGES_MAX = 40;
+    private static final int BURST_MAX = 12;
 
     /** The first steps are near the highest number; the first waits are short. */
     private static final int USUAL = 5;
@@ -68,7 +73,22 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
 
     @Override
     public Arbitrary<List<Move>> get() {
-        return Scripts.of("seal history", draw -> draw.number() < COUNT - LARGE ? any(draw) : large(draw));
+        return Scripts.of("seal history", Histories::history);
+    }
+
+    private static List<Move> history(Draw draw) {
+        int untilLarge = COUNT - LARGE - draw.number();
+        if (untilLarge > CLOCK_STARTS.size()) {
+            return any(draw);
+        }
+        return untilLarge > 0 ? startingAt(CLOCK_STARTS.get(CLOCK_STARTS.size() - untilLarge), draw) : large(draw);
+    }
+
+    /** The first messages come before any time passes: only then does it show how full a new bucket is. */
+    private static List<Move> startingAt(long millis, Draw draw) {
+        List<Move> moves = new ArrayList<>(List.of(new ClockStart(millis), new Burst(Scene.BOB, BURST_MAX + 1)));
+        moves.addAll(any(draw));
+        return moves;
     }
 
     /** Some histories of their own, none of them large. */
@@ -91,7 +111,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
                 Kind.MESSAGE,
                 Kind.MESSAGE)));
         mix.addAll(List.of(Kind.SEAL, Kind.PAYLOAD, Kind.COPY, Kind.COPY));
-        int burst = draw.of(1, 2, 3, 7, 12);
+        int burst = draw.of(1, 2, 3, 7, BURST_MAX);
         if (draw.oneIn(2)) {
             moves.add(new PeerRate(draw.of(burst, burst, burst, 1_500, 100_000)));
             moves.add(new TotalRate(draw.of(1, 3, 5, 11, 1_500, 100_000)));

@@ -64,6 +64,15 @@ public sealed interface Move extends Simplifiable<Move> {
         }
     }
 
+    /** When the gate is made, the clock shows that time. */
+    record ClockStart(long millis) implements Move {
+
+        @Override
+        public Optional<String> awkward() {
+            return Optional.of("a clock that starts at " + millis + " ms");
+        }
+    }
+
     /** Time passes. */
     record Wait(long millis) implements Move {
 

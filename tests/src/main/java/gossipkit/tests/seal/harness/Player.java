@@ -7,6 +7,7 @@ import gossipkit.tests.RuleBroken;
 import gossipkit.tests.seal.harness.Move.Again;
 import gossipkit.tests.seal.harness.Move.Aged;
 import gossipkit.tests.seal.harness.Move.Burst;
+import gossipkit.tests.seal.harness.Move.ClockStart;
 import gossipkit.tests.seal.harness.Move.Cluster;
 import gossipkit.tests.seal.harness.Move.Copy;
 import gossipkit.tests.seal.harness.Move.Crowd;
@@ -64,7 +65,8 @@ final class Player {
                         .map(Message::origin)
                         .filter(Parties::isMember)
                         .distinct()
-                        .toList());
+                        .toList(),
+                first(ClockStart.class).map(ClockStart::millis).orElse(Time.USUAL_BEGIN_MILLIS));
         gate = scene.gate(Scene.ALICE);
     }
 
@@ -120,7 +122,8 @@ final class Player {
     private void send(Message move) {
         SealConfig config = scene.config();
         long number = move.leap().from(gate.highestAccepted(move.origin()).orElse(Traffic.FIRST), config.window());
-        long ageMillis = age.millis(config.maxAge().toMillis(), scene.nowMillis());
+        // No message can be older than 1970.
+        long ageMillis = Math.min(age.millis(config.maxAge().toMillis(), scene.nowMillis()), scene.nowMillis());
         age = Age.NONE;
         sealed.add(scene.message(move.origin(), number, payload.bytes(), ageMillis));
         bring(sealed.get(sealed.size() - 1));

@@ -34,7 +34,7 @@ public final class Scene {
 
     private final SealConfig config;
     private final List<String> members;
-    private final Time time = new Time();
+    private final Time time;
     private final Tale tale;
     private final Map<String, Long> lastNumbers = new HashMap<>();
     private final Map<String, Keyring> keyrings = new HashMap<>();
@@ -43,21 +43,22 @@ public final class Scene {
     /** Most messages come as soon as they are signed: this saves verifying them. */
     private Sealed lastGenuine;
 
-    private Scene(SealConfig config, List<String> members) {
+    private Scene(SealConfig config, List<String> members, long beginMillis) {
         this.config = config;
         this.members = members;
-        this.tale = new Tale(header(config), time);
+        this.time = new Time(beginMillis);
+        this.tale = new Tale(header(config, beginMillis), time);
     }
 
     /** A new scene, which the report draws if the check fails. */
     public static Scene begin(SealConfig config) {
-        return begin(config, List.of());
+        return begin(config, List.of(), Time.USUAL_BEGIN_MILLIS);
     }
 
-    /** The same with more members. */
-    static Scene begin(SealConfig config, List<String> more) {
+    /** The same with more members, and a clock that shows that time. */
+    static Scene begin(SealConfig config, List<String> more, long beginMillis) {
         Scene scene =
-                new Scene(config, Stream.concat(MEMBERS.stream(), more.stream()).toList());
+                new Scene(config, Stream.concat(MEMBERS.stream(), more.stream()).toList(), beginMillis);
         Subject.began(scene.tale);
         return scene;
     }
@@ -75,10 +76,11 @@ public final class Scene {
         }
     }
 
-    private static String header(SealConfig config) {
+    private static String header(SealConfig config, long beginMillis) {
         return "cluster " + config.cluster() + ", window " + config.window() + ", maxAge "
                 + config.maxAge().toMillis() + " ms, peerRate " + config.peerRate() + ", totalRate "
-                + config.totalRate();
+                + config.totalRate()
+                + (beginMillis == Time.USUAL_BEGIN_MILLIS ? "" : ", the clock starts at " + beginMillis + " ms");
     }
 
     /** A new gate of the class under test, for that member. */
@@ -226,6 +228,11 @@ public final class Scene {
 
     SealConfig config() {
         return config;
+    }
+
+    /** Another clock, which shows the time at which this scene began. */
+    Time newClock() {
+        return new Time(time.beginMillis());
     }
 
     Tale tale() {

@@ -7,9 +7,15 @@ import java.time.InstantSource;
 final class Time implements InstantSource {
 
     /** Late enough for messages that are hours old, and a number that one can read. */
-    private static final long BEGIN_MILLIS = 10_000_000;
+    static final long USUAL_BEGIN_MILLIS = 10_000_000;
 
-    private long millis = BEGIN_MILLIS;
+    private final long beginMillis;
+    private long millis;
+
+    Time(long beginMillis) {
+        this.beginMillis = beginMillis;
+        this.millis = beginMillis;
+    }
 
     @Override
     public Instant instant() {
@@ -20,7 +26,11 @@ final class Time implements InstantSource {
         millis += moreMillis;
     }
 
+    long beginMillis() {
+        return beginMillis;
+    }
+
     long sinceBeginMillis() {
-        return millis - BEGIN_MILLIS;
+        return millis - beginMillis;
     }
 }
