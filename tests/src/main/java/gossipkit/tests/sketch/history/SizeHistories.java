@@ -22,6 +22,9 @@ public final class SizeHistories {
     /** Just outside the distance from a border in which rounding is free. */
     private static final double NEAR = 1e-5;
 
+    /** Inside that distance. At MAX_BITS, a class that rounds the other way must still keep the limit. */
+    private static final double NEARER = 5e-7;
+
     private SizeHistories() {}
 
     /** Any numbers, in sketches with any settings. In the last two, the sketch has items, and must keep them. */
@@ -60,6 +63,9 @@ public final class SizeHistories {
             double rate = RATES.get(script.number() % RATES.size());
             Awkward.NUMBERS.forEach(number -> script.then(Step.size(number, rate)));
             script.then(Step.size(3_000_000, rate), Step.size(30_000_000, rate), Step.size(Long.MAX_VALUE, rate));
+            for (int beyond = -1; beyond <= 1; beyond++) {
+                script.then(wanting(many, Shape.MAX_BITS + beyond * NEARER));
+            }
         });
     }
 
