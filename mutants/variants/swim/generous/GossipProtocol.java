@@ -78,7 +78,7 @@ public final class GossipProtocol implements MembershipProtocol {
     private final ProbeRing ring;
     private final TimerBook timers = new TimerBook();
     private final OpenPings pings;
-    private int calls;
+    private long calls;
 
     /** A member is born: it knows itself only, ALIVE at incarnation 0 (rule V2). */
     public GossipProtocol(
@@ -112,7 +112,7 @@ public final class GossipProtocol implements MembershipProtocol {
     }
 
     private List<GossipAction> finish(Turn turn) {
-        int idle = 1 + calls++ % IDLE_TIMERS_MAX;
+        long idle = 1 + calls++ % IDLE_TIMERS_MAX;
         Duration delay = Duration.ZERO;
         for (int i = 0; i < idle; i++) {
             turn.schedule(timers.drawName(), delay);
