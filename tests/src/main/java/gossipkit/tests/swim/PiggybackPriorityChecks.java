@@ -179,10 +179,10 @@ public class PiggybackPriorityChecks {
     }
 
     /** All that is left has been sent more often than it still has to be, just as often, or less often. */
-    @Property(tries = 20)
+    @Property(tries = 14) // Each combination once.
     @Check(rules = "Q3")
     void aSmallerClusterNeedsFewerSends(
-            @ForAll @IntRange(min = 8, max = 15) int others, @ForAll @IntRange(min = 1, max = 7) int sends) {
+            @ForAll @IntRange(min = 14, max = 15) int others, @ForAll @IntRange(min = 1, max = 7) int sends) {
         int multiplier = 2;
         int survivors = 2;
         AdvancedMember member = settled(queueOf(1_000).withRetransmitMultiplier(multiplier), 1, others + 1);

@@ -895,6 +895,20 @@ exercise:
           what else you add to messages.
         - Only S2, T6, T7, G4 and L2 demand copies that are not queued (G2).
         - Remove an update when it reaches its count, and queue it again only if a newer claim wins.
+    G2.older-claim-is-removed:
+      says: a newer claim replaces the queued one about the same member, so memory does not grow with such claims
+      hints:
+        - Which of your collections gets an entry for each claim that wins, and keeps the older entries about the same
+          member?
+        - The queue needs only one entry for each member. It is not enough to ignore the older ones (G2).
+        - Remove the entry about a member before you queue a newer claim, or use a map from the id to the entry.
+    G2.ping-carries-news:
+      says: the Ping of a tick carries queued updates; with fanout 1, or only one other member, the tick sends nothing
+        else
+      hints:
+        - Look at the updates of the Ping that tick builds. Does it take any from the queue?
+        - This update was in the queue, because a later message carries it. The Ping had room for it (G2).
+        - Put the compulsory claims into each Ping, and then add queued updates, up to maxPiggyback.
     G2.news-spreads:
       says: new metadata reaches nearly all members of a cluster
       hints:

@@ -73,7 +73,30 @@ class SwimClausesTest {
                                 "merge(held.as(MemberState.SUSPECT), out);",
                                 "merge(held.as(MemberState.DEAD), out);"),
                         "suspicion_timeout.silence-makes-a-suspect",
-                        "T1"));
+                        "T1"),
+                arguments(
+                        new Slip("keeps its relays after leave", "FailureDetector", "relays.clear();", ""),
+                        "leave.any-history",
+                        "P8.old-relay-is-forgotten"),
+                arguments(
+                        new Slip(
+                                "puts no news into a Ping",
+                                "FailureDetector",
+                                "new Ping(seq, self.id(), dissemination.piggyback(first))",
+                                "new Ping(seq, self.id(), first.isEmpty() ? first : dissemination.piggyback(first))"),
+                        "metadata_propagation.any-history",
+                        "G2.ping-carries-news"),
+                arguments(
+                        new Slip(
+                                "keeps each claim that it has queued",
+                                "BroadcastQueue",
+                                "public void add(MemberUpdate claim) {",
+                                """
+                                public void add(MemberUpdate claim) { queued.add(claim); store(claim); }
+                                private final List<MemberUpdate> queued = new ArrayList<>();
+                                private void store(MemberUpdate claim) {"""),
+                        "metadata_propagation.any-history",
+                        "G2.older-claim-is-removed"));
     }
 
     @ParameterizedTest

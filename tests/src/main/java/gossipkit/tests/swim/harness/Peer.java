@@ -37,6 +37,9 @@ public record Peer(MemberId id, Address address) {
             .map(Address::parse)
             .toList();
 
+    /** The dot of a regular expression matches none of these three characters. */
+    private static final List<String> NAMES_WITH_LINE_BREAK = List.of("a\u0085b", "a\u2028b", "a\u2029b");
+
     /** The peer with that number, 1 to 1,100. */
     public static Peer number(int number) {
         String host = "10.0." + number / HOSTS_OF_NETWORK + "." + number % HOSTS_OF_NETWORK;
@@ -49,6 +52,14 @@ public record Peer(MemberId id, Address address) {
         Address address =
                 place < AWKWARD_ADDRESSES.size() ? AWKWARD_ADDRESSES.get(place) : new Address("fd00::" + place, PORT);
         return new Peer(new MemberId(Awkward.NAMES.get(place)), address);
+    }
+
+    /** The peers that have a line break of Unicode in their names. */
+    public static List<Peer> withLineBreaks() {
+        return IntStream.range(0, NAMES_WITH_LINE_BREAK.size())
+                .mapToObj(place ->
+                        new Peer(new MemberId(NAMES_WITH_LINE_BREAK.get(place)), new Address("fd01::" + place, PORT)))
+                .toList();
     }
 
     /** The peers with those numbers. */
@@ -143,6 +154,7 @@ public record Peer(MemberId id, Address address) {
         static {
             numbers(1, NUMBER_MAX).forEach(Directory::add);
             IntStream.range(0, Awkward.NAMES.size()).mapToObj(Peer::awkward).forEach(Directory::add);
+            withLineBreaks().forEach(Directory::add);
         }
 
         private static void add(Peer peer) {

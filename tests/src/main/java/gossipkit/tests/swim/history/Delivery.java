@@ -1,5 +1,6 @@
 package gossipkit.tests.swim.history;
 
+import gossipkit.swim.MemberState;
 import gossipkit.tests.swim.harness.Peer;
 import java.util.List;
 import java.util.Optional;
@@ -140,6 +141,24 @@ sealed interface Delivery extends Move {
         @Override
         public Optional<String> awkward() {
             return Counts.many(count, "PingReqs");
+        }
+    }
+
+    /** One Gossip with so many ever newer claims about one peer, between two ticks. Only the last one may be kept. */
+    record Renewals(int about, int count) implements Delivery {
+        @Override
+        public void play(Player player) {
+            renew(player, 1);
+            player.queries().demandNoGrowth(count, () -> renew(player, count));
+        }
+
+        private void renew(Player player, int claims) {
+            for (int higher = 1; higher <= claims; higher++) {
+                player.peers()
+                        .claim(player.peers().claimAbout(about, MemberState.ALIVE, new Incarnation(true, higher)));
+            }
+            gossip().play(player);
+            player.peers().tick(true);
         }
     }
 

@@ -43,6 +43,7 @@ import gossipkit.tests.swim.history.Timing.Ticks;
 import gossipkit.tests.swim.history.Timing.TimerName;
 import gossipkit.tests.swim.history.Timing.Wait;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
@@ -52,6 +53,10 @@ record Episodes(Draw draw, Choices choices, Consumer<Move> history) {
 
     /** The name of this peer is that of {@link Move#CROWD} with a 1 after it. */
     private static final int TWIN = 10 * CROWD + 1;
+
+    /** The others are left to the {@link Endings}. */
+    private static final TimerName[] STALE_NAMES =
+            Arrays.copyOf(TimerName.values(), TimerName.FIRED_WITH_INSERTION.ordinal());
 
     /** A message of any kind, with up to four claims. */
     void news() {
@@ -247,7 +252,7 @@ record Episodes(Draw draw, Choices choices, Consumer<Move> history) {
         switch (draw.below(7)) {
             case 0 -> add(new Duplicate());
             case 1 -> add(new Stall(draw.between(1, 6)));
-            case 2, 3 -> add(new StaleTimer(draw.below(5), draw.of(mostly(TimerName.values(), 3))));
+            case 2, 3 -> add(new StaleTimer(draw.below(5), draw.of(mostly(STALE_NAMES, 3))));
             case 4 -> add(new Bootstrap(draw.between(1, 3), !draw.oneIn(2), draw.below(5)));
             case 5 -> add(new Query(draw.of(SELF, choices.anybody(), choices.anybody())));
             default ->

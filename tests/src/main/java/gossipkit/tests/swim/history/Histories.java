@@ -29,6 +29,9 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     private static final int EVENTS_MAX = 30;
     private static final int EVENTS_OF_LONG_LIFE = 700;
 
+    /** Over so many histories the events grow to their maximum. It is fixed, so a new large history changes no other. */
+    private static final int RAMP = 285;
+
     @Override
     public Arbitrary<List<Move>> get() {
         return Scripts.of("swim history", Histories::write);
@@ -39,7 +42,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         int number = draw.number();
         int randomOnes = COUNT - LargeHistories.ALL.size() - 1;
         if (number < randomOnes) {
-            return new RandomHistory(draw).any(EVENTS_MIN + (EVENTS_MAX - EVENTS_MIN) * number / randomOnes);
+            return new RandomHistory(draw).any(EVENTS_MIN + (EVENTS_MAX - EVENTS_MIN) * number / RAMP);
         }
         return number < COUNT - 1
                 ? LargeHistories.ALL.get(number - randomOnes)

@@ -17,6 +17,7 @@ import gossipkit.tests.swim.history.Claiming.ClaimMany;
 import gossipkit.tests.swim.history.Delivery.AllAcks;
 import gossipkit.tests.swim.history.Delivery.Ping;
 import gossipkit.tests.swim.history.Delivery.PingReqs;
+import gossipkit.tests.swim.history.Delivery.Renewals;
 import gossipkit.tests.swim.history.Delivery.SyncRequest;
 import gossipkit.tests.swim.history.HostCall.Bootstrap;
 import gossipkit.tests.swim.history.HostCall.Key;
@@ -43,6 +44,8 @@ final class LargeHistories {
     /** All of them, the smaller ones first. */
     static final List<List<Move>> ALL = List.of(
             awkwardPeers(),
+            lineBreaks(),
+            manyRenewals(Awkward.MANY),
             bulkyMetadata(),
             manyRefutations(12),
             allNewsIsSent(Awkward.SIZES.get(0)),
@@ -71,6 +74,16 @@ final class LargeHistories {
                 UPDATE,
                 Ticks.answered(peers),
                 QUERY);
+    }
+
+    /** Such peers are probed, suspected and declared dead: a class may put their names into those of its timers. */
+    private static List<Move> lineBreaks() {
+        return List.of(Name.LINE_BREAKS.is(1), new ClaimMany(2, 3, ALIVE), GOSSIP, Ticks.unanswered(4), new Stall(20));
+    }
+
+    /** The messages have room for the whole queue, so a class that removes replaced claims only when it sends passes. */
+    private static List<Move> manyRenewals(int claims) {
+        return List.of(new ClaimMany(2, 3, ALIVE), GOSSIP, new Renewals(2, claims));
     }
 
     /** First another member's, then its own. */

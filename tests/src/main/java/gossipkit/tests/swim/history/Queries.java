@@ -5,6 +5,7 @@ import gossipkit.swim.GossipMessage;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MembershipProtocol;
+import gossipkit.tests.HeldObjects;
 import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.swim.harness.Peer;
@@ -15,10 +16,11 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** V1 and R1: calls that must change nothing. */
+/** V1, R1 and the memory of G2: calls that must change nothing. */
 final class Queries {
 
     /** The calls that can get null. Tokens of earlier releases hold the ordinals. */
@@ -77,6 +79,24 @@ final class Queries {
                             clause.id(),
                             query + " to return " + Wording.against(expected, found),
                             Wording.against(found, expected)));
+        }
+    }
+
+    /** G2: the member must hold less than one more object for each of so many claims that replace each other. */
+    void demandNoGrowth(int claims, Runnable renewals) {
+        OptionalLong before = member.heldObjects();
+        renewals.run();
+        Clause clause = Clause.G2_OLDER_CLAIM_IS_REMOVED;
+        try {
+            HeldObjects.demandBounded(
+                    clause.id(),
+                    member.self().toString(),
+                    before,
+                    member.heldObjects(),
+                    claims,
+                    claims + " newer claims about one member");
+        } catch (RuleBroken broken) {
+            referee.note(clause.task(), broken);
         }
     }
 

@@ -61,6 +61,7 @@ final class RandomHistory {
         moves.add(new Drain(draw.oneIn(3) ? DRAIN_TICKS : 0));
         mixEpisodes(true);
         happen(events, draw.oneIn(4) ? draw.below(events) : -1);
+        new Endings(draw, choices, moves::add).any();
         return moves;
     }
 

@@ -23,7 +23,9 @@ record Setting(Name name, int value) implements Move {
         NAMES(""),
         /** A tick comes before the timers of its instant. */
         TICK_FIRST(""),
-        RANDOM_STREAM("");
+        RANDOM_STREAM(""),
+        /** The first peers have a line break in their names. */
+        LINE_BREAKS("");
 
         /** Its name in {@code GossipConfig}, if it counts something. */
         private final String count;
@@ -52,6 +54,7 @@ record Setting(Name name, int value) implements Move {
     public Optional<String> awkward() {
         return switch (name) {
             case NAMES -> Optional.of("the unusual names or addresses of the peers");
+            case LINE_BREAKS -> Optional.of("a line break of Unicode in the name of a peer");
             case TICK_FIRST -> Optional.of("a tick that comes before the timers of the same instant");
             case RETENTION_TENTHS -> Optional.of("an endless deadRetention").filter(text -> value < 0);
             default -> Optional.of(name.count + " " + value).filter(text -> isLarge());

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 /** What a history fixes before the member is born: its settings, and the names of its peers. */
 final class Setup {
 
+    private static final List<Peer> LINE_BREAKS = Peer.withLineBreaks();
+
     private final Map<Name, Integer> values = new EnumMap<>(Name.class);
 
     Setup(List<Move> history) {
@@ -74,6 +76,9 @@ final class Setup {
 
     /** The peer with that number. */
     Peer peer(int number) {
+        if (values.containsKey(Name.LINE_BREAKS) && number > Move.SELF && number - 2 < LINE_BREAKS.size()) {
+            return LINE_BREAKS.get(number - 2);
+        }
         boolean awkward = values.containsKey(Name.NAMES) && number > Move.SELF && number < Move.CROWD;
         return awkward ? Peer.awkward(values.get(Name.NAMES) + number - 2) : Peer.number(number);
     }

@@ -123,7 +123,8 @@ sealed interface Timing extends Move {
         FIRST_WORD_AND_SUFFIX,
         EMPTY,
         PREFIX_AND_RUNNING,
-        RUNNING_AND_SUFFIX
+        RUNNING_AND_SUFFIX,
+        FIRED_WITH_INSERTION
     }
 
     /**
@@ -148,7 +149,13 @@ sealed interface Timing extends Move {
                                 case EMPTY -> "";
                                 case PREFIX_AND_RUNNING -> "?" + running;
                                 case RUNNING_AND_SUFFIX -> running + "?";
+                                case FIRED_WITH_INSERTION -> withInsertion(fired);
                             });
+        }
+
+        private static String withInsertion(String name) {
+            int middle = name.offsetByCodePoints(0, name.codePointCount(0, name.length()) / 2);
+            return name.substring(0, middle) + "?" + name.substring(middle);
         }
 
         @Override

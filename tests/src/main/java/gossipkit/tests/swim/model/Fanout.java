@@ -115,14 +115,25 @@ final class Fanout {
                             + config.fanout(),
                     Wording.count(sends.all()));
         } else if (contacts < Math.min(config.fanout(), view.clusterSize() - 1)) {
-            List<MemberUpdate> queued = new ArrayList<>(queue.surelyQueued());
-            replaced.forEach(old -> queued.removeIf(claim -> claim.id().equals(old.id())));
+            List<MemberUpdate> queued = queuedBefore(replaced);
             if (call.actions().carryNews()) {
                 queue.passedOver(queued, Math.min(config.fanout(), view.clusterSize() - 1), call);
             } else {
                 queue.judgeEmpty(queued, candidates.size() + 1 - view.clusterSize());
             }
+        } else if (contacts == 1 && !call.actions().carryNews()) {
+            // The Ping is the only way out for news. It need not tell its receiver that the receiver is ALIVE.
+            List<MemberUpdate> queued = queuedBefore(replaced);
+            queued.removeIf(claim -> claim.address().equals(sends.all().get(0).to()));
+            queue.passedOver(queued, contacts, call);
         }
+    }
+
+    /** The updates that were queued before this tick, and cannot have been retired. */
+    private List<MemberUpdate> queuedBefore(List<MemberUpdate> replaced) {
+        List<MemberUpdate> queued = new ArrayList<>(queue.surelyQueued());
+        replaced.forEach(old -> queued.removeIf(claim -> claim.id().equals(old.id())));
+        return queued;
     }
 
     /**

@@ -23,7 +23,7 @@ final class NewsQueue {
 
     private static final int SENDS_PER_SIZE_FACTOR = 3;
 
-    /** A tick that has sent fewer messages than those that were due. */
+    /** A tick that has sent fewer messages than those that were due, or only a Ping without updates. */
     private record ShortTick(int due, Call call) {}
 
     private static final class Entry {
@@ -117,12 +117,19 @@ final class NewsQueue {
                     "in " + (entry.sends + 1) + " messages; the last is " + Wording.of(send));
         } else if (held) {
             entry.everChosen = true;
-            entry.passedOver.ifPresent(tick -> Clause.G3_FANOUT_IS_USED.note(
-                    referee,
-                    tick.due() + " messages from the tick at "
-                            + ViewText.time(tick.call().now()) + ", since " + Wording.of(claim) + " was still queued",
-                    Wording.count(tick.call().actions().sends())));
+            entry.passedOver.ifPresent(tick -> blame(tick, claim));
             entry.passedOver = Optional.empty();
+        }
+    }
+
+    private void blame(ShortTick tick, MemberUpdate queued) {
+        String when = " the tick at " + ViewText.time(tick.call().now()) + ", since " + Wording.of(queued)
+                + " was still queued";
+        List<Send> sent = tick.call().actions().sends();
+        if (sent.size() < tick.due()) {
+            Clause.G3_FANOUT_IS_USED.note(referee, tick.due() + " messages from" + when, Wording.count(sent));
+        } else {
+            Clause.G2_PING_CARRIES_NEWS.note(referee, "an update in the Ping of" + when, "a Ping without updates");
         }
     }
 
@@ -165,7 +172,7 @@ final class NewsQueue {
 
     /**
      * A tick has stopped early, although those updates cannot be retired yet. If one of them is sent later, the tick has
-     * broken G3. If not, the queue has lost it (G2).
+     * broken G3, or G2 if its Ping was all that was due. If not, the queue has lost it (G2).
      */
     void passedOver(List<MemberUpdate> stillQueued, int due, Call call) {
         stillQueued.forEach(claim -> entries.get(claim.id()).passedOver = Optional.of(new ShortTick(due, call)));
