@@ -334,13 +334,8 @@
       </dependency>
       <dependency>
         <groupId>org.pitest</groupId>
-        <artifactId>pitest-command-line</artifactId>
+        <artifactId>pitest-entry</artifactId>
         <version>${pitest.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.pitest</groupId>
-        <artifactId>pitest-junit5-plugin</artifactId>
-        <version>${pitest-junit5.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.siom79.japicmp</groupId>

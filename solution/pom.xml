@@ -70,7 +70,7 @@
 
   <profiles>
     <!-- mvn -Pmutation verify: PIT mutates the reference, and asks the shared checks which mutations they notice.
-         PitProcess in grading has the same settings. -->
+         PitMutants in grading has the same mutators. -->
     <profile>
       <id>mutation</id>
       <build>

@@ -27,11 +27,12 @@ jobs:
             grading/target/mutation
           key: mutation-${{ github.run_id }}
           restore-keys: mutation-
-      # Fails if a mutation of a reference survives without a proof.
-      - run: mvn -B -ntp -Pmutation verify
-      - run: grading/kit report --out target/mutation-report --min-score 75
-        if: ${{ !cancelled() }}
+      # Fails if a mutant survives without a proof.
+      - run: grading/kit report --with-pit --out target/mutation-report --min-score 100
       - run: cat target/mutation-report/report.md >> "$GITHUB_STEP_SUMMARY"
+        if: ${{ !cancelled() }}
+      # A second opinion on the references, from PIT's own runner.
+      - run: mvn -B -ntp -Pmutation verify
         if: ${{ !cancelled() }}
       - uses: actions/upload-artifact@v4
         if: ${{ !cancelled() }}

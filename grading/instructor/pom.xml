@@ -60,20 +60,14 @@
       <artifactId>mutation-testing-elements</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- For report with PIT, which runs in a process of its own. -->
+    <!-- For report with PIT: it makes the mutants, and the kit runs them. -->
     <dependency>
       <groupId>org.pitest</groupId>
       <artifactId>pitest</artifactId>
     </dependency>
     <dependency>
       <groupId>org.pitest</groupId>
-      <artifactId>pitest-command-line</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.pitest</groupId>
-      <artifactId>pitest-junit5-plugin</artifactId>
-      <scope>runtime</scope>
+      <artifactId>pitest-entry</artifactId>
     </dependency>
     <!-- For batch with a queue; nothing else touches a database. -->
     <!-- Before db-scheduler, which brings an older slf4j-api: that one would print that it finds no logger. -->

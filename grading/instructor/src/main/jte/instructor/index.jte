@@ -52,7 +52,7 @@
 <dl class="facts">
 <dt>known mutants</dt><dd>Mistakes that come with the kit. One is killed when a check fails on it.</dd>
 <dt>PIT on the reference</dt><dd>Small automatic changes of the reference: killed / (all - proven equivalent). The checks were improved until none survived, so this score flatters them.</dd>
-<dt>PIT on the variants</dt><dd>The same for other correct implementations. This is the better estimate, and a lower bound: some survivors change no behaviour, but have no proof.</dd>
+<dt>PIT on the variants</dt><dd>The same for other correct implementations. A variant that the checks were not tuned on gives the better estimate.</dd>
 <dt>open survivors</dt><dd>Mutants that no check notices, without a proof that none can.</dd>
 <dt>first failure names the rule</dt><dd>Known mutants whose report begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
 <dt>changed line among the suspects</dt><dd>Known mutants for which one of the five suspect lines in a learner's report is a line that the mutant changes.</dd>

@@ -23,7 +23,7 @@
 <dt>the reference</dt><dd>${reference.score().toString()} of ${reference.maxScore()} points, bonus ${reference.bonus().toString()} of ${reference.bonusMax()}</dd>
 <dt>rules without a check</dt><dd>${report.unguardedText()}</dd>
 </dl>
-<p><a href="mutation-report.html">All mutants in the source code of the reference</a>, with the checks that kill them</p>
+<p><a href="mutation-report.html">All mutants in the source code</a> of the reference and the variants, with the checks that kill them</p>
 </section>
 @template.instructor.survivors(page = page)
 <section class="card stack" id="first-failures">
@@ -49,6 +49,13 @@
 @endif
 </section>
 @template.instructor.matrix(page = page)
+@if(report.pit().hasProvenSurvivors())
+<section class="card stack" id="proven">
+<h2>Survivors with a proof</h2>
+<p>Each proof says why the mutant changes nothing, or only what the instructions leave free. The kit cannot verify a proof, so compare it with the witness. These mutants do not count in the score.</p>
+@template.instructor.mutations(pit = report.pit(), open = false)
+</section>
+@endif
 </main>
 <footer class="page-foot"><p>A known mutant is killed when a check fails on it with every seed. Beside this page: report.md, mutants.json, mutation-report.html and mutation-report.json.</p></footer>
 `)

@@ -50,7 +50,7 @@ public final class ActiveCourse {
     }
 
     /** Both jars, or none. */
-    public static List<Path> classes() {
+    private static List<Path> classes() {
         return Stream.concat(vocabularies().stream(), checks().stream()).toList();
     }
 

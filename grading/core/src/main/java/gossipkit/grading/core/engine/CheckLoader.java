@@ -21,7 +21,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * Defines the classes of an ordinary test anew for one run. So their static fields hold nothing of another subject.
  * Their clock and their random numbers are the same in each run, and they have no limits in seconds.
  */
-public final class CheckLoader extends ClassLoader {
+final class CheckLoader extends ClassLoader {
 
     private static final String ASSERTIONS = "org/junit/jupiter/api/Assertions";
     private static final String UNTIMED = CheckLoader.class.getPackageName().replace('.', '/') + "/Untimed";
@@ -82,7 +82,7 @@ public final class CheckLoader extends ClassLoader {
     }
 
     /** That class of a test, with a clock and random numbers that are the same in each run, and without limits in seconds. */
-    public static byte[] repeatable(byte[] classFile) {
+    private static byte[] repeatable(byte[] classFile) {
         ClassNode type = new ClassNode();
         new ClassReader(RepeatableTests.of(classFile)).accept(type, 0);
         type.methods.forEach(method -> method.instructions.forEach(instruction -> {

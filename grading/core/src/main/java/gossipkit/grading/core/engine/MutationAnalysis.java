@@ -9,6 +9,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.Coverage;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -36,11 +37,8 @@ public final class MutationAnalysis {
     /** @param outcome what the check comes to on the mutant */
     public record Killed(CheckInfo check, Outcome outcome) implements Fate {}
 
-    /** Runs reach the mutation, and all of them pass. */
-    public record Survived(Witness witness) implements Fate {}
-
-    /** No run reaches the mutation. */
-    public record NotCovered() implements Fate {}
+    /** @param reached whether any run reaches the mutation */
+    public record Survived(boolean reached, Witness witness) implements Fate {}
 
     /**
      * @param probed the same class with a probe of {@link Coverage} before each instruction that a mutant changes
@@ -87,15 +85,32 @@ public final class MutationAnalysis {
      * @throws GraderFault if the machine has failed
      */
     public Fate judge(LoadedSubject mutant, int probe) {
-        List<Sample> samples = runs.stream()
-                .filter(run -> run.probes().get(probe))
-                .map(CoveredRun::sample)
-                .sorted(Comparator.comparing(sample -> sample != lastKiller))
-                .toList();
+        List<Sample> samples = reaching(probe);
+        if (samples.isEmpty()) {
+            return new Survived(false, Witness.of(nearestCheck(probe), 0, Optional.empty()));
+        }
+        samples.sort(Comparator.comparing(sample -> sample != lastKiller));
         PrintedOutput dropped = new PrintedOutput();
         try (dropped) {
-            return samples.isEmpty() ? new NotCovered() : judge(new Shadow(mutant, original), samples);
+            return judge(new Shadow(mutant, original), samples);
         }
+    }
+
+    private List<Sample> reaching(int probe) {
+        return runs.stream()
+                .filter(run -> run.probes().get(probe))
+                .map(CoveredRun::sample)
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /** Probes are numbered in the order of the code, so the last one that is reached is often the guarding condition. */
+    private CheckInfo nearestCheck(int probe) {
+        int nearest = runs.stream()
+                .mapToInt(run -> run.probes().previousSetBit(probe))
+                .max()
+                .orElse(-1);
+        return mostFrequentCheck(
+                nearest < 0 ? runs.stream().map(CoveredRun::sample).toList() : reaching(nearest));
     }
 
     private Fate judge(Shadow shadow, List<Sample> samples) {
@@ -115,16 +130,12 @@ public final class MutationAnalysis {
                 return new Killed(sample.check(), failure.get().outcome());
             }
         }
-        return new Survived(search.witness(mostFrequentCheck(samples)));
+        return new Survived(true, search.witness(mostFrequentCheck(samples)));
     }
 
-    private static String mostFrequentCheck(List<Sample> samples) {
-        return samples.stream()
-                .collect(Collectors.groupingBy(sample -> sample.check().id(), TreeMap::new, Collectors.counting()))
-                .entrySet()
-                .stream()
-                .max(Map.Entry.comparingByValue())
-                .orElseThrow()
-                .getKey();
+    private static CheckInfo mostFrequentCheck(List<Sample> samples) {
+        Map<CheckInfo, Integer> counts = new TreeMap<>(Comparator.comparing(CheckInfo::id));
+        samples.forEach(sample -> counts.merge(sample.check(), 1, Integer::sum));
+        return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 }

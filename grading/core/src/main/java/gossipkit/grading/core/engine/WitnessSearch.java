@@ -3,6 +3,7 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.diagram.Diagram;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.Mismatch;
 import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
@@ -55,7 +56,7 @@ final class WitnessSearch {
     }
 
     /** @param otherwise the check to name if no answer has differed */
-    Witness witness(String otherwise) {
+    Witness witness(CheckInfo otherwise) {
         long calls = shadow.calls();
         Comparator<Found> byLength = Comparator.comparingLong(Found::length);
         Optional<Sample> history =
@@ -63,10 +64,10 @@ final class WitnessSearch {
         Optional<Sample> scene =
                 found.stream().filter(one -> !one.isHistory()).min(byLength).map(Found::sample);
         return Stream.concat(history.stream(), scene.stream())
-                .map(sample -> new Witness(sample.check().id(), calls, drawn(sample)))
+                .map(sample -> Witness.of(sample.check(), calls, drawn(sample)))
                 .min(Comparator.comparingLong(
                         witness -> witness.run().map(Witness.Run::length).orElse(Long.MAX_VALUE)))
-                .orElse(new Witness(otherwise, calls, Optional.empty()));
+                .orElse(Witness.of(otherwise, calls, Optional.empty()));
     }
 
     private Sample minimised(Sample sample) {
@@ -92,7 +93,7 @@ final class WitnessSearch {
                         last.number(),
                         Harmless.line(Legible.line(call(last)), Harmless.CHARS_MAX),
                         Optional.ofNullable(sample.check().lab().isImported() ? null : answers),
-                        Diagram.of(story.get(), Optional.of(last.member())),
+                        Diagram.of(story.get(), Optional.of(last.member())).map(Diagram::text),
                         token.toString()));
     }
 

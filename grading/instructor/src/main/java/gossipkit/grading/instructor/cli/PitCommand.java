@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code kit pit}: the last step of {@code mvn -Pmutation verify}, which has mutated the references by then. */
+/** {@code kit pit}: the last step of {@code mvn -Pmutation verify}. */
 @Command(name = "pit", hidden = true, description = "Run PIT where there are no current results, for kit report.")
 final class PitCommand implements Callable<Integer> {
 
@@ -39,14 +39,15 @@ final class PitCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         PrintWriter out = spec.commandLine().getOut();
         PitLookup pit = new PitLookup(kit, List.of(), err::println);
-        for (Lab one : lab.equals("*") ? Labs.all() : List.of(Labs.of(lab))) {
-            CheckCatalogue checks = equipment.checks().apply(one);
-            try (ProgressLine progress = new ProgressLine(err, one.id())) {
-                pit.update(checks, progress::show);
-            }
+        List<Lab> chosen = lab.equals("*") ? Labs.all() : List.of(Labs.of(lab));
+        List<CheckCatalogue> labs = chosen.stream().map(equipment.checks()).toList();
+        try (ProgressLine progress = new ProgressLine(err, "PIT")) {
+            pit.update(labs, progress::show);
+        }
+        for (CheckCatalogue checks : labs) {
             PitFindings found = pit.find(checks);
-            out.println(one + ": PIT on the reference " + found.reference().text() + ", on the variants "
-                    + found.variantsText());
+            out.println(checks.lab() + ": PIT on the reference "
+                    + found.reference().text() + ", on the variants " + found.variantsText());
             out.flush();
         }
         return ExitStatus.OK.code();

@@ -93,6 +93,11 @@ final class ReportCommand implements Callable<Integer> {
         PitLookup pit = new PitLookup(kit, pitFiles, spec.commandLine().getErr()::println);
         InstructorFolder folder = new InstructorFolder(out);
 
+        if (withPit) {
+            try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "PIT")) {
+                pit.update(labs.stream().map(equipment.checks()).toList(), progress::show);
+            }
+        }
         List<InstructorReport> reports = new ArrayList<>();
         for (Lab lab : labs) {
             InstructorReport report =
@@ -118,9 +123,6 @@ final class ReportCommand implements Callable<Integer> {
     private InstructorReport report(Lab lab, LabReports labReports, PitLookup pit, String heading) {
         CheckCatalogue checks = equipment.checks().apply(lab);
         try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), heading)) {
-            if (withPit) {
-                pit.update(checks, progress::show);
-            }
             return labReports.of(
                     lab,
                     seeds.explainedRun(equipment, lab),

@@ -43,7 +43,7 @@ final class EquivalentMutations {
         Set<String> entries = new LinkedHashSet<>();
         boolean inProof = false;
         for (String line : lines) {
-            if (line.startsWith(PROOF_INDENT)) {
+            if ((line.startsWith(PROOF_INDENT) || line.startsWith("\t")) && !line.isBlank()) {
                 inProof = true;
                 entries.forEach(entry -> proofs.merge(entry, line.strip(), (proof, more) -> proof + " " + more));
             } else if (!line.isBlank() && !line.startsWith("#")) {
@@ -51,7 +51,7 @@ final class EquivalentMutations {
                     entries.clear();
                     inProof = false;
                 }
-                entries.add(line);
+                entries.add(withoutLambdaNumber(line.strip()));
             }
         }
         return new EquivalentMutations(proofs);
@@ -59,6 +59,11 @@ final class EquivalentMutations {
 
     /** Why nobody could notice that one, if it is in the list. */
     Optional<String> proof(PitMutation mutation) {
-        return Optional.ofNullable(proofs.get(mutation.key()));
+        return Optional.ofNullable(proofs.get(withoutLambdaNumber(mutation.key())));
+    }
+
+    /** Each release of javac may number lambdas in another way, and so does one more lambda in the class. */
+    private static String withoutLambdaNumber(String entry) {
+        return entry.replaceFirst("^(\\S*\\.lambda\\$\\S*)\\$\\d+ ", "$1 ");
     }
 }

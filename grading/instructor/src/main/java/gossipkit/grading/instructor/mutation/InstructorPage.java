@@ -24,7 +24,7 @@ public record InstructorPage(InstructorReport report, List<CheckKills> checks, S
     /** For the layout. */
     public Page page() {
         return Page.of("How good the checks of " + report.lab() + " are - Gossip Kit")
-                .withStyle(Asset.text("sortable.css") + Asset.text("instructor.css"))
+                .withStyle(Asset.text("sortable.css") + Asset.text("failure.css") + Asset.text("instructor.css"))
                 .withScript(Asset.text("sortable.js") + Asset.text("instructor.js"));
     }
 

@@ -4,10 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * What PIT has to say about one lab. The checks were improved until no mutation of the reference survived, so the score
- * of the variants is the more honest one.
- */
+/** What PIT has to say about one lab. */
 public record PitFindings(PitOutcome reference, List<PitOutcome> variants) {
 
     /** The reference first. */
@@ -22,8 +19,8 @@ public record PitFindings(PitOutcome reference, List<PitOutcome> variants) {
                 || variants.stream().anyMatch(variant -> variant.results().isEmpty())) {
             return PitOutcome.missing(name, variants.stream().anyMatch(PitOutcome::stale));
         }
-        return PitOutcome.current(
-                name, new PitResults(mutations(variants.stream()).toList()));
+        PitResults together = new PitResults(mutations(variants.stream()).toList());
+        return new PitOutcome(name, Optional.of(together), false, Optional.empty());
     }
 
     /** The score of the variants, or why there is none. */
@@ -34,6 +31,11 @@ public record PitFindings(PitOutcome reference, List<PitOutcome> variants) {
     /** How many mutations survive without a proof. */
     public long openSurvivors() {
         return mutations(all().stream()).filter(PitMutation::isOpen).count();
+    }
+
+    /** Whether a mutation survives with a proof. */
+    public boolean hasProvenSurvivors() {
+        return mutations(all().stream()).anyMatch(mutation -> mutation.proof().isPresent());
     }
 
     /** Whether all results are there and current. */

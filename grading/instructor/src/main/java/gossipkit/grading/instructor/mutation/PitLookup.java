@@ -2,9 +2,7 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -20,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds PIT's results for a lab: in files that the user names, in the cache, or in the file of Maven's last run. Results
@@ -30,7 +29,7 @@ public final class PitLookup {
     private static final String OF_MAVEN = "solution/target/pit-reports/mutations.xml";
 
     private final KitFolder kit;
-    private final Path log;
+    private final PitCache cache;
     private final List<PitXml> named = new ArrayList<>();
     private final Optional<PitXml> ofMaven;
 
@@ -41,7 +40,7 @@ public final class PitLookup {
      */
     public PitLookup(KitFolder kit, List<Path> files, Consumer<String> warnings) {
         this.kit = kit;
-        this.log = ResultStore.cache(kit).resolve("pit.log");
+        this.cache = new PitCache(kit);
         for (Path file : files) {
             PitXml xml = PitXml.read(file);
             if (Labs.all().stream().noneMatch(xml::covers)) {
@@ -75,40 +74,34 @@ public final class PitLookup {
     }
 
     /**
-     * Runs PIT on each implementation of the lab that has no current results.
+     * Runs PIT on each implementation of those labs that has no current results. Maven's file does not count, since it
+     * has no witnesses.
      *
      * @param progress told what is being done
      */
-    public void update(CheckCatalogue checks, Consumer<String> progress) {
-        Lab lab = checks.lab();
-        List<PitTarget> targets = new ArrayList<>(List.of(PitTarget.reference(lab, kit)));
-        targets.addAll(PitTarget.variants(lab, kit));
-        for (PitTarget target : targets) {
-            if (cached(target).isEmpty() && namedFile(target, checks).isEmpty()) {
-                String doing =
-                        "PIT %d of %d, %s, ".formatted(targets.indexOf(target) + 1, targets.size(), target.name());
-                PitResults results = mavensFile(target, checks)
-                        .orElseGet(() -> PitProcess.run(
-                                target, checks, log, seconds -> progress.accept(doing + seconds + " s")));
-                store(target).put(target.name(), fingerprint(target), results);
-            }
+    public void update(List<CheckCatalogue> labs, Consumer<String> progress) {
+        List<PitTarget> targets = new ArrayList<>();
+        for (CheckCatalogue checks : labs) {
+            Stream.concat(
+                            Stream.of(PitTarget.reference(checks.lab(), kit)),
+                            PitTarget.variants(checks.lab(), kit).stream())
+                    .filter(target -> cache.find(target).isEmpty()
+                            && namedFile(target, checks).isEmpty())
+                    .forEach(targets::add);
         }
+        new PitWorkers(targets, cache::put, progress).run();
     }
 
     private PitOutcome outcome(PitTarget target, CheckCatalogue checks) {
         boolean isNamed = about(target, named).isPresent();
         Optional<PitResults> results =
-                isNamed ? namedFile(target, checks) : cached(target).or(() -> mavensFile(target, checks));
+                isNamed ? namedFile(target, checks) : cache.find(target).or(() -> mavensFile(target, checks));
         boolean hasRun = isNamed
-                || Files.exists(store(target).file())
+                || Files.exists(cache.file(target))
                 || about(target, ofMaven.stream().toList()).isPresent();
         return results.map(found -> PitResults.of(found.mutations(), EquivalentMutations.read(target.proofs())))
-                .map(found -> PitOutcome.current(target.name(), found))
+                .map(found -> PitOutcome.current(target, found))
                 .orElse(PitOutcome.missing(target.name(), hasRun));
-    }
-
-    private Optional<PitResults> cached(PitTarget target) {
-        return store(target).find(target.name(), fingerprint(target), PitResults.class);
     }
 
     private Optional<PitResults> namedFile(PitTarget target, CheckCatalogue checks) {
@@ -117,7 +110,7 @@ public final class PitLookup {
 
     /** If the cache was written later, it knows better: a restored source may have an old time. */
     private Optional<PitResults> mavensFile(PitTarget target, CheckCatalogue checks) {
-        long cachedMillis = store(target).file().toFile().lastModified();
+        long cachedMillis = cache.file(target).toFile().lastModified();
         return about(target, ofMaven.stream().toList())
                 .filter(xml -> xml.written().toMillis() > cachedMillis)
                 .flatMap(xml -> ifCurrent(xml, target, checks));
@@ -156,16 +149,5 @@ public final class PitLookup {
         } catch (IOException e) {
             throw new GraderFault("the code of the lab " + lab + " cannot be read: " + e.getMessage(), e);
         }
-    }
-
-    private ResultStore store(PitTarget target) {
-        return ResultStore.inCache(
-                kit, target.lab(), target.name(), Fingerprint.ofChecks(target.lab(), true) + PitProcess.SETTINGS);
-    }
-
-    private static String fingerprint(PitTarget target) {
-        Sha256 hash = new Sha256();
-        target.sources().files().forEach((name, text) -> hash.addPart(name).addPart(text));
-        return hash.hex();
     }
 }

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
+import java.util.Comparator;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.submission.CompiledSubject;
@@ -47,6 +48,12 @@ final class PitMutants {
     /** The profile {@code mutation} in {@code solution/pom.xml} has the same. */
     static final String MUTATORS = "STRONGER";
 
+    /** PIT's own order changes with the line numbers. */
+    private static final Comparator<MutationDetails> CODE_ORDER = Comparator.comparing(
+                    (MutationDetails mutation) -> mutation.getId().getLocation())
+            .thenComparingInt(MutationDetails::getFirstIndex)
+            .thenComparing(MutationDetails::getMutator);
+
     private final CompiledSubject original;
     private final Mutater mutater;
     private final List<MutationDetails> details;
@@ -71,6 +78,7 @@ final class PitMutants {
                     new MutationSource(config, noTests, classes, filters(folder.path(), classes, noTests));
             this.details = original.classes().keySet().stream()
                     .flatMap(name -> source.createMutations(ClassName.fromString(name)).stream())
+                    .sorted(CODE_ORDER)
                     .toList();
         } catch (IOException e) {
             throw new GraderFault("PIT cannot read the classes: " + e.getMessage(), e);
@@ -102,7 +110,7 @@ final class PitMutants {
         return filters;
     }
 
-    /** In an order that comments and layout do not change. */
+    /** Method by method, in the order of their instructions. */
     List<MutationDetails> details() {
         return details;
     }

@@ -18,9 +18,9 @@ import org.pitest.mutationtest.engine.MutationDetails;
  * @param mutator PIT's name for what it did, such as {@code MathMutator}
  * @param description what it did, in PIT's words
  * @param status PIT's word for what came of it, such as {@code KILLED}
- * @param killedBy the ids of the checks that noticed
+ * @param killedBy the id of the first check that noticed; in a result from a file, maybe those of others too
  * @param proof why no check can notice; empty if one did, or if that is open
- * @param witness how a survivor compares with its original; empty if no run reaches it, or the result is from a file
+ * @param witness how a survivor compares with its original; empty if the result is from a file
  */
 public record PitMutation(
         String file,
@@ -34,7 +34,9 @@ public record PitMutation(
         Optional<String> proof,
         Optional<Witness> witness) {
 
-    private static final List<String> UNNOTICED = List.of("SURVIVED", "NO_COVERAGE");
+    static final String NO_COVERAGE = "NO_COVERAGE";
+
+    private static final List<String> UNNOTICED = List.of("SURVIVED", NO_COVERAGE);
 
     /** One that is not tried yet, in those sources. */
     static PitMutation of(MutationDetails details, SortedMap<String, String> sources) {
@@ -80,9 +82,12 @@ public record PitMutation(
             String how = killed.outcome() == Outcome.TIMED_OUT ? "TIMED_OUT" : "KILLED";
             return with(how, List.of(killed.check().id()), Optional.empty());
         }
-        return fate instanceof MutationAnalysis.Survived survived
-                ? with("SURVIVED", List.of(), Optional.of(survived.witness()))
-                : with("NO_COVERAGE", List.of(), Optional.empty());
+        MutationAnalysis.Survived survived = (MutationAnalysis.Survived) fate;
+        return with(survived.reached() ? "SURVIVED" : NO_COVERAGE, List.of(), Optional.of(survived.witness()));
+    }
+
+    PitMutation withResultOf(PitMutation other) {
+        return with(other.status, other.killedBy, other.witness);
     }
 
     PitMutation with(String result, List<String> killers, Optional<Witness> evidence) {

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -9,15 +10,23 @@ import java.util.Optional;
  * @param name such as {@code reference} or {@code variant bits}
  * @param results present if they are current
  * @param stale whether there are only results from before a change of the code or the checks
+ * @param target what was mutated; empty if there are no results, or they are those of several classes
  */
-public record PitOutcome(String name, Optional<PitResults> results, boolean stale) {
+public record PitOutcome(String name, Optional<PitResults> results, boolean stale, Optional<PitTarget> target) {
 
-    static PitOutcome current(String name, PitResults results) {
-        return new PitOutcome(name, Optional.of(results), false);
+    static PitOutcome current(PitTarget target, PitResults results) {
+        return new PitOutcome(target.name(), Optional.of(results), false, Optional.of(target));
     }
 
     static PitOutcome missing(String name, boolean stale) {
-        return new PitOutcome(name, Optional.empty(), stale);
+        return new PitOutcome(name, Optional.empty(), stale, Optional.empty());
+    }
+
+    /** Those of one class, in the order of its sources. */
+    public List<Survivor> survivors() {
+        return target.stream()
+                .flatMap(one -> results.orElseThrow().survivors().stream().map(mutation -> new Survivor(one, mutation)))
+                .toList();
     }
 
     /** The score, or why there is none. */

@@ -2,6 +2,8 @@ package gossipkit.grading.instructor.mutation;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * What PIT found in the reference, or in variants.
@@ -16,11 +18,30 @@ public record PitResults(List<PitMutation> mutations) {
                 .toList());
     }
 
-    /** Those that no check noticed, those without a proof first. */
+    /**
+     * The same results at the lines that they have now, after a change of comments or layout.
+     *
+     * @param untried the mutations of today's sources
+     * @return empty if these are other mutations
+     */
+    Optional<PitResults> movedTo(List<PitMutation> untried) {
+        if (!kinds(mutations).equals(kinds(untried))) {
+            return Optional.empty();
+        }
+        return Optional.of(new PitResults(IntStream.range(0, untried.size())
+                .mapToObj(index -> untried.get(index).withResultOf(mutations.get(index)))
+                .toList()));
+    }
+
+    private static List<String> kinds(List<PitMutation> some) {
+        return some.stream().map(one -> one.method() + " " + one.description()).toList();
+    }
+
+    /** Those that no check noticed, in the order of the sources. */
     public List<PitMutation> survivors() {
         return mutations.stream()
                 .filter(PitMutation::survived)
-                .sorted(Comparator.comparing(PitMutation::isOpen).reversed())
+                .sorted(Comparator.comparing(PitMutation::file).thenComparingInt(PitMutation::line))
                 .toList();
     }
 

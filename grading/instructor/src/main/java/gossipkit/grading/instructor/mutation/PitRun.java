@@ -43,14 +43,14 @@ final class PitRun {
      * @param progress told about each mutant that is done
      * @throws gossipkit.grading.core.base.GraderFault if the unchanged class does not pass the checks
      */
-    List<PitMutation> run(CheckCatalogue checks, Progress progress) throws Ungradable {
+    PitResults run(CheckCatalogue checks, Progress progress) throws Ungradable {
         MutationAnalysis analysis = new MutationAnalysis(checks, load(original), load(mutants.probed()), SEED);
         List<PitMutation> results = new ArrayList<>(mutations());
         for (int number = 0; number < results.size(); number++) {
             results.set(number, results.get(number).with(analysis.judge(load(mutants.mutant(number)), number)));
             progress.ended(number + 1, results.size());
         }
-        return results;
+        return new PitResults(results);
     }
 
     private LoadedSubject load(CompiledSubject classes) throws Ungradable {

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
@@ -13,16 +14,13 @@ import java.util.List;
  *
  * @param isReference whether it is the reference
  * @param sources its files; a variant's have the name of their folder
- * @param proofs the list of its equivalent mutations, which need not exist
+ * @param root the folder with the modules of its lab
  */
-record PitTarget(boolean isReference, SubjectSources sources, Path proofs) {
-
-    private static final String PROOFS = "equivalent-mutations.txt";
+public record PitTarget(boolean isReference, SubjectSources sources, Path root) {
 
     static PitTarget reference(Lab lab, KitFolder kit) {
         try {
-            SubjectSources sources = new Subjects(kit).find(kit.solution(lab));
-            return new PitTarget(true, sources, kit.root().resolve("solution").resolve(PROOFS));
+            return new PitTarget(true, new Subjects(kit).find(kit.solution(lab)), kit.rootOf(lab));
         } catch (Ungradable why) {
             throw why.asFault();
         }
@@ -30,10 +28,7 @@ record PitTarget(boolean isReference, SubjectSources sources, Path proofs) {
 
     static List<PitTarget> variants(Lab lab, KitFolder kit) {
         return Samples.variants(lab, kit, new Subjects(kit)).stream()
-                .map(sources -> new PitTarget(
-                        false,
-                        sources,
-                        kit.variants(lab).resolve(sources.name()).resolve(PROOFS)))
+                .map(sources -> new PitTarget(false, sources, kit.rootOf(lab)))
                 .toList();
     }
 
@@ -44,5 +39,19 @@ record PitTarget(boolean isReference, SubjectSources sources, Path proofs) {
     /** Unique within its lab. */
     String name() {
         return isReference ? "reference" : "variant " + sources.name();
+    }
+
+    /** The list of its equivalent mutations, below the root. It need not exist. */
+    public String proofsFile() {
+        return (isReference ? "solution" : argument()) + "/equivalent-mutations.txt";
+    }
+
+    Path proofs() {
+        return root.resolve(proofsFile());
+    }
+
+    /** How a command line in the root names it. */
+    public String argument() {
+        return isReference ? Subject.Reference.argumentFor(lab()) : "mutants/variants/" + lab() + "/" + sources.name();
     }
 }

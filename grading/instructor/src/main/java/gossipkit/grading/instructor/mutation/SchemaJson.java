@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * {@code mutation-report.json}: PIT's mutations and the known mutants in the sources of the reference, as the schema of
+ * {@code mutation-report.json}: all mutants in the sources of the reference and the variants, as the schema of
  * mutation-testing-elements has it (version 2). Dashboards of mutation tests read it.
  */
 public final class SchemaJson {
@@ -35,7 +35,8 @@ public final class SchemaJson {
                 .put("name", "Gossip Kit")
                 .put("version", report.matrix().reference().kit());
         ObjectNode files = root.putObject("files");
-        report.sources().forEach((name, text) -> addFile(files, name, text));
+        report.sources().forEach((name, text) -> addReferenceFile(files, name, text));
+        report.pit().variants().forEach(variant -> addVariant(files, variant));
         ArrayNode tests = root.putObject("testFiles").putObject("checks").putArray("tests");
         report.matrix()
                 .checks()
@@ -43,18 +44,33 @@ public final class SchemaJson {
         return root;
     }
 
-    private void addFile(ObjectNode files, String name, String text) {
-        ObjectNode file = files.putObject(name);
-        file.put("language", "java");
-        file.put("source", text);
-        ArrayNode mutants = file.putArray("mutants");
+    private void addReferenceFile(ObjectNode files, String name, String text) {
+        ArrayNode mutants = addFile(files, name, text);
         List<String> lines = text.lines().toList();
         report.matrix().mutants().stream()
                 .filter(result -> difference(result).file().equals(name))
                 .forEach(result -> add(mutants, result, lines));
-        report.pit().reference().results().map(PitResults::mutations).orElse(List.of()).stream()
-                .filter(mutation -> mutation.file().equals(name))
-                .forEach(mutation -> add(mutants, mutation, lines));
+        addMutations(mutants, report.pit().reference(), name, name);
+    }
+
+    private static void addVariant(ObjectNode files, PitOutcome variant) {
+        variant.target()
+                .map(PitTarget::sources)
+                .ifPresent(sources -> sources.files().forEach((name, text) -> {
+                    String path = "variants/" + sources.name() + "/" + name;
+                    addMutations(addFile(files, path, text), variant, name, path);
+                }));
+    }
+
+    private static ArrayNode addFile(ObjectNode files, String path, String text) {
+        return files.putObject(path).put("language", "java").put("source", text).putArray("mutants");
+    }
+
+    private static void addMutations(ArrayNode mutants, PitOutcome outcome, String name, String path) {
+        outcome.target()
+                .ifPresent(target -> outcome.results().orElseThrow().mutations().stream()
+                        .filter(mutation -> mutation.file().equals(name))
+                        .forEach(mutation -> add(mutants, target, mutation, path)));
     }
 
     private Difference difference(MutantResult result) {
@@ -83,13 +99,20 @@ public final class SchemaJson {
         };
     }
 
-    private static void add(ArrayNode mutants, PitMutation mutation, List<String> lines) {
+    private static void add(ArrayNode mutants, PitTarget target, PitMutation mutation, String path) {
         ObjectNode mutant = mutants.addObject();
-        mutant.put("id", "pit-" + mutants.size() + "-" + mutation.file());
+        mutant.put("id", "pit-" + mutants.size() + "-" + path);
         mutant.put("mutatorName", mutation.mutator());
         mutant.put("description", mutation.description());
         mutant.put("status", mutation.proof().isEmpty() ? status(mutation) : "Ignored");
-        mutation.proof().ifPresent(proof -> mutant.put("statusReason", "equivalent: " + proof));
+        if (mutation.survived()) {
+            String evidence = new Survivor(target, mutation).evidenceWithAnswers();
+            mutant.put(
+                    "statusReason",
+                    mutation.proof().map(proof -> "equivalent: " + proof).orElse(evidence));
+        }
+        List<String> lines =
+                target.sources().files().get(mutation.file()).lines().toList();
         locate(mutant, lines, mutation.line(), mutation.line());
         addKillers(mutant, mutation.killedBy());
     }

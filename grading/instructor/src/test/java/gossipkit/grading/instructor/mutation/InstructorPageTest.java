@@ -134,7 +134,8 @@ class InstructorPageTest {
         browser.unfold();
 
         assertThat(browser.find("#survivors").getText())
-                .contains("<b>counts</b> & twice", "2 open", "It is 1 anyway.", "No proof");
+                .contains("<b>counts</b> & twice", "2 open", "No run of the checks reaches this code");
+        assertThat(browser.find("#proven").getText()).contains("It is 1 anyway.");
         assertThat(browser.all("main b, main script")).isEmpty();
     }
 

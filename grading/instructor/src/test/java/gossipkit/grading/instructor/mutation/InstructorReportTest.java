@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gossipkit.grading.core.engine.Witness;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.result.Mismatch;
 import gossipkit.grading.instructor.mutation.MutantResult.Status;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class InstructorReportTest {
@@ -67,22 +70,66 @@ class InstructorReportTest {
 
     @Test
     void theVariantsHaveOneScoreAndTheirSurvivorsAreListed() {
-        PitOutcome variant = PitOutcome.current(
-                "variant bits", report.pit().reference().results().orElseThrow());
+        PitOutcome variant =
+                SmallReport.ofVariant("bits", report.pit().reference().results().orElseThrow());
         InstructorReport both =
                 SmallReport.with(report, new PitFindings(report.pit().reference(), List.of(variant, variant)));
 
         assertThat(both.openSurvivors()).isEqualTo(4);
         assertThat(page(both))
-                .contains("killed / (all - 2 proven equivalent) = 2 / 4", "variant bits: 1 open, 1 proven");
+                .contains(
+                        "killed / (all - 2 proven equivalent) = 2 / 4",
+                        "variant bits: 1 open",
+                        "variant bits: 1 proven");
         assertThat(InstructorMarkdown.of(both))
                 .contains("| PIT on the variants | 2 / 4 = 50.0 %", "- PIT, variant bits: `Pinger.one | ReturnMutator");
     }
 
     @Test
+    void anOpenSurvivorHasItsWitnessAndBothWaysOn() throws Exception {
+        Witness.Run run = new Witness.Run(
+                3, "tick() of ann", Optional.of(new Mismatch("[<a>]", "[b]")), Optional.of("ann --<Ping>--> bob"), "t");
+        Witness differs = new Witness(SmallReport.ANSWERS, "PingChecks.answers", 90, Optional.of(run));
+        Witness same = new Witness(SmallReport.SILENCE, "PingChecks.silence", 12_345, Optional.empty());
+        PitResults results = new PitResults(Stream.of(differs, same)
+                .map(witness ->
+                        SmallReport.mutation("MathMutator", "").with("SURVIVED", List.of(), Optional.of(witness)))
+                .toList());
+        InstructorReport both = SmallReport.with(
+                report, new PitFindings(report.pit().reference(), List.of(SmallReport.ofVariant("bits", results))));
+
+        assertThat(page(both))
+                .containsSubsequence(
+                        "id=\"survivors-variant-bits\" class=\"fold\" open",
+                        "It answers differently after 2 calls, in tick() of ann.",
+                        "[&lt;a&gt;]",
+                        "[b]",
+                        "ann --&lt;Ping&gt;--&gt; bob",
+                        "PingChecks.answers",
+                        "grading/kit replay t mutants/variants/swim/bits",
+                        "mutants/variants/swim/bits/equivalent-mutations.txt",
+                        "Pinger.one | MathMutator | return 1;",
+                        "No answer differed in 12,345 calls.");
+        assertThat(both.pit().variantsText()).isEqualTo("0 / 2 = 0.0 %");
+        JsonNode file = new ObjectMapper().readTree(SchemaJson.of(both)).at("/files/variants~1bits~1Pinger.java");
+        assertThat(file.get("source").asText()).isEqualTo(SmallReport.SOURCE);
+        assertThat(file.findValuesAsText("statusReason")).last().isEqualTo("No answer differed in 12,345 calls.");
+    }
+
+    @Test
+    void aProofHoldsWhateverNumberTheCompilerGivesALambda() {
+        PitMutation mutation = PitMutation.of(
+                SmallReport.sources(SmallReport.SOURCE), "Pinger.java", 3, "lambda$one$7", "a.MathMutator", "");
+
+        assertThat(EquivalentMutations.parse(List.of("Pinger.lambda$one$0 | MathMutator | return 1; ", "\tWhy."))
+                        .proof(mutation))
+                .contains("Why.");
+    }
+
+    @Test
     void longListsAreCutInTheSummary() {
         PitResults many = new PitResults(Collections.nCopies(50_000, SmallReport.mutation("MathMutator", "SURVIVED")));
-        PitFindings pit = new PitFindings(PitOutcome.current("reference", many), List.of());
+        PitFindings pit = new PitFindings(SmallReport.ofReference(many), List.of());
 
         assertThat(InstructorMarkdown.of(SmallReport.with(report, pit)))
                 .hasSizeLessThan(5_000)

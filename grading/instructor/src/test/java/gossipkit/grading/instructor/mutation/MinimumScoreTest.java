@@ -39,10 +39,8 @@ class MinimumScoreTest {
     }
 
     private static PitOutcome outcome(String... statuses) {
-        return PitOutcome.current(
-                "reference",
-                new PitResults(List.of(statuses).stream()
-                        .map(status -> SmallReport.mutation("MathMutator", status))
-                        .toList()));
+        return SmallReport.ofReference(new PitResults(List.of(statuses).stream()
+                .map(status -> SmallReport.mutation("MathMutator", status))
+                .toList()));
     }
 }

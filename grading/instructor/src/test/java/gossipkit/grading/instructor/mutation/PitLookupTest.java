@@ -85,20 +85,31 @@ class PitLookupTest {
     }
 
     @Test
-    void keptResultsGoByTheContentOfTheSourcesAndNotByTheirTime() throws IOException {
-        Path file = copy.mavenHasMutated();
+    @Tag("exhaustive")
+    void keptResultsOutlastACommentButNotAChangeOfTheCode() throws IOException {
         removeVariants(0);
         update();
-        Files.delete(file);
+        int line = firstLineOfRegister();
+        String source = Files.readString(folder.resolve(REGISTER));
+        progress.clear();
 
-        Files.setLastModifiedTime(folder.resolve(REGISTER), KitCopy.EDITED);
+        copy.write(REGISTER, "// one more line\n" + source, KitCopy.EDITED);
         update();
+
         assertThat(progress).isEmpty();
-        assertThat(reference("versions").results()).isPresent();
+        assertThat(firstLineOfRegister()).isEqualTo(line + 1);
 
         copy.mavenHasMutated();
-        copy.edit(REGISTER, KitCopy.SAVED);
+        copy.write(REGISTER, source.replace("List.copyOf(", "new java.util.ArrayList<>("), KitCopy.SAVED);
         assertThat(reference("versions").text()).isEqualTo("stale");
+    }
+
+    private int firstLineOfRegister() {
+        return reference("versions").results().orElseThrow().mutations().stream()
+                .filter(mutation -> mutation.file().equals("VersionedRegister.java"))
+                .mapToInt(PitMutation::line)
+                .min()
+                .orElseThrow();
     }
 
     @Test
@@ -121,13 +132,12 @@ class PitLookupTest {
     @Test
     @Tag("exhaustive")
     void pitMutatesAVariantOnceAndItsSurvivorsTakeProofs() throws IOException {
-        copy.mavenHasMutated();
         String variant = removeVariants(1);
         update();
 
         PitResults results = find("versions").ofVariants().results().orElseThrow();
         assertThat(results.score().killed()).isGreaterThan(results.mutations().size() / 2);
-        assertThat(progress).isNotEmpty().allMatch(line -> line.startsWith("PIT 2 of 2, variant " + variant));
+        assertThat(progress).last().asString().startsWith("2 of 2 classes");
 
         String key = results.survivors().get(0).key();
         copy.write(
@@ -158,7 +168,7 @@ class PitLookupTest {
     }
 
     private void update() {
-        lookup().update(CheckCatalogue.of(Labs.of("versions")), progress::add);
+        lookup().update(List.of(CheckCatalogue.of(Labs.of("versions"))), progress::add);
     }
 
     private PitOutcome reference(String lab, Path... files) {

@@ -68,14 +68,14 @@ class PitResultsTest {
     }
 
     @Test
-    void openSurvivorsComeFirst() {
+    void aProvenSurvivorCountsNeitherWay() {
         PitMutation proven = SmallReport.mutation("MathMutator", "SURVIVED");
         PitMutation open = SmallReport.mutation("ReturnMutator", "NO_COVERAGE");
         EquivalentMutations list = EquivalentMutations.parse(List.of(proven.key(), "    Proof."));
 
         PitResults results = PitResults.of(List.of(proven, open, SmallReport.mutation("Other", "TIMED_OUT")), list);
 
-        assertThat(results.survivors()).extracting(PitMutation::key).containsExactly(open.key(), proven.key());
+        assertThat(results.survivors()).extracting(PitMutation::key).containsExactly(proven.key(), open.key());
         assertThat(results.score()).isEqualTo(new Score(1, 2));
     }
 

@@ -10,7 +10,9 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.instructor.mutation.MutantResult.Status;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,18 @@ final class SmallReport {
     static final PitFindings NO_PIT = new PitFindings(PitOutcome.missing("reference", false), List.of());
 
     private SmallReport() {}
+
+    static PitOutcome ofReference(PitResults results) {
+        return PitOutcome.current(target(true, "solution"), results);
+    }
+
+    static PitOutcome ofVariant(String name, PitResults results) {
+        return PitOutcome.current(target(false, name), results);
+    }
+
+    private static PitTarget target(boolean isReference, String name) {
+        return new PitTarget(isReference, new SubjectSources(name, Swim.LAB, sources(SOURCE)), Path.of("kit"));
+    }
 
     static InstructorReport with(InstructorReport report, PitFindings pit) {
         return new InstructorReport(report.matrix(), report.differences(), pit, report.sources(), report.changes());
@@ -61,7 +75,7 @@ final class SmallReport {
                 Map.of(
                         "mute", difference("        return 1;", "        return \"</script>\";"),
                         "two", difference("        return 1;", "        return 2;")),
-                new PitFindings(PitOutcome.current("reference", pit()), List.of()),
+                new PitFindings(ofReference(pit()), List.of()),
                 sources(SOURCE),
                 Optional.empty());
     }

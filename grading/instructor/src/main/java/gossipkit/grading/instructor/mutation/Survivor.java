@@ -1,0 +1,44 @@
+package gossipkit.grading.instructor.mutation;
+
+import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.engine.Witness;
+import java.util.Locale;
+import java.util.Optional;
+
+/** A mutant of PIT that no check kills, in the words of a report. */
+public record Survivor(PitTarget target, PitMutation mutation) {
+
+    /** The shortest run in which it answers differently from its original, if one was found. */
+    public Optional<Witness.Run> run() {
+        return mutation.witness().flatMap(Witness::run);
+    }
+
+    /** What its answers were like, in one sentence. */
+    public String evidence() {
+        if (mutation.status().equals(PitMutation.NO_COVERAGE)) {
+            return "No run of the checks reaches this code.";
+        } else if (mutation.witness().isEmpty()) {
+            return "Its answers were not compared, because the result is from a mutations.xml.";
+        }
+        return run().map(run -> "It answers differently after " + calls(run.length() - 1) + ", in " + run.call() + ".")
+                .orElse("No answer differed in "
+                        + calls(mutation.witness().get().calls()) + ".");
+    }
+
+    private static String calls(long count) {
+        return String.format(Locale.ROOT, count == 1 ? "%d call" : "%,d calls", count);
+    }
+
+    /** The same with both answers. */
+    String evidenceWithAnswers() {
+        return evidence()
+                + run().flatMap(Witness.Run::answers)
+                        .map(answers -> " Original: " + answers.expected() + ". Mutant: " + answers.found() + ".")
+                        .orElse("");
+    }
+
+    /** The command that repeats that run on the original. */
+    public Optional<String> replay() {
+        return run().map(run -> KitCommand.IN_FILES.line("replay", run.token(), target.argument()));
+    }
+}

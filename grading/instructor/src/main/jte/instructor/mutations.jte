@@ -1,0 +1,19 @@
+@import gossipkit.grading.instructor.mutation.PitFindings
+@import gossipkit.grading.instructor.mutation.PitOutcome
+
+@param PitFindings pit
+@param boolean open
+
+@for(PitOutcome outcome : pit.all())
+!{var survivors = outcome.survivors().stream().filter(one -> one.mutation().isOpen() == open).toList();}
+@if(!survivors.isEmpty())
+!{String name = outcome == pit.reference() ? "pit" : outcome.name().replace(' ', '-');}
+@template.piece.fold(id = (open ? "survivors-" : "proven-") + name, open = true, summary = @`
+<span>PIT on the ${outcome.name()}: ${survivors.size()} ${open ? "open" : "proven"}; score ${outcome.text()}</span>
+`, content = @`
+@for(var survivor : survivors)
+@template.instructor.survivor(survivor = survivor)
+@endfor
+`)
+@endif
+@endfor

@@ -1,0 +1,40 @@
+@import gossipkit.grading.report.html.Tone
+@import gossipkit.grading.instructor.mutation.Survivor
+
+@param Survivor survivor
+
+!{var mutation = survivor.mutation();}
+<div class="survivor stack">
+<p><span class="mono">${mutation.method()}</span>, line ${mutation.line()}: ${mutation.description()}
+@template.piece.badge(text = mutation.isOpen() ? "open" : "proven", tone = mutation.isOpen() ? Tone.BAD : Tone.PLAIN)</p>
+<p class="line"><code>${mutation.source()}</code></p>
+<dl class="parts">
+@if(!mutation.isOpen())
+<div class="part"><dt>proof</dt><dd>${mutation.proof().get()}</dd></div>
+@endif
+<div class="part"><dt>witness</dt><dd class="quoted">${survivor.evidence()}</dd></div>
+@if(survivor.run().flatMap(run -> run.answers()).isPresent())
+!{var answers = survivor.run().get().answers().get();}
+<div class="part"><dt>original</dt><dd class="quoted mono">${answers.expected()}</dd></div>
+<div class="part"><dt>mutant</dt><dd class="quoted mono">${answers.found()}</dd></div>
+@endif
+</dl>
+@if(survivor.run().flatMap(run -> run.diagram()).isPresent())
+<pre class="quoted" tabindex="0" role="group" aria-label="The run on the mutant">${survivor.run().get().diagram().get()}</pre>
+@endif
+@if(mutation.isOpen())
+<p><strong>If it breaks a rule,</strong> let the lab's model judge that, or let its generator produce such runs.
+@if(mutation.witness().isPresent())
+Start from the check <span class="mono">${mutation.witness().get().check()}</span>, which is <span class="mono">${mutation.witness().get().method()}</span>.
+@endif
+@if(survivor.replay().isPresent())
+This command repeats the run on the original:
+@endif
+</p>
+@if(survivor.replay().isPresent())
+@template.piece.command(line = survivor.replay().get())
+@endif
+<p><strong>If it changes nothing, or only what the instructions leave free,</strong> add this line to <span class="mono">${survivor.target().proofsFile()}</span>. Write the proof below it, indented by four spaces.</p>
+@template.piece.command(line = mutation.key())
+@endif
+</div>
