@@ -23,7 +23,7 @@
 <pre class="quoted" tabindex="0" role="group" aria-label="The run on the mutant">${survivor.run().get().diagram().get()}</pre>
 @endif
 @if(mutation.isOpen())
-<p><strong>If it breaks a rule,</strong> let the lab's model judge that, or let its generator produce such runs.
+<p><strong>If it breaks a rule,</strong> ${survivor.remedy()}
 @if(mutation.witness().isPresent())
 Start from the check <span class="mono">${mutation.witness().get().check()}</span>, which is <span class="mono">${mutation.witness().get().method()}</span>.
 @endif

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Subject;
@@ -17,6 +18,8 @@ import java.util.List;
  * @param root the folder with the modules of its lab
  */
 public record PitTarget(boolean isReference, SubjectSources sources, Path root) {
+
+    private static final String PROOFS = "equivalent-mutations.txt";
 
     static PitTarget reference(Lab lab, KitFolder kit) {
         try {
@@ -41,17 +44,26 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
         return isReference ? "reference" : "variant " + sources.name();
     }
 
-    /** The list of its equivalent mutations, below the root. It need not exist. */
-    public String proofsFile() {
-        return (isReference ? "solution" : argument()) + "/equivalent-mutations.txt";
-    }
-
+    /** The list of its equivalent mutations, which need not exist. */
     Path proofs() {
-        return root.resolve(proofsFile());
+        return root.resolve(folder()).resolve(PROOFS);
     }
 
-    /** How a command line in the root names it. */
-    public String argument() {
-        return isReference ? Subject.Reference.argumentFor(lab()) : "mutants/variants/" + lab() + "/" + sources.name();
+    /** The same for a reader: from the folder of the kit, or of the course if the lab is its own. */
+    public String proofsFile() {
+        return shown(folder() + "/" + PROOFS);
+    }
+
+    /** How a command line in that folder names it. */
+    String argument() {
+        return isReference ? Subject.Reference.argumentFor(lab()) : shown(folder());
+    }
+
+    private String folder() {
+        return isReference ? "solution" : "mutants/variants/" + lab() + "/" + sources.name();
+    }
+
+    private String shown(String path) {
+        return ActiveCourse.owns(lab().id()) ? "labs/" + lab() + "/" + path : path;
     }
 }

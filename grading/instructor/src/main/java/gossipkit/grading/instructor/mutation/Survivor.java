@@ -37,6 +37,13 @@ public record Survivor(PitTarget target, PitMutation mutation) {
                         .orElse("");
     }
 
+    /** What to do if it breaks a rule. */
+    public String remedy() {
+        return target.lab().isImported()
+                ? "add an assertion or a test."
+                : "let the lab's model judge that, or let its generator produce such runs.";
+    }
+
     /** The command that repeats that run on the original. */
     public Optional<String> replay() {
         return run().map(run -> KitCommand.IN_FILES.line("replay", run.token(), target.argument()));
