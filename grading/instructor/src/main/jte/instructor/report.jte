@@ -52,7 +52,7 @@
 @if(report.pit().hasProvenSurvivors())
 <section class="card stack" id="proven">
 <h2>Survivors with a proof</h2>
-<p>Each proof says why the mutant changes nothing, or only what the instructions leave free. The kit cannot verify a proof, so compare it with the witness. These mutants do not count in the score.</p>
+<p>Each proof says why no check can kill the mutant: it changes nothing, or only what the instructions leave free, or only runs that are too long for a grade. The kit cannot verify a proof, so compare it with the witness. These mutants do not count in the score.</p>
 @template.instructor.mutations(pit = report.pit(), open = false)
 </section>
 @endif

@@ -5,7 +5,7 @@
 
 !{var mutation = survivor.mutation();}
 <div class="survivor stack">
-<p><span class="mono">${mutation.method()}</span>, line ${mutation.line()}: ${mutation.description()}
+<p><span class="mono">${mutation.method()}</span>, line ${mutation.line()}: ${survivor.description()}
 @template.piece.badge(text = mutation.isOpen() ? "open" : "proven", tone = mutation.isOpen() ? Tone.BAD : Tone.PLAIN)</p>
 <p class="line"><code>${mutation.source()}</code></p>
 <dl class="parts">

@@ -8,9 +8,9 @@
 <section class="card stack" id="survivors">
 <h2>Survivors</h2>
 @if(page.report().openSurvivors() > 0)
-<p><span class="badge bad">${page.report().openSurvivors()} open</span> No check notices these, and there is no proof that they are correct. A witness compares a mutant of PIT with its original in the runs of the checks. That is evidence, and no proof.</p>
+<p><span class="badge bad">${page.report().openSurvivors()} open</span> No check notices these, and there is no proof that none can. A witness compares a mutant of PIT with its original in the runs of the checks. That is evidence, and no proof.</p>
 @elseif(pit.isComplete())
-<p><span class="badge good">none open</span> Every known mutant is killed. Each mutant of PIT is killed, or there is a proof that it is correct.</p>
+<p><span class="badge good">none open</span> Every known mutant is killed. Each mutant of PIT is killed, or there is a proof that no check can kill it.</p>
 @else
 <p><span class="badge good">none known</span> Every known mutant is killed.</p>
 @endif

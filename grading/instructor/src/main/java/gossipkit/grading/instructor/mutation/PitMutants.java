@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.mutation;
 
-import java.util.Comparator;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.submission.CompiledSubject;
@@ -8,6 +7,7 @@ import gossipkit.grading.remote.host.Coverage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.mutation;
 import gossipkit.grading.core.engine.MutationAnalysis;
 import gossipkit.grading.core.engine.Witness;
 import gossipkit.grading.core.result.Outcome;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -40,9 +41,15 @@ public record PitMutation(
 
     /** One that is not tried yet, in those sources. */
     static PitMutation of(MutationDetails details, SortedMap<String, String> sources) {
+        // PIT's name lacks the folder of a sub-package.
+        String path = details.getClassName().getPackage().asInternalName() + "/" + details.getFilename();
+        String file = sources.keySet().stream()
+                .filter(name -> path.endsWith("/" + name))
+                .max(Comparator.comparingInt(String::length))
+                .orElse(details.getFilename());
         return of(
                 sources,
-                details.getFilename(),
+                file,
                 details.getLineNumber(),
                 details.getMethod(),
                 details.getMutator(),

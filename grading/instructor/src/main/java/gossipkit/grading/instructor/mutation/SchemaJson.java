@@ -67,10 +67,10 @@ public final class SchemaJson {
     }
 
     private static void addMutations(ArrayNode mutants, PitOutcome outcome, String name, String path) {
-        outcome.target()
-                .ifPresent(target -> outcome.results().orElseThrow().mutations().stream()
-                        .filter(mutation -> mutation.file().equals(name))
-                        .forEach(mutation -> add(mutants, target, mutation, path)));
+        outcome.results().stream()
+                .flatMap(results -> results.mutations().stream())
+                .filter(mutation -> mutation.file().equals(name))
+                .forEach(mutation -> add(mutants, outcome, mutation, path));
     }
 
     private Difference difference(MutantResult result) {
@@ -99,14 +99,15 @@ public final class SchemaJson {
         };
     }
 
-    private static void add(ArrayNode mutants, PitTarget target, PitMutation mutation, String path) {
+    private static void add(ArrayNode mutants, PitOutcome outcome, PitMutation mutation, String path) {
+        PitTarget target = outcome.target().orElseThrow();
         ObjectNode mutant = mutants.addObject();
         mutant.put("id", "pit-" + mutants.size() + "-" + path);
         mutant.put("mutatorName", mutation.mutator());
         mutant.put("description", mutation.description());
         mutant.put("status", mutation.proof().isEmpty() ? status(mutation) : "Ignored");
         if (mutation.survived()) {
-            String evidence = new Survivor(target, mutation).evidenceWithAnswers();
+            String evidence = new Survivor(target, outcome.results().orElseThrow(), mutation).evidenceWithAnswers();
             mutant.put(
                     "statusReason",
                     mutation.proof().map(proof -> "equivalent: " + proof).orElse(evidence));

@@ -101,6 +101,7 @@ class InstructorReportTest {
         assertThat(page(both))
                 .containsSubsequence(
                         "id=\"survivors-variant-bits\" class=\"fold\" open",
+                        "replaced 1 with 0, at place 1 of 2 in this line",
                         "It answers differently after 2 calls, in tick() of ann.",
                         "[&lt;a&gt;]",
                         "[b]",
