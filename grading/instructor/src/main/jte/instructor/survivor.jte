@@ -20,6 +20,7 @@
 @endif
 </dl>
 @if(survivor.run().flatMap(run -> run.diagram()).isPresent())
+<p class="soft">The run on the mutant:</p>
 <pre class="quoted" tabindex="0" role="group" aria-label="The run on the mutant">${survivor.run().get().diagram().get()}</pre>
 @endif
 @if(mutation.isOpen())
@@ -35,6 +36,6 @@ This command repeats the run on the original:
 @template.piece.command(line = survivor.replay().get())
 @endif
 <p><strong>If it changes nothing, or only what the instructions leave free,</strong> add this line to <span class="mono">${survivor.target().proofsFile()}</span>. Write the proof below it, indented by four spaces.</p>
-@template.piece.command(line = mutation.key())
+@template.piece.command(line = mutation.entry())
 @endif
 </div>

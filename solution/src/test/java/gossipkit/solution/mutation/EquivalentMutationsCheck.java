@@ -29,6 +29,7 @@ class EquivalentMutationsCheck {
         List<String> listed = content().stream()
                 .filter(line -> !line.startsWith(PROOF_INDENT))
                 .filter(EquivalentMutationsCheck::wasTried)
+                .map(entry -> entry.replaceFirst(" #\\d+ \\| ", " | "))
                 .toList();
         assertThat(report.survivors()).containsExactlyInAnyOrderElementsOf(listed);
     }

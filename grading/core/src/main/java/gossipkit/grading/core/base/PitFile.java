@@ -37,7 +37,16 @@ public record PitFile(List<Entry> entries, FileTime written) {
 
         /** From 1; 0 if it is unknown. */
         public int line() {
-            String number = text("lineNumber").strip();
+            return number("lineNumber");
+        }
+
+        /** The number of the mutated instruction in its method; 0 if it is unknown. */
+        public int index() {
+            return number("index");
+        }
+
+        private int number(String field) {
+            String number = text(field).strip();
             return number.matches("\\d{1,9}") ? Integer.parseInt(number) : 0;
         }
     }

@@ -58,8 +58,8 @@ final class EquivalentMutations {
     }
 
     /** Why nobody could notice that one, if it is in the list. */
-    Optional<String> proof(PitMutation mutation) {
-        return Optional.ofNullable(proofs.get(withoutLambdaNumber(mutation.key())));
+    Optional<String> proof(String entry) {
+        return Optional.ofNullable(proofs.get(withoutLambdaNumber(entry)));
     }
 
     /** Each release of javac may number lambdas in another way, and so does one more lambda in the class. */

@@ -57,7 +57,8 @@ public final class InstructorMarkdown {
             outcome.results().stream()
                     .flatMap(pit -> pit.survivors().stream())
                     .filter(PitMutation::isOpen)
-                    .forEach(mutation -> open.add(where + ": `" + mutation.key().replace("`", "'") + "`"));
+                    .forEach(mutation ->
+                            open.add(where + ": `" + mutation.entry().replace("`", "'") + "`"));
         }
         String none = report.pit().isComplete()
                 ? "None that is not proven equivalent.\n"

@@ -17,6 +17,7 @@ import org.pitest.mutationtest.engine.MutationDetails;
  * @param source the line itself, without indentation
  * @param method {@code Class.method}
  * @param mutator PIT's name for what it did, such as {@code MathMutator}
+ * @param place its number among the mutations of that mutator in its line, from 1; 0 if it is the only one
  * @param description what it did, in PIT's words
  * @param status PIT's word for what came of it, such as {@code KILLED}
  * @param killedBy the id of the first check that noticed; in a result from a file, maybe those of others too
@@ -29,6 +30,7 @@ public record PitMutation(
         String source,
         String method,
         String mutator,
+        int place,
         String description,
         String status,
         List<String> killedBy,
@@ -77,6 +79,7 @@ public record PitMutation(
                 source.strip(),
                 file.replace(".java", ".") + method,
                 mutator.substring(mutator.lastIndexOf('.') + 1),
+                0,
                 description,
                 "NOT_STARTED",
                 List.of(),
@@ -98,7 +101,8 @@ public record PitMutation(
     }
 
     PitMutation with(String result, List<String> killers, Optional<Witness> evidence) {
-        return new PitMutation(file, line, source, method, mutator, description, result, killers, proof, evidence);
+        return new PitMutation(
+                file, line, source, method, mutator, place, description, result, killers, proof, evidence);
     }
 
     /** Whether no check noticed. */
@@ -111,25 +115,25 @@ public record PitMutation(
         return survived() && proof.isEmpty();
     }
 
-    /** With the proof that it has in that list, if no check noticed. */
-    PitMutation provenBy(EquivalentMutations equivalent) {
-        return survived()
-                ? new PitMutation(
-                        file,
-                        line,
-                        source,
-                        method,
-                        mutator,
-                        description,
-                        status,
-                        killedBy,
-                        equivalent.proof(this),
-                        witness)
-                : this;
+    /** At that place, and with the proof that it has in that list if no check noticed. */
+    PitMutation provenBy(EquivalentMutations equivalent, int number) {
+        Optional<String> found =
+                survived() ? equivalent.proof(entry(number)).or(() -> equivalent.proof(key())) : Optional.empty();
+        return new PitMutation(
+                file, line, source, method, mutator, number, description, status, killedBy, found, witness);
     }
 
-    /** As the list of equivalent mutations names it: by what stays when lines move. */
+    /** Its name by what stays when lines move. Those of one mutator in one line share it. */
     public String key() {
-        return method + " | " + mutator + " | " + source;
+        return entry(0);
+    }
+
+    /** The line that names it alone in the list of equivalent mutations. */
+    public String entry() {
+        return entry(place);
+    }
+
+    private String entry(int number) {
+        return method + " | " + mutator + (number == 0 ? "" : " #" + number) + " | " + source;
     }
 }

@@ -24,12 +24,8 @@ public record PitOutcome(String name, Optional<PitResults> results, boolean stal
 
     /** Those of one class, in the order of its sources. */
     public List<Survivor> survivors() {
-        if (target.isEmpty()) {
-            return List.of();
-        }
-        PitResults all = results.orElseThrow();
-        return all.survivors().stream()
-                .map(mutation -> new Survivor(target.get(), all, mutation))
+        return target.stream()
+                .flatMap(one -> results.orElseThrow().survivors().stream().map(mutation -> new Survivor(one, mutation)))
                 .toList();
     }
 

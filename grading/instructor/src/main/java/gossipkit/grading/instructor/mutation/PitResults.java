@@ -1,8 +1,13 @@
 package gossipkit.grading.instructor.mutation;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -12,10 +17,17 @@ import java.util.stream.IntStream;
  */
 public record PitResults(List<PitMutation> mutations) {
 
+    /** @param mutations those of one line in the order of their instructions */
     static PitResults of(List<PitMutation> mutations, EquivalentMutations equivalent) {
-        return new PitResults(mutations.stream()
-                .map(mutation -> mutation.provenBy(equivalent))
-                .toList());
+        Function<PitMutation, String> group = mutation -> mutation.line() + " " + mutation.key();
+        Map<String, Long> sizes = mutations.stream().collect(Collectors.groupingBy(group, Collectors.counting()));
+        Map<String, Integer> seen = new HashMap<>();
+        List<PitMutation> numbered = new ArrayList<>();
+        for (PitMutation mutation : mutations) {
+            int place = seen.merge(group.apply(mutation), 1, Integer::sum);
+            numbered.add(mutation.provenBy(equivalent, sizes.get(group.apply(mutation)) == 1 ? 0 : place));
+        }
+        return new PitResults(List.copyOf(numbered));
     }
 
     /**

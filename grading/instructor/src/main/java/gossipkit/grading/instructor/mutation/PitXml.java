@@ -69,7 +69,9 @@ final class PitXml {
                         CheckInfo::id,
                         (one, other) -> one));
         List<PitMutation> mutations = new ArrayList<>();
-        for (PitFile.Entry entry : file.in(packageName)) {
+        List<PitFile.Entry> entries = new ArrayList<>(file.in(packageName));
+        entries.sort(Comparator.comparingInt(PitFile.Entry::index));
+        for (PitFile.Entry entry : entries) {
             PitMutation mutation = PitMutation.of(
                     sources,
                     entry.text("sourceFile"),
@@ -85,7 +87,7 @@ final class PitXml {
         }
         mutations.sort(Comparator.comparing(PitMutation::file)
                 .thenComparingInt(PitMutation::line)
-                .thenComparing(PitMutation::toString));
+                .thenComparing(PitMutation::key));
         return Optional.of(new PitResults(List.copyOf(mutations)));
     }
 

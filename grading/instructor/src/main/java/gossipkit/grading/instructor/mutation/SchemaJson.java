@@ -107,7 +107,7 @@ public final class SchemaJson {
         mutant.put("description", mutation.description());
         mutant.put("status", mutation.proof().isEmpty() ? status(mutation) : "Ignored");
         if (mutation.survived()) {
-            String evidence = new Survivor(target, outcome.results().orElseThrow(), mutation).evidenceWithAnswers();
+            String evidence = new Survivor(target, mutation).evidenceWithAnswers();
             mutant.put(
                     "statusReason",
                     mutation.proof().map(proof -> "equivalent: " + proof).orElse(evidence));

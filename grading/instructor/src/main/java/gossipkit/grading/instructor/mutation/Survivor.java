@@ -2,30 +2,16 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.engine.Witness;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * A mutant of PIT that no check kills, in the words of a report.
- *
- * @param all the results for that target
- */
-public record Survivor(PitTarget target, PitResults all, PitMutation mutation) {
+/** A mutant of PIT that no check kills, in the words of a report. */
+public record Survivor(PitTarget target, PitMutation mutation) {
 
     /** What PIT has changed, and at which place if the line has several of that kind. */
     public String description() {
-        List<PitMutation> alike = all.mutations().stream()
-                .filter(other -> other.line() == mutation.line()
-                        && other.method().equals(mutation.method())
-                        && other.description().equals(mutation.description()))
-                .toList();
-        // A mutations.xml is in no useful order.
-        if (alike.size() < 2 || mutation.witness().isEmpty()) {
-            return mutation.description();
-        }
-        long before = alike.stream().takeWhile(other -> other != mutation).count();
-        return mutation.description() + ", at place " + (before + 1) + " of " + alike.size() + " in this line";
+        return mutation.description()
+                + (mutation.place() == 0 ? "" : ", at place " + mutation.place() + " in this line");
     }
 
     /** The shortest run in which it answers differently from its original, if one was found. */

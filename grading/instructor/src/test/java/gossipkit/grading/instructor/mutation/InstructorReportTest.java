@@ -101,7 +101,6 @@ class InstructorReportTest {
         assertThat(page(both))
                 .containsSubsequence(
                         "id=\"survivors-variant-bits\" class=\"fold\" open",
-                        "replaced 1 with 0, at place 1 of 2 in this line",
                         "It answers differently after 2 calls, in tick() of ann.",
                         "[&lt;a&gt;]",
                         "[b]",
@@ -123,7 +122,7 @@ class InstructorReportTest {
                 SmallReport.sources(SmallReport.SOURCE), "Pinger.java", 3, "lambda$one$7", "a.MathMutator", "");
 
         assertThat(EquivalentMutations.parse(List.of("Pinger.lambda$one$0 | MathMutator | return 1; ", "\tWhy."))
-                        .proof(mutation))
+                        .proof(mutation.key()))
                 .contains("Why.");
     }
 

@@ -9,6 +9,7 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,23 @@ class PitResultsTest {
 
         assertThat(results.survivors()).extracting(PitMutation::key).containsExactly(proven.key(), open.key());
         assertThat(results.score()).isEqualTo(new Score(1, 2));
+    }
+
+    @Test
+    void aProofWithAPlaceCoversNoOtherMutationOfItsLine() {
+        List<PitMutation> two = Collections.nCopies(2, SmallReport.mutation("MathMutator", "SURVIVED"));
+        String second = "Pinger.one | MathMutator #2 | return 1;";
+
+        assertThat(PitResults.of(two, EquivalentMutations.parse(List.of(second, "    Proof.")))
+                        .survivors())
+                .filteredOn(PitMutation::isOpen)
+                .extracting(PitMutation::entry)
+                .containsExactly("Pinger.one | MathMutator #1 | return 1;");
+        assertThat(PitResults.of(
+                                two,
+                                EquivalentMutations.parse(List.of(two.get(0).key(), "    Proof.")))
+                        .proven())
+                .isEqualTo(2);
     }
 
     @Test

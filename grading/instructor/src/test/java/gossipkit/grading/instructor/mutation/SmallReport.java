@@ -95,6 +95,7 @@ final class SmallReport {
                 "return 1;",
                 "Pinger.one",
                 mutator,
+                0,
                 "replaced 1 with 0",
                 status,
                 List.of(killers),
