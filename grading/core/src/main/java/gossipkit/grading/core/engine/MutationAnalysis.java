@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import java.util.HashMap;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -29,7 +30,19 @@ public final class MutationAnalysis {
     private final List<CoveredRun> runs = new ArrayList<>();
     private Sample lastKiller;
 
-    private record CoveredRun(Sample sample, BitSet probes) {}
+    private record CoveredRun(Sample sample, BitSet probes) {
+
+        CoveredRun as(Sample other) {
+            return new CoveredRun(new Sample(other.check(), other.arguments(), sample.calls()), probes);
+        }
+
+        /** Several checks may play one history in different ways. */
+        CoveredRun and(CoveredRun other) {
+            BitSet both = (BitSet) probes.clone();
+            both.or(other.probes);
+            return new CoveredRun(sample, both);
+        }
+    }
 
     /** What has become of a mutant. */
     public sealed interface Fate {}
@@ -58,9 +71,22 @@ public final class MutationAnalysis {
         }
         PrintedOutput dropped = new PrintedOutput();
         try (dropped) {
-            result.passed().forEach(sample -> runs.add(covered(probed, sample)));
+            addRuns(probed, result.passed());
         }
         runs.sort(Comparator.comparingLong(run -> run.sample().calls()));
+    }
+
+    /** A run that has made no call in the grade judges the history of an earlier check, and so reaches the same. */
+    private void addRuns(LoadedSubject probed, List<Sample> samples) {
+        Map<List<Object>, CoveredRun> byHistory = new HashMap<>();
+        for (Sample sample : samples) {
+            CoveredRun earlier = sample.calls() == 0 ? byHistory.get(sample.arguments()) : null;
+            CoveredRun run = earlier == null ? covered(probed, sample) : earlier.as(sample);
+            if (sample.playsHistory()) {
+                byHistory.merge(sample.arguments(), run, CoveredRun::and);
+            }
+            runs.add(run);
+        }
     }
 
     private CoveredRun covered(LoadedSubject probed, Sample sample) {

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.tests.Minimiser;
 import gossipkit.grading.core.lab.CheckInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,6 +44,11 @@ public record Sample(CheckInfo check, List<Object> arguments, long calls) {
             }
         }
         return chosen;
+    }
+
+    /** Whether the run is a generated history, and not a scene. */
+    boolean playsHistory() {
+        return arguments.stream().anyMatch(Minimiser::isHistory);
     }
 
     private boolean isCandidate() {

@@ -9,7 +9,6 @@ import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.remote.host.CallName;
 import gossipkit.tests.Contrast;
-import gossipkit.tests.Minimiser;
 import gossipkit.tests.story.Story;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +36,7 @@ final class WitnessSearch {
     private record Found(Sample sample, long length) {
 
         boolean isHistory() {
-            return sample.arguments().stream().anyMatch(Minimiser::isHistory);
+            return sample.playsHistory();
         }
     }
 
