@@ -22,12 +22,9 @@ final class TimerBook {
     private final TreeMap<String, Purpose> open = new TreeMap<>();
     private long drawn;
 
-    /** A name that was never drawn before and that looks random: the steps of SplitMix64 map no two numbers to one. */
+    /** A name that was never drawn before and that looks random: an odd factor maps no two numbers to one. */
     String drawName() {
-        long mixed = ++drawn * 0x9E3779B97F4A7C15L;
-        mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
-        mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
-        return Long.toHexString(mixed ^ (mixed >>> 31));
+        return Long.toHexString(++drawn * 0x9E3779B97F4A7C15L);
     }
 
     /** Draws a name and notes what it is for. */
