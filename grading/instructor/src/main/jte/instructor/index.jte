@@ -51,7 +51,7 @@
 <h2>What the columns mean</h2>
 <dl class="facts">
 <dt>known mutants</dt><dd>Mistakes that come with the kit. One is killed when a check fails on it.</dd>
-<dt>PIT on the reference</dt><dd>Small automatic changes of the reference: killed / (all - proven equivalent). The checks were improved until none survived, so this score flatters them.</dd>
+<dt>PIT on the reference</dt><dd>Small automatic changes of the reference: killed / (all - proven equivalent). If the checks were improved until none was left open, this score flatters them.</dd>
 <dt>PIT on the variants</dt><dd>The same for other correct implementations. A variant that the checks were not tuned on gives the better estimate.</dd>
 <dt>open survivors</dt><dd>Mutants that no check notices, without a proof that none can.</dd>
 <dt>first failure names the rule</dt><dd>Known mutants whose report begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
