@@ -1,6 +1,5 @@
 package gossipkit.grading.core.engine;
 
-import java.util.HashMap;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package gossipkit.grading.core.engine;
 
-import gossipkit.tests.Minimiser;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.tests.Minimiser;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
