@@ -69,6 +69,11 @@ public final class KillSwitch {
         timeOuts = 0;
     }
 
+    /** Whether a thread of this subject was abandoned, and may still run. */
+    boolean hasAbandonedThread() {
+        return timeOuts > 0;
+    }
+
     /**
      * Whether the subject has hung {@value #PATIENCE} times. Its abandoned threads go on, and take the processor from
      * what comes after: whoever has hung so often will hang again.

@@ -66,7 +66,8 @@ public final class MutationAnalysis {
         for (CheckResult check : result.checks()) {
             if (!check.passed()) {
                 throw new GraderFault("without any mutation, it fails the check "
-                        + check.check().id());
+                        + check.check().id()
+                        + check.failure().map(failure -> ": " + failure.found()).orElse(""));
             }
         }
         PrintedOutput dropped = new PrintedOutput();
@@ -120,6 +121,11 @@ public final class MutationAnalysis {
         try (dropped) {
             return judge(new Shadow(mutant, original), samples);
         }
+    }
+
+    /** Whether a mutant has hung. Its thread may go on counting steps, so this JVM must judge no other mutant. */
+    public boolean hasHung() {
+        return player.killSwitch().hasAbandonedThread();
     }
 
     private List<Sample> reaching(int probe) {

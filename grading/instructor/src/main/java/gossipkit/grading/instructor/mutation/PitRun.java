@@ -24,6 +24,9 @@ final class PitRun {
     private final CompiledSubject original;
     private final PitMutants mutants;
 
+    /** @param hung whether the last of them has hung, so that the rest needs a new process */
+    record Stretch(List<PitMutation> mutations, boolean hung) {}
+
     /** @throws Ungradable if the class does not compile */
     PitRun(Subjects subjects, SubjectSources sources) throws Ungradable {
         this.subjects = subjects;
@@ -40,17 +43,21 @@ final class PitRun {
     }
 
     /**
+     * Judges the mutants in their order, until one hangs.
+     *
+     * @param first the number of the one to begin with
      * @param progress told about each mutant that is done
      * @throws gossipkit.grading.core.base.GraderFault if the unchanged class does not pass the checks
      */
-    PitResults run(CheckCatalogue checks, Progress progress) throws Ungradable {
+    Stretch run(CheckCatalogue checks, int first, Progress progress) throws Ungradable {
         MutationAnalysis analysis = new MutationAnalysis(checks, load(original), load(mutants.probed()), SEED);
-        List<PitMutation> results = new ArrayList<>(mutations());
-        for (int number = 0; number < results.size(); number++) {
-            results.set(number, results.get(number).with(analysis.judge(load(mutants.mutant(number)), number)));
-            progress.ended(number + 1, results.size());
+        List<PitMutation> untried = mutations();
+        List<PitMutation> results = new ArrayList<>();
+        for (int number = first; number < untried.size() && !analysis.hasHung(); number++) {
+            results.add(untried.get(number).with(analysis.judge(load(mutants.mutant(number)), number)));
+            progress.ended(number + 1, untried.size());
         }
-        return new PitResults(results);
+        return new Stretch(results, analysis.hasHung());
     }
 
     private LoadedSubject load(CompiledSubject classes) throws Ungradable {

@@ -25,11 +25,11 @@ final class PitWorker {
             new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
     private final Subjects subjects = new Subjects();
 
-    /** A correct class to mutate. */
-    record Job(String lab, SortedMap<String, String> files) {}
+    /** A correct class to mutate, from the mutant with that number on. */
+    record Job(String lab, SortedMap<String, String> files, int first) {}
 
     /** The last answer to a job has results or a problem. The others say only that one more mutant is done. */
-    record Answer(Optional<PitResults> results, Optional<String> problem) {}
+    record Answer(Optional<PitRun.Stretch> results, Optional<String> problem) {}
 
     private PitWorker() {}
 
@@ -46,8 +46,11 @@ final class PitWorker {
     private Answer answer(Job job) {
         Lab lab = Labs.of(job.lab());
         try {
-            PitResults results = new PitRun(subjects, new SubjectSources("it", lab, job.files()))
-                    .run(CheckCatalogue.of(lab), (done, total) -> send(new Answer(Optional.empty(), Optional.empty())));
+            PitRun.Stretch results = new PitRun(subjects, new SubjectSources("it", lab, job.files()))
+                    .run(
+                            CheckCatalogue.of(lab),
+                            job.first(),
+                            (done, total) -> send(new Answer(Optional.empty(), Optional.empty())));
             return new Answer(Optional.of(results), Optional.empty());
         } catch (Ungradable why) {
             return new Answer(Optional.empty(), Optional.of(why.reason()));

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
@@ -25,7 +24,7 @@ import java.util.function.Consumer;
 
 /**
  * Mutates correct classes, in one {@link PitWorker} for each core. They are processes, because jqwik cannot run two
- * suites in one JVM, and a mutant may fill the heap.
+ * suites in one JVM, and a mutant may fill the heap or hang.
  */
 final class PitWorkers {
 
@@ -33,7 +32,8 @@ final class PitWorkers {
     private final int total;
     private final BiConsumer<PitTarget, PitResults> results;
     private final Consumer<String> progress;
-    private final List<Process> processes = new CopyOnWriteArrayList<>();
+    private final List<Process> processes = new ArrayList<>();
+    private boolean stopped;
     private int classesDone;
     private int mutantsDone;
 
@@ -65,17 +65,11 @@ final class PitWorkers {
         CompletionService<Void> workers = new ExecutorCompletionService<>(threads);
         try (ShutdownHook hook = new ShutdownHook(this::stop)) {
             for (int started = 0; started < count; started++) {
-                Process worker = new ProcessBuilder(command())
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-                processes.add(worker);
-                workers.submit(() -> serve(worker), null);
+                workers.submit(this::serve, null);
             }
             for (int ended = 0; ended < count; ended++) {
                 workers.take().get();
             }
-        } catch (IOException e) {
-            throw new GraderFault("PIT cannot be started: " + e.getMessage(), e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException known
                     ? known
@@ -98,48 +92,79 @@ final class PitWorkers {
         return command;
     }
 
-    private void serve(Process worker) {
-        Writer jobs = worker.outputWriter(StandardCharsets.UTF_8);
-        BufferedReader answers = worker.inputReader(StandardCharsets.UTF_8);
+    private synchronized Process start() {
+        if (stopped) {
+            throw new GraderFault("PIT was stopped");
+        }
+        try {
+            Process worker = new ProcessBuilder(command())
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            processes.add(worker);
+            return worker;
+        } catch (IOException e) {
+            throw new GraderFault("PIT cannot be started: " + e.getMessage(), e);
+        }
+    }
+
+    private void serve() {
+        Process worker = start();
         for (PitTarget target = waiting.poll(); target != null; target = waiting.poll()) {
-            try {
-                jobs.write(WireText.of(new PitWorker.Job(
-                                target.lab().id(), target.sources().files())) + "\n");
-                jobs.flush();
-                awaitResults(target, answers);
-            } catch (IOException e) {
-                throw failure(target, "its process does not answer: " + e.getMessage());
+            PitRun.Stretch stretch = ask(worker, target, 0);
+            List<PitMutation> mutations = new ArrayList<>(stretch.mutations());
+            while (stretch.hung()) {
+                worker.destroyForcibly();
+                worker = start();
+                stretch = ask(worker, target, mutations.size());
+                mutations.addAll(stretch.mutations());
             }
+            classDone(target, new PitResults(mutations));
         }
         worker.destroy();
     }
 
-    private void awaitResults(PitTarget target, BufferedReader answers) throws IOException {
-        for (String line = answers.readLine(); line != null; line = answers.readLine()) {
-            // Java itself may print warnings here.
-            if (line.startsWith("{") && take(target, WireText.read(line, PitWorker.Answer.class))) {
-                return;
+    private PitRun.Stretch ask(Process worker, PitTarget target, int first) {
+        Writer jobs = worker.outputWriter(StandardCharsets.UTF_8);
+        BufferedReader answers = worker.inputReader(StandardCharsets.UTF_8);
+        try {
+            jobs.write(WireText.of(new PitWorker.Job(
+                            target.lab().id(), target.sources().files(), first)) + "\n");
+            jobs.flush();
+            for (String line = answers.readLine(); line != null; line = answers.readLine()) {
+                // Java itself may print warnings here.
+                if (line.startsWith("{")) {
+                    PitWorker.Answer answer = WireText.read(line, PitWorker.Answer.class);
+                    if (answer.problem().isPresent()) {
+                        throw failure(target, answer.problem().get());
+                    } else if (answer.results().isPresent()) {
+                        return answer.results().get();
+                    }
+                    mutantDone();
+                }
             }
+        } catch (IOException e) {
+            throw failure(target, "its process does not answer: " + e.getMessage());
         }
         throw failure(target, "its process has ended; the machine may be out of memory");
     }
 
-    /** Whether it is the last answer for that class. */
-    private synchronized boolean take(PitTarget target, PitWorker.Answer answer) {
-        if (answer.problem().isPresent()) {
-            throw failure(target, answer.problem().get());
-        } else if (answer.results().isPresent()) {
-            results.accept(target, answer.results().get());
-            classesDone++;
-        } else {
-            mutantsDone++;
-        }
-        progress.accept(classesDone + " of " + total + " classes, " + mutantsDone + " mutants");
-        return answer.results().isPresent();
+    private synchronized void mutantDone() {
+        mutantsDone++;
+        showProgress();
     }
 
-    private void stop() {
-        waiting.clear();
+    private synchronized void classDone(PitTarget target, PitResults found) {
+        results.accept(target, found);
+        classesDone++;
+        showProgress();
+    }
+
+    private void showProgress() {
+        progress.accept(classesDone + " of " + total + " classes, " + mutantsDone + " mutants");
+    }
+
+    private synchronized void stop() {
+        stopped = true;
         processes.forEach(Process::destroyForcibly);
     }
 

@@ -104,6 +104,33 @@ class PitLookupTest {
         assertThat(reference("versions").text()).isEqualTo("stale");
     }
 
+    /** Each step of the loop is slow, so the limit on CPU time ends it, long before the one on steps. */
+    @Test
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void aMutantThatHangsChangesNoOtherVerdict() throws IOException {
+        removeVariants(0);
+        String source = Files.readString(folder.resolve(REGISTER));
+        String loop = "{ while (new int[0].length > 0) { java.util.Arrays.sort(new int[1_000_000]); } }";
+        String harmless = "{ int unused = new int[0].length + 1; }";
+        copy.write(REGISTER, source.substring(0, source.lastIndexOf('}')) + loop + harmless + "}", KitCopy.EDITED);
+
+        update();
+
+        List<PitMutation> mutations =
+                reference("versions").results().orElseThrow().mutations();
+        assertThat(mutations)
+                .filteredOn(one -> one.status().equals("TIMED_OUT"))
+                .isNotEmpty()
+                .allMatch(one -> one.source().contains("Arrays.sort"));
+        assertThat(mutations)
+                .filteredOn(
+                        one -> one.source().contains("unused") && one.mutator().equals("MathMutator"))
+                .singleElement()
+                .matches(PitMutation::survived);
+        assertThat(progress).last().asString().endsWith(mutations.size() + " mutants");
+    }
+
     private int firstLineOfRegister() {
         return reference("versions").results().orElseThrow().mutations().stream()
                 .filter(mutation -> mutation.file().equals("VersionedRegister.java"))

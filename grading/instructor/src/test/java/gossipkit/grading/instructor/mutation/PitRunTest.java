@@ -33,7 +33,9 @@ class PitRunTest {
 
     @BeforeAll
     static void mutate() throws Ungradable {
-        results = edited(PitRunTest::withUnusedMethod).run(CheckCatalogue.of(LAB), Progress.NONE);
+        results = new PitResults(edited(PitRunTest::withUnusedMethod)
+                .run(CheckCatalogue.of(LAB), 0, Progress.NONE)
+                .mutations());
     }
 
     @Test
@@ -91,7 +93,7 @@ class PitRunTest {
     void aClassThatFailsACheckIsNotMutated() throws Ungradable {
         PitRun wrong = edited(text -> text.replace("(tick + 1) % settings", "(tick + 0) % settings"));
 
-        assertThatThrownBy(() -> wrong.run(CheckCatalogue.of(LAB), Progress.NONE))
+        assertThatThrownBy(() -> wrong.run(CheckCatalogue.of(LAB), 0, Progress.NONE))
                 .isInstanceOf(GraderFault.class)
                 .hasMessageContaining("without any mutation, it fails the check");
     }
