@@ -44,7 +44,10 @@ public final class OldSource {
     static String upgraded(String java) {
         OldSource source = new OldSource(renamed(java));
         source.importAddress();
-        source.replaceRulesAndItems();
+        if (source.has("gossipkit\\.tests\\.(Rule|Item)\\b|@Checks\\(\\s*Item\\.")) {
+            source.replaceRulesAndItems();
+            source.replaceUsesOfSimulator();
+        }
         source.replaceInvariants();
         return source.text;
     }
@@ -57,9 +60,6 @@ public final class OldSource {
 
     /** The enums {@code Rule} and {@code Item} are ids in a lab's card. */
     private void replaceRulesAndItems() {
-        if (!has("gossipkit\\.tests\\.(Rule|Item)\\b|@Checks\\(\\s*Item\\.")) {
-            return;
-        }
         String imported = "import static gossipkit\\.tests\\.(Rule|Item)\\.(\\w+|\\*);";
         List<MatchResult> constants =
                 Pattern.compile(imported).matcher(text).results().toList();
@@ -73,6 +73,24 @@ public final class OldSource {
                 UNQUALIFIED + "(?:gossipkit\\.tests\\.)?(?:Rule|Item)\\.[A-Z][A-Z0-9_]+\\b",
                 constant -> id(constant.substring(constant.lastIndexOf('.') + 1)));
         replaceInCode(UNQUALIFIED + "(?:gossipkit\\.tests\\.)?Rule\\b(?!\\.)", type -> "String");
+    }
+
+    /** The simulator serves all labs, so a check gets SWIM's settings and changes from other types. */
+    private void replaceUsesOfSimulator() {
+        Pattern.compile("\\bSimulationSettings\\s+(\\w+)")
+                .matcher(text)
+                .results()
+                .map(declared -> declared.group(1))
+                .forEach(name -> replaceInCode(
+                        UNQUALIFIED + name + "\\.config\\(\\)",
+                        call -> "gossipkit.sim.Simulation.configOf(" + name + ")"));
+        if (has("\\.sent\\(\\)|\\bTraceEvent\\.(Sent|Called|Crashed)\\b")) {
+            // An event names its member by a String, which compiles beside a MemberId but never equals one.
+            replaceInCode("(?<=\\.(?:from|member)\\(\\))\\.equals\\(", call -> ".toString().equals(\"\" + ");
+        }
+        // No event is a Change, so a filter by class would compile and find nothing.
+        replaceInCode(
+                UNQUALIFIED + "TraceEvent\\.Changed\\b(?!\\.class)", type -> "gossipkit.tests.swim.harness.Change");
     }
 
     private static String id(String constant) {

@@ -2,10 +2,10 @@ package gossipkit.tests.quorum.history;
 
 import gossipkit.quorum.Kind;
 
-/** A move as the replay tokens of earlier releases hold it. */
+/** A move as the replay tokens and checks of earlier releases hold it. */
 public record Row(String type, int who, int to, int origin, long number, int payload, Credential credential) {
 
-    /** Only in such tokens: the next move is the first of a {@link Series}. */
+    /** Only from a row: the next move is the first of a {@link Series}. */
     record Repeat(Series.Each each, int times) implements Move {}
 
     Move move() {
@@ -27,5 +27,57 @@ public record Row(String type, int who, int to, int origin, long number, int pay
             case "DELIVER", "DUPLICATE" -> new Move.Arriving(value, type.equals("DUPLICATE"));
             default -> new Message(Kind.valueOf(type), who, to, origin, number, said, credential);
         };
+    }
+
+    /** The inverse of {@link #move}. A series gets the row of its first move. */
+    static Row of(Move move) {
+        if (move instanceof Series series) {
+            return of(series.first());
+        } else if (move instanceof Message one) {
+            return new Row(
+                    one.kind().name(),
+                    one.sender(),
+                    one.to(),
+                    one.origin(),
+                    one.number(),
+                    numberOf(one.payload()),
+                    one.credential());
+        } else if (move instanceof Move.Broadcasting one) {
+            return new Row("BROADCAST", 1, one.at(), 1, 0, numberOf(one.payload()), Credential.USUAL);
+        } else if (move instanceof Move.Revocation one) {
+            return new Row("REVOKE", one.holder(), one.at(), 1, one.offset(), 0, one.credential());
+        } else if (move instanceof Move.Waiting one) {
+            return new Row("WAIT", 1, one.at(), 1, one.until().ordinal(), 0, Credential.USUAL);
+        } else if (move instanceof Move.Arriving one) {
+            return ofNumber(one.copy() ? "DUPLICATE" : "DELIVER", one.place());
+        } else if (move instanceof Repeat one) {
+            return ofNumber("EACH_" + one.each(), one.times());
+        }
+        return ofSetting(move);
+    }
+
+    private static Row ofSetting(Move move) {
+        if (move instanceof Setting.Size one) {
+            return new Row("GROUP", one.members(), 1, 1, one.faults(), 0, Credential.USUAL);
+        } else if (move instanceof Setting.OwnCertificate one) {
+            return new Row("OWN_CERTIFICATE", 1, 1, 1, 0, 0, one.credential());
+        } else if (move instanceof Setting.AwkwardAddresses one) {
+            return ofNumber("ADDRESSES", one.first());
+        } else if (move instanceof Setting.Rotation one) {
+            return ofNumber("ROTATION", one.places());
+        } else if (move instanceof Setting.MaxBroadcasts one) {
+            return ofNumber("MAX_BROADCASTS", one.limit());
+        } else if (move instanceof Setting.MaxPayload one) {
+            return ofNumber("MAX_PAYLOAD", one.bytes());
+        }
+        return ofNumber("LAPSING", ((Setting.Lapsing) move).members());
+    }
+
+    private static Row ofNumber(String type, long number) {
+        return new Row(type, 1, 1, 1, number, 0, Credential.USUAL);
+    }
+
+    private static int numberOf(Payload payload) {
+        return Payload.SMALL.contains(payload) ? payload.ordinal() : Payload.SMALL.size() - 1 - payload.ordinal();
     }
 }

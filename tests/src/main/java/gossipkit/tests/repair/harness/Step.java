@@ -103,7 +103,9 @@ public record Step(Action action, String replica, String peer, String key, int n
 
     /** The entry that is put. */
     public Entry entry() {
-        return entry(number <= NUMBER_MAX ? number : VERSIONS.get(number - NUMBER_MAX - 1));
+        // A check of the second release puts the entry of every step, so every number must give a version.
+        int awkward = number - NUMBER_MAX - 1;
+        return entry(awkward >= 0 && awkward < VERSIONS.size() ? VERSIONS.get(awkward) : number);
     }
 
     private Entry entry(long version) {

@@ -12,7 +12,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** One step of a history of alice's gate. Replay tokens hold moves: keep their names and their meaning. */
-public sealed interface Move extends Simplifiable<Move> {
+public sealed interface Move extends Simplifiable<Move>, OldMove {
 
     /** From the start, the window has that size. */
     record Window(int size) implements Move {
@@ -233,6 +233,32 @@ public sealed interface Move extends Simplifiable<Move> {
     /** The move that a token of an earlier release means. */
     static Move ofRow(Row row) {
         return row.move();
+    }
+
+    /** Stands for {@code new Move(...)} in a check of release 1.1.0. */
+    @Deprecated(since = "1.2.0")
+    static Move of(Kind kind, int who, int choice) {
+        return new Row(kind.name(), who, choice).move();
+    }
+
+    /** The kinds of moves in the checks and tokens of release 1.1.0. */
+    enum Kind {
+        WINDOW,
+        MAX_AGE,
+        PEER_RATE,
+        TOTAL_RATE,
+        CLUSTER,
+        WAIT,
+        NEIGHBOUR,
+        AGE,
+        FORGE,
+        MESSAGE,
+        AGAIN,
+        COPY,
+        PAYLOAD,
+        BURST,
+        CROWD,
+        SEAL
     }
 
     private static List<Move> lower(int value, IntFunction<Move> with) {

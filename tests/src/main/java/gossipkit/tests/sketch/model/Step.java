@@ -144,6 +144,12 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
         return new TamerSteps(this).awkward();
     }
 
+    /** Stands for {@code simpler()} in a check of release 1.1.0: a step with half as many numbered items. */
+    @Deprecated(since = "1.2.0")
+    public Step halved() {
+        return task() == Task.DIGEST ? new Step(action, settings, items, asked, number / 2, rate) : this;
+    }
+
     Task task() {
         return action.task;
     }

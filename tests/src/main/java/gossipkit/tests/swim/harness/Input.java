@@ -102,17 +102,19 @@ public record Input(Kind kind, int peer, int number) implements Simplifiable<Inp
 
     /** Up to 25 things in turn, all of which a member handles once the tasks up to that one are done. */
     public static Arbitrary<List<Input>> scripts(int lastTask) {
-        List<Kind> kinds = Arrays.stream(Kind.values())
+        Kind[] kinds = Arrays.stream(Kind.values())
                 .filter(kind -> kind.task <= lastTask)
-                .toList();
+                .toArray(Kind[]::new);
+        return any(kinds).list().ofMinSize(1).ofMaxSize(LENGTH_MAX);
+    }
+
+    /** One input of any of those kinds. */
+    public static Arbitrary<Input> any(Kind... kinds) {
         return Combinators.combine(
-                        Arbitraries.of(kinds),
+                        Arbitraries.of(List.of(kinds)),
                         Arbitraries.integers().between(2, Claim.PEER_MAX),
                         Arbitraries.integers().between(0, NUMBER_MAX))
-                .as(Input::new)
-                .list()
-                .ofMinSize(1)
-                .ofMaxSize(LENGTH_MAX);
+                .as(Input::new);
     }
 
     /** Up to 25 things in turn, of every kind. */

@@ -14,6 +14,7 @@ import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A short history that a check writes itself. It says only what happens: the model judges each call, and throws a {@link
@@ -170,5 +171,24 @@ public final class Scene {
     public Scene ask(Peer about) {
         queries.ask(about);
         return this;
+    }
+
+    /** For checks of release 1.1.0: judges the rules of those clauses, up to the latest of their tasks. */
+    @Deprecated(since = "1.2.0")
+    public Scene(SoloMember member, Clause... clauses) {
+        this(
+                member,
+                Stream.of(clauses).mapToInt(Clause::task).max().orElseThrow(),
+                Stream.of(clauses).map(Clause::rule).distinct().toArray(String[]::new));
+    }
+
+    @Deprecated(since = "1.2.0")
+    public static Scene judging(Clause... clauses) {
+        return judging(GossipConfig.defaults(), clauses);
+    }
+
+    @Deprecated(since = "1.2.0")
+    public static Scene judging(GossipConfig config, Clause... clauses) {
+        return new Scene(SoloMember.start(config), clauses);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Locale;
  * and no task is blamed for a later one. The card has the sentence and the hints: those of {@code P3_ACK_FIELDS} are
  * under {@code P3.ack-fields}.
  */
-public enum Clause {
+public enum Clause implements OldClauses {
     V1_SORTED_BY_ID(1),
     V1_ALIVE_MEMBERS(1),
     V1_METADATA(1),

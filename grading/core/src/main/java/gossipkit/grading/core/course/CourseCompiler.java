@@ -9,6 +9,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseSources.Source;
 import java.io.IOException;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,7 +71,14 @@ final class CourseCompiler {
             requireNoError(messages, units);
             trees.forEach(tree -> requirePackage(tree, sourceOf(tree.getSourceFile(), units)));
             task.generate();
+        }
+        List<Diagnostic<? extends JavaFileObject>> errors = errorsIn(messages);
+        List<Unit> rewritten =
+                units.stream().map(unit -> unit.withoutOldForms(errors)).toList();
+        if (rewritten.equals(units)) {
             requireNoError(messages, units);
+        } else {
+            javac(rewritten, classPath, classes);
         }
     }
 
@@ -93,10 +101,14 @@ final class CourseCompiler {
         }
     }
 
-    private static void requireNoError(DiagnosticCollector<JavaFileObject> messages, List<Unit> units) {
-        List<Diagnostic<? extends JavaFileObject>> errors = messages.getDiagnostics().stream()
+    private static List<Diagnostic<? extends JavaFileObject>> errorsIn(DiagnosticCollector<JavaFileObject> messages) {
+        return messages.getDiagnostics().stream()
                 .filter(message -> message.getKind() == Diagnostic.Kind.ERROR)
                 .toList();
+    }
+
+    private static void requireNoError(DiagnosticCollector<JavaFileObject> messages, List<Unit> units) {
+        List<Diagnostic<? extends JavaFileObject>> errors = errorsIn(messages);
         if (errors.isEmpty()) {
             return;
         }
@@ -129,6 +141,20 @@ final class CourseCompiler {
         Unit(Source source) {
             super(source.file().toUri(), Kind.SOURCE);
             this.source = source;
+        }
+
+        /** This unit itself, if none of those errors points at an {@link OldForm} in it. */
+        Unit withoutOldForms(List<Diagnostic<? extends JavaFileObject>> errors) {
+            String text = OldForm.replaceAll(
+                    source.text(),
+                    errors.stream()
+                            .filter(error -> error.getSource() != null
+                                    && error.getSource().toUri().equals(toUri()))
+                            .toList());
+            return text.equals(source.text())
+                    ? this
+                    : new Unit(new Source(
+                            source.lab(), source.name(), source.file(), text.getBytes(StandardCharsets.UTF_8)));
         }
 
         @Override

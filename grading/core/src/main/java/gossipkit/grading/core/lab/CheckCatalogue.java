@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -42,9 +43,14 @@ public final class CheckCatalogue {
      */
     public CheckCatalogue(Lab lab, Collection<Class<?>> shown, Collection<Class<?>> hidden) {
         this.lab = lab;
+        List<CheckInfo> ofLab =
+                shown.stream().flatMap(type -> checksIn(type, false)).toList();
+        Set<String> taken = ofLab.stream().map(CheckInfo::id).collect(Collectors.toSet());
         List<CheckInfo> all = Stream.concat(
-                        shown.stream().flatMap(type -> checksIn(type, false)),
-                        hidden.stream().flatMap(type -> checksIn(type, true)))
+                        ofLab.stream(),
+                        hidden.stream()
+                                .flatMap(type -> checksIn(type, true))
+                                .map(check -> taken.contains(check.id()) ? check.renamed() : check))
                 .sorted(ORDER)
                 .toList();
         Set<String> ids = new HashSet<>();
@@ -62,7 +68,8 @@ public final class CheckCatalogue {
             if (check.hidden()) {
                 throw new GraderFault("the check " + check.id() + " is hidden, but a guarantee cannot be");
             }
-            if (lab.guarantee(check.id()).isEmpty()) {
+            // A card of release 1.1.0 has no guarantees, so none is checked.
+            if (lab.guarantee(check.id()).isEmpty() && !lab.guarantees().isEmpty()) {
                 throw new GraderFault("the check " + check.id() + " is about no guarantee in the lab.yaml of " + lab);
             }
         }

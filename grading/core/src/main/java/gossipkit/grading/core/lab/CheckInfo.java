@@ -43,6 +43,16 @@ public record CheckInfo(
         String id = Stream.concat(nested.stream().map(Class::getSimpleName), Stream.of(method.getName()))
                 .map(CheckInfo::kebab)
                 .collect(Collectors.joining("-", item.id() + ".", ""));
+        return of(lab, id, item, hidden, type, nested, method);
+    }
+
+    /** This hidden check under an id of its own: a later release may give its name to one of the lab's checks. */
+    CheckInfo renamed() {
+        return of(lab, id + "-hidden", item, hidden, type, nested, method);
+    }
+
+    private static CheckInfo of(
+            Lab lab, String id, Item item, boolean hidden, Class<?> type, List<Class<?>> nested, Method method) {
         Optional<Check> check = Optional.ofNullable(method.getAnnotation(Check.class));
         List<Rule> rules = check.stream()
                 .flatMap(one -> Stream.of(one.rules()))

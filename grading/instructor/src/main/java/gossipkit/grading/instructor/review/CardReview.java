@@ -12,6 +12,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
 import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -204,6 +205,12 @@ final class CardReview {
     }
 
     private void reviewGuarantees() {
+        if (lab.guarantees().isEmpty() && lab.item(Checks.GUARANTEES).isEmpty()) {
+            CheckCatalogue.shownClasses(lab).stream()
+                    .filter(type -> type.getAnnotation(Checks.class).value().equals(Checks.GUARANTEES))
+                    .forEach(type -> flaws.add(card.flaw(
+                            "it has no guarantees, so the checks of " + type.getSimpleName() + " do not run")));
+        }
         for (CheckInfo check : checks.guarantees()) {
             problemOfHints(check.hints())
                     .ifPresent(what -> flaws.add(
