@@ -32,6 +32,6 @@ public record Quiz(KitFolder kit, Lab lab) {
     /** The answers to the remaining questions, if there are any. A handout has no such file. */
     public Path instructorsKey() {
         String prefix = lab.id().equals(Labs.FLAGSHIP) ? "" : lab + "-";
-        return kit.root().resolve("solution/" + prefix + "quiz-answers.json");
+        return kit.rootOf(lab).resolve("solution/" + prefix + "quiz-answers.json");
     }
 }

@@ -59,7 +59,8 @@ final class CheckClasses {
         try {
             CheckCatalogue.of(lab);
         } catch (GraderFault refused) {
-            flaws.add(new Flaw(kit.root().resolve("tests/src/main/java/gossipkit/tests/" + lab), refused.getMessage()));
+            flaws.add(new Flaw(
+                    kit.rootOf(lab).resolve("tests/src/main/java/gossipkit/tests/" + lab), refused.getMessage()));
         }
     }
 

@@ -11,6 +11,7 @@ import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,12 +42,14 @@ final class InstructionsReview {
             Pattern.compile("plan (?:\\d+ to )?(\\d+) hours? to pass, and (?:\\d+ to )?(\\d+) hours? for 100 points"
                     .replace(" ", "\\s+"));
 
+    private final KitFolder kit;
     private final Lab lab;
     private final Part part;
     private final LabFile page;
     private final List<Flaw> flaws = new ArrayList<>();
 
     private InstructionsReview(KitFolder kit, Lab lab, Part part) {
+        this.kit = kit;
         this.lab = lab;
         this.part = part;
         this.page = LabFile.read(kit.instructions(lab).resolve(isExercise() ? "README.md" : "BONUS.md"));
@@ -184,7 +187,9 @@ final class InstructionsReview {
             }
         }
         for (MatchResult link : page.matches(FILE_LINK)) {
-            if (Files.notExists(page.path().resolveSibling(link.group(1)))) {
+            // In a handout, the files of a course's own lab lie among those of the kit.
+            Path target = Path.of("exercise", lab.id()).resolve(link.group(1)).normalize();
+            if (Stream.of(kit.rootOf(lab), kit.root()).noneMatch(root -> Files.exists(root.resolve(target)))) {
                 flaws.add(page.flawAt(link.start(), "there is no file " + link.group(1)));
             }
         }

@@ -83,7 +83,7 @@ final class UnitTestsReview {
     }
 
     private void addSources(String parent) throws IOException {
-        Path folder = kit.root().resolve(parent + lab);
+        Path folder = kit.rootOf(lab).resolve(parent + lab);
         if (Files.isDirectory(folder)) {
             CodeSources.filesIn(folder).values().stream()
                     .filter(file -> file.toString().endsWith(".java"))
@@ -96,7 +96,9 @@ final class UnitTestsReview {
         DiagnosticCollector<JavaFileObject> errors = new DiagnosticCollector<>();
         // The tests of a lab may use the fixtures of their modules.
         String fixtures = Stream.of("exercise/src/test", "tests/src/test", "solution/src/test", "solution/src/main")
-                .map(folder -> kit.root().resolve(folder + "/java").toString())
+                .flatMap(folder -> Stream.of(kit.rootOf(lab), kit.root())
+                        .distinct()
+                        .map(root -> root.resolve(folder + "/java").toString()))
                 .collect(Collectors.joining(File.pathSeparator));
         List<String> options = List.of(
                 "-proc:none", "-parameters", "-d", classes.toString(), "-cp", classPath(), "-sourcepath", fixtures);
@@ -123,7 +125,7 @@ final class UnitTestsReview {
         command.addAll(List.of("-cp", classes + File.pathSeparator + classPath(), UnitTestProcess.class.getName()));
         command.addAll(List.of(classes.toString(), lab.id(), results.toString()));
         Process process = new ProcessBuilder(command)
-                .directory(kit.root().resolve("solution").toFile())
+                .directory(kit.rootOf(lab).resolve("solution").toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
