@@ -145,14 +145,26 @@ class CourseTest {
     @CsvSource(delimiter = '|', textBlock = """
             @Checks("merge")      | @Checks("marge")  | line 14: there is no task "marge"; did you mean merge?
             @Checks("merge")      | // later          | line 15: these checks would not run
-            @Check(rules = "V1")  | // later          | line 19: name the rules that it checks
             @Example              | // later          | line 19: a check needs
             rules = "V1"          | rules = "V9"      | line 19: lab.yaml has no rule V9
-            sixtyMergesWithItselfKeepAValue | statesMayComeInAnyOrder | two checks have the id
             """)
     void aCheckThatWouldNotCountStopsEveryCommand(String from, String to, String message) throws Exception {
         edit(CHECK, from, to);
 
         assertThat(kit(2, "labs")).hasLineCount(1).contains("SelfMergeChecks.java", message);
+    }
+
+    @Test
+    void aHiddenCheckMayHaveTheNameOfAShownOneButNotOfAnotherHiddenOne() throws Exception {
+        edit(CHECK, "sixtyMergesWithItselfKeepAValue", "statesMayComeInAnyOrder");
+
+        assertThat(kit(0, "grade solution:versions --item merge --show-hidden --json"))
+                .contains("merge.states-may-come-in-any-order\"", "merge.states-may-come-in-any-order-hidden\"");
+
+        write(
+                CHECK.replace("Self", "Twin"),
+                Files.readString(folder.resolve(CHECK)).replace("SelfMerge", "TwinMerge"));
+
+        assertThat(kit(2, "labs")).hasLineCount(1).contains("MergeChecks.java", "two checks have the id");
     }
 }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 
 /** An instructor's machine: a user who is not root, no Maven, and a space and an umlaut in every path. */
-final class Machine implements AutoCloseable {
+public final class Machine implements AutoCloseable {
 
     /** Where the build writes the package, below the root of a checkout. */
     static final String ZIP = "grading/target/gossip-kit-" + KitVersion.text() + ".zip";
@@ -102,7 +102,7 @@ final class Machine implements AutoCloseable {
         assertThat(grades.resolve("class.json")).content().contains(Fingerprint.of(Labs.of("versions")));
     }
 
-    static String outputOf(ProcessBuilder command, int status) throws Exception {
+    public static String outputOf(ProcessBuilder command, int status) throws Exception {
         Process process = command.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isEqualTo(status);

@@ -30,14 +30,8 @@ class BatchFolderTest {
     @ParameterizedTest
     @MethodSource(Release.EACH)
     void aRegradedFolderHasEveryFieldAndNothingStale(Release release) throws IOException {
-        Path out = folder.resolve("out");
-        Path old = folder.resolve("old");
-        CodeSources.read(
-                release.file("batch.zip"),
-                zip -> CodeSources.filesIn(zip).forEach((name, file) -> {
-                    OutputFolder.writeFile(old.resolve(name), TextFile.read(file));
-                    OutputFolder.writeFile(out.resolve(name), TextFile.read(file));
-                }));
+        Path out = release.unpack("batch.zip", "", folder.resolve("out"));
+        Path old = release.unpack("batch.zip", "", folder.resolve("old"));
         OutputFolder.writeFile(out.resolve("reports/ada.java/classroom.json"), "{\"status\": \"pass\"}");
 
         KitRun run = batch();

@@ -3,6 +3,7 @@ package gossipkit.grading.endtoend.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.compat.WithdrawnCheck;
+import gossipkit.grading.core.base.JarBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,11 +67,17 @@ class OfferTest {
 
         Files.write(record.resolve("commands.txt"), COMMANDS);
         Files.write(record.resolve("checks.txt"), CHECKS);
-        Files.write(record.resolve("known-changes.txt"), List.of());
+        Files.write(
+                record.resolve("sources.zip"),
+                JarBytes.of(Offer.sources(Files.createDirectory(folder.resolve("labs")))));
         Path jar = Signature.ofKit().offered().write(record.resolve("signature.jar"), UnaryOperator.identity());
 
         assertThat(Signature.read(List.of(jar)).classes().keySet())
-                .contains("gossipkit/sim/Simulation", "gossipkit/tests/swim/harness/SoloMember")
+                .contains(
+                        "gossipkit/sim/Simulation",
+                        "gossipkit/tests/swim/harness/SoloMember",
+                        "gossipkit/tests/swim/model/Clause",
+                        "gossipkit/tests/quorum/history/Move")
                 .noneMatch(type -> type.endsWith("LeaveChecks") || type.contains("/purity/"));
     }
 }

@@ -1,8 +1,10 @@
 package gossipkit.grading.endtoend.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import gossipkit.grading.compat.OldSource;
+import gossipkit.grading.core.base.OutputFolder;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -15,31 +17,42 @@ import japicmp.model.JApiMethod;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Sources that use the public types of a release still compile, as japicmp judges it. */
+/** Sources that use the public types of a release still compile. */
+@Tag("slow")
 class PublicTypesTest {
 
     @TempDir
     private Path folder;
 
+    /** Japicmp finds what has changed, and the compiler of courses decides whether that breaks a use of it. */
     @ParameterizedTest
-    @MethodSource(Release.EACH)
-    void sourcesThatUseItsPublicTypesStillCompile(Release release) throws IOException {
+    @MethodSource(Release.EACH_WITH_LABS)
+    void aUseOfEachChangedMemberStillCompiles(Release release) throws IOException {
         Signature released = Signature.read(List.of(release.file("signature.jar")));
+        Path course = folder.resolve("course");
+        String uses = OldUses.source(breaks(released, Signature.ofKit()).values());
+        OutputFolder.writeFile(course.resolve("checks/swim/Uses.java"), uses);
 
         assertThat(released.classes()).containsKey("gossipkit/swim/MembershipProtocol");
-        assertThat(breaks(released, Signature.ofKit()))
-                .as("incompatible changes that are not in " + release.file("known-changes.txt"))
-                .containsExactlyInAnyOrderElementsOf(release.lines("known-changes.txt"));
+        assertThatCode(() -> new CompiledCourse(course).close()).as(uses).doesNotThrowAnyException();
+    }
+
+    @Test
+    void theFirstReleaseHasOnlyTheChangesThatItsUpgradeCovers() throws IOException {
+        Signature released = Signature.read(List.of(Release.FIRST.file("signature.jar")));
+
+        assertThat(breaks(released, Signature.ofKit())).containsOnlyKeys(Release.FIRST.lines("known-changes.txt"));
     }
 
     @Test
@@ -47,11 +60,11 @@ class PublicTypesTest {
         Signature without = Signature.ofKit().offered();
         without.classes().remove("gossipkit/swim/ConvergenceStats");
 
-        assertThat(breaks(Signature.ofKit().offered(), without)).containsExactly("gossipkit.swim.ConvergenceStats");
+        assertThat(breaks(Signature.ofKit().offered(), without)).containsOnlyKeys("gossipkit.swim.ConvergenceStats");
     }
 
-    /** What no longer compiles, even with the new names that {@code kit upgrade} writes. */
-    private SortedSet<String> breaks(Signature before, Signature after) throws IOException {
+    /** What japicmp calls incompatible, by name, even with the new names that {@code kit upgrade} writes. */
+    private SortedMap<String, JApiCompatibility> breaks(Signature before, Signature after) throws IOException {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
         Path older = before.write(folder.resolve("before.jar"), OldSource::renamed);
@@ -63,23 +76,23 @@ class PublicTypesTest {
                         .stream()
                         .filter(type -> type.getChangeStatus() != JApiChangeStatus.NEW)
                         .flatMap(PublicTypesTest::breaks)
-                        .collect(Collectors.toCollection(TreeSet::new));
+                        .collect(Collectors.toMap(Break::name, Break::part, (one, same) -> one, TreeMap::new));
     }
 
-    private static Stream<String> breaks(JApiClass type) {
+    private static Stream<Break> breaks(JApiClass type) {
         String name = type.getFullyQualifiedName();
         if (type.getChangeStatus() == JApiChangeStatus.REMOVED) {
-            return Stream.of(name);
+            return Stream.of(new Break(name, type));
         }
-        Stream<String> own = Stream.concat(Stream.of(type, type.getSuperclass()), type.getInterfaces().stream())
+        Stream<Break> own = Stream.concat(Stream.of(type, type.getSuperclass()), type.getInterfaces().stream())
                 .filter(PublicTypesTest::isBroken)
-                .map(part -> name);
-        Stream<String> fields =
-                type.getFields().stream().filter(PublicTypesTest::isBroken).map(field -> name + "#" + field.getName());
-        Stream<String> methods = Stream.<JApiBehavior>concat(
-                        type.getConstructors().stream(), type.getMethods().stream())
+                .map(part -> new Break(name, type));
+        Stream<Break> fields = type.getFields().stream()
+                .filter(PublicTypesTest::isBroken)
+                .map(field -> new Break(name + "#" + field.getName(), field));
+        Stream<Break> methods = Stream.<JApiBehavior>concat(type.getConstructors().stream(), type.getMethods().stream())
                 .filter(method -> isBroken(method) && !isNewWithDefault(method))
-                .map(method -> name + "#" + describe(method));
+                .map(method -> new Break(name + "#" + describe(method), method));
         return Stream.of(own, fields, methods).flatMap(part -> part);
     }
 
@@ -102,4 +115,6 @@ class PublicTypesTest {
                         .map(parameter -> parameter.getType().replaceAll(".*[.$]", ""))
                         .collect(Collectors.joining(", ", "(", ")"));
     }
+
+    private record Break(String name, JApiCompatibility part) {}
 }

@@ -1,17 +1,24 @@
 package gossipkit.grading.endtoend.releases;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.fixtures.Checkout;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The record of one release. */
-record Release(String name) {
+public record Release(String name) {
 
     /** The source of a test that runs once for each release. */
     static final String EACH = "gossipkit.grading.endtoend.releases.Release#all";
+
+    /** The source of a test that runs once for each release that has labs: all but the first. */
+    public static final String EACH_WITH_LABS = "gossipkit.grading.endtoend.releases.Release#withLabs";
 
     static final Release FIRST = new Release("c999d64b");
 
@@ -22,6 +29,24 @@ record Release(String name) {
                 .map(File::getName)
                 .sorted()
                 .map(Release::new);
+    }
+
+    static Stream<Release> withLabs() {
+        return all().filter(release -> !release.equals(FIRST));
+    }
+
+    /** Unpacks the files of one of its zips whose names begin with that prefix. */
+    public Path unpack(String zip, String prefix, Path into) throws IOException {
+        CodeSources.read(file(zip), root -> {
+            for (Map.Entry<String, Path> file : CodeSources.filesIn(root).entrySet()) {
+                if (file.getKey().startsWith(prefix)) {
+                    Path copy = into.resolve(file.getKey());
+                    Files.createDirectories(copy.getParent());
+                    Files.copy(file.getValue(), copy);
+                }
+            }
+        });
+        return into;
     }
 
     Path file(String path) {

@@ -10,9 +10,12 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -31,8 +34,10 @@ record Signature(SortedMap<String, byte[]> classes) {
     private static final String ALWAYS_OFFERED =
             "gossipkit/(?!exercise/|tests/).*|gossipkit/tests/((protocol|simulation|story|viva)/)?\\w+";
 
-    /** Of a harness, the models are internal. */
-    private static final String OFFERED_IF_USED = "gossipkit/tests/(\\w+/)?harness/(?!Expected)\\w+";
+    /** The types in the packages below a lab's checks. */
+    private static final String OFFERED_IF_USED = "gossipkit/tests/(?!purity/)\\w+/\\w+/\\w+";
+
+    private static final Pattern TYPE = Pattern.compile("gossipkit/[\\w/]+");
 
     private static final int VISIBLE = Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED;
 
@@ -60,10 +65,12 @@ record Signature(SortedMap<String, byte[]> classes) {
 
     /** Only what a release promises to keep: of a lab's harness, the types that its checks use. */
     Signature offered() {
-        String usedByChecks = classes.entrySet().stream()
-                .filter(type -> type.getKey().matches("gossipkit/tests/\\w+/\\w+Checks"))
+        Set<String> usedByChecks = classes.entrySet().stream()
+                .filter(type -> type.getKey().matches("gossipkit/tests/\\w+/[\\w$]+"))
                 .map(type -> new String(type.getValue(), StandardCharsets.ISO_8859_1))
-                .collect(Collectors.joining());
+                .flatMap(text -> TYPE.matcher(text).results())
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
         SortedMap<String, byte[]> offered = new TreeMap<>(classes);
         offered.keySet().removeIf(name -> {
             String outer = name.split("\\$")[0];

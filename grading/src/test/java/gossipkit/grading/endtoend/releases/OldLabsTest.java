@@ -1,0 +1,81 @@
+package gossipkit.grading.endtoend.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.endtoend.install.Machine;
+import gossipkit.grading.instructor.authoring.KitProcess;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The cards, new labs and imported labs of each release work. They change the class path, so each needs a process. */
+@Tag("exhaustive")
+class OldLabsTest {
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @MethodSource(Release.EACH_WITH_LABS)
+    void itsCardGrades(Release release) throws Exception {
+        release.unpack("sources.zip", "cards/", folder);
+
+        assertThat(kit(1, "grade mutant:last-writer-wins"))
+                .contains("not passed: ", "the last writer wins (A)", "    hint  ");
+    }
+
+    @Test
+    void aNewLabOfOneReleaseVerifiesInACourse() throws Exception {
+        assertVerify(new Release("1.1.0"), "labs/waters/");
+    }
+
+    @ParameterizedTest
+    @MethodSource(Release.EACH_WITH_LABS)
+    @Tag("weekly")
+    void itsNewLabsVerifyInACourse(Release release) throws Exception {
+        assertVerify(release, "labs/");
+    }
+
+    @Test
+    void anImportedLabWithAHiddenCheckGivesTheSameScores() throws Exception {
+        new Release("1.2.0").unpack("imported.zip", "", folder);
+        Path grades = folder.resolve("results/grades.csv");
+        List<String> before = Files.readAllLines(grades);
+
+        assertThat(kit(0, "batch submissions --lab shelf --course course --out results --no-mutants"))
+                .contains("come from another version");
+
+        assertThat(Files.readAllLines(grades))
+                .zipSatisfy(before, (now, then) -> assertThat(now).startsWith(then));
+    }
+
+    private void assertVerify(Release release, String labs) throws Exception {
+        CourseFolder course = new CourseFolder(release.unpack("sources.zip", labs, folder.resolve("course")));
+        Files.createFile(course.settings());
+
+        assertThat(course.ownLabs()).isNotEmpty();
+        for (String lab : course.ownLabs()) {
+            assertThat(kit(0, "verify --seeds 1 --course course --lab " + lab))
+                    .containsPattern("unit tests pass: \\d+ tests");
+        }
+    }
+
+    /** The cards in the folder {@code cards} take the place of the kit's own. */
+    private String kit(int status, String line) throws Exception {
+        List<String> command = KitProcess.command(List.of(), List.of(line.split(" ")));
+        int classPath = command.indexOf("-cp") + 1;
+        command.set(
+                classPath,
+                Files.createDirectories(folder.resolve("cards")) + File.pathSeparator + command.get(classPath));
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+        builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+        return Machine.outputOf(builder, status);
+    }
+}
