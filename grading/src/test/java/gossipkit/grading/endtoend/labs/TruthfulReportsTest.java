@@ -12,17 +12,15 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.mutation.Contradictions;
 import gossipkit.grading.instructor.mutation.Samples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.pitest.classinfo.ClassByteArraySource;
 import org.pitest.classinfo.ClassName;
 import org.pitest.classpath.ClassloaderByteArraySource;
@@ -37,19 +35,10 @@ class TruthfulReportsTest {
 
     private final Subjects subjects = new Subjects();
 
-    static Stream<Lab> labs() {
-        return GuaranteesTest.labs();
-    }
-
+    /** {@code FailureRecordsOfKitTest} reads the reports of all labs, since it grades every mutant anyway. */
     @Test
     void ofTheKnownMistakesOfOneLab() throws Ungradable {
-        ofAllKnownMistakes(Labs.of("versions"));
-    }
-
-    @ParameterizedTest
-    @MethodSource("labs")
-    @Tag("weekly")
-    void ofAllKnownMistakes(Lab lab) throws Ungradable {
+        Lab lab = Labs.of(System.getProperty("lab", "versions"));
         List<CompiledSubject> mistakes = new ArrayList<>();
         for (KnownMutant mutant : KnownMutants.of(lab, subjects.mutants().list())) {
             mistakes.add(subjects.compile(subjects.find(mutant.argument())));
@@ -89,10 +78,7 @@ class TruthfulReportsTest {
         Grader grader = new Grader(CheckCatalogue.of(lab), SuiteSettings.explaining());
         List<String> found = new ArrayList<>();
         for (CompiledSubject mistake : mistakes) {
-            grader.grade(subjects.load(mistake), 1, Optional.empty()).failures().stream()
-                    .filter(check -> check.message().isPresent())
-                    .flatMap(check -> Contradictions.in(lab, check).stream())
-                    .forEach(contradiction -> found.add(mistake.name() + ", " + contradiction));
+            found.addAll(Contradictions.in(grader.grade(subjects.load(mistake), 1, Optional.empty())));
         }
         return found;
     }

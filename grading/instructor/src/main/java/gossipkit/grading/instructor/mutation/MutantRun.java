@@ -168,7 +168,7 @@ public final class MutantRun {
         }
     }
 
-    private MutantFailures failures(GradeReport report, LoadedSubject mutant) {
+    MutantFailures failures(GradeReport report, LoadedSubject mutant) {
         List<Place> suspects = report.suspects().lines();
         boolean lineFound = !suspects.isEmpty()
                 && !Collections.disjoint(

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,6 +25,7 @@ class FailureRecordsOfKitTest {
 
     private final Equipment kit = Equipment.ofKit();
     private Path file;
+    private Grader grader;
     private MutantRun run;
     private FailureRecord record;
     private List<KnownMutant> mutants;
@@ -47,7 +53,7 @@ class FailureRecordsOfKitTest {
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("exhaustive")
-    void theGraderStillFindsTheSameInOneMutant(Lab lab) {
+    void theGraderStillFindsTheSameInOneMutant(Lab lab) throws Ungradable {
         open(lab);
 
         assertAsRecorded(mutants.get(0));
@@ -57,16 +63,17 @@ class FailureRecordsOfKitTest {
     @MethodSource("labs")
     @Tag("exhaustive")
     @Tag("weekly")
-    void theGraderStillFindsTheSameInAllMutants(Lab lab) {
+    void eachReportOfAMutantIsAsRecordedAndHasNoContradiction(Lab lab) {
         open(lab);
 
-        mutants.forEach(this::assertAsRecorded);
+        assertThat(mutants).allSatisfy(this::assertAsRecorded);
     }
 
     private void open(Lab lab) {
         file = kit.kit().failures(lab);
         assumeTrue(Files.exists(file));
-        run = new MutantRun(kit.subjects(), kit.grader(lab), FailureRecord.SEED, 1);
+        grader = kit.grader(lab);
+        run = new MutantRun(kit.subjects(), grader, FailureRecord.SEED, 1);
         record = FailureRecord.committed(file, run);
         mutants = KnownMutants.of(lab, kit.mutants().get());
         int stale = record.missing(mutants).size();
@@ -77,10 +84,16 @@ class FailureRecordsOfKitTest {
                 .isZero();
     }
 
-    private void assertAsRecorded(KnownMutant mutant) {
-        assertThat(run.grade(mutant, run.seeds()))
-                .as("%s: if the change is meant, delete %s, and run %s", mutant.id(), file, command(mutant.lab()))
-                .containsExactly(record.get(mutant));
+    private void assertAsRecorded(KnownMutant mutant) throws Ungradable {
+        try (LoadedSubject subject =
+                kit.subjects().load(kit.subjects().mutant(mutant).sources())) {
+            GradeReport report = grader.grade(subject, FailureRecord.SEED, Optional.empty());
+
+            assertThat(run.failures(report, subject))
+                    .as("%s: if the change is meant, delete %s, and run %s", mutant.id(), file, command(mutant.lab()))
+                    .isEqualTo(record.get(mutant));
+            assertThat(Contradictions.in(report)).isEmpty();
+        }
     }
 
     private static String command(Lab lab) {

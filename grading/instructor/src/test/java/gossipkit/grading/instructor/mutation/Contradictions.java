@@ -1,10 +1,11 @@
-package gossipkit.grading.endtoend.labs;
+package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.lab.Clause;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.StateTable;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds where the report of one failure disagrees with itself, or cannot be read. */
-final class Contradictions {
+public final class Contradictions {
 
     private static final int COLUMNS = 80;
     private static final Pattern ISO_DURATION = Pattern.compile("\\bPT-?\\d[\\d.HM-]*[HMS]\\b");
@@ -39,7 +40,16 @@ final class Contradictions {
         this.failure = message.failure();
     }
 
-    static List<String> in(Lab lab, CheckReport check) {
+    /** A line for each contradiction in any failure of a report. */
+    public static List<String> in(GradeReport report) {
+        return report.failures().stream()
+                .filter(check -> check.message().isPresent())
+                .flatMap(check -> in(report.lab(), check).stream())
+                .map(contradiction -> report.subject() + ", " + contradiction)
+                .toList();
+    }
+
+    private static List<String> in(Lab lab, CheckReport check) {
         Contradictions search = new Contradictions(lab, check);
         search.inText();
         if (check.outcome() == Outcome.FAILED && search.failure.rule().isPresent()) {
