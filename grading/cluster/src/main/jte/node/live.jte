@@ -6,6 +6,7 @@
 <header class="page-head">
 <p class="eyebrow">The cluster, as this member sees it</p>
 <h1><span class="quoted">${page.name()}</span> <span class="badge" id="health" role="status">connecting</span></h1>
+@template.piece.course()
 <p class="soft" id="summary"></p>
 </header>
 <main class="stack">

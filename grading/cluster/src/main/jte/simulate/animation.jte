@@ -5,6 +5,7 @@
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
 <h1><span class="quoted">${page.title()}</span></h1>
+@template.piece.course()
 @if(page.replay().isPresent())
 @template.piece.verdict(replay = page.replay().get())
 @endif

@@ -7,9 +7,7 @@
 <header class="page-head">
 <p class="eyebrow">Gossip Kit ${page.report().setting().kit()} · ${page.report().setting().seedText()}</p>
 <h1>Class report: lab ${page.report().setting().lab().id()}</h1>
-@if(page.report().setting().lab().terms().heading().isPresent())
-<p class="soft quoted">${page.report().setting().lab().terms().heading().get()}</p>
-@endif
+@template.piece.course(terms = page.report().setting().lab().terms())
 </header>
 <main class="stack">
 @template.classreport.attention(id = "attention", title = "Look at these first: no mark is written", all = page.report().marks().problems())

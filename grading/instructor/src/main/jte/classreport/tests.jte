@@ -11,6 +11,7 @@
 <header class="page-head">
 <p class="eyebrow">Gossip Kit ${KitVersion.text()} · lab ${all.order().lab().id()}</p>
 <h1>Class report: own tests</h1>
+@template.piece.course(terms = all.order().lab().terms())
 </header>
 <main class="stack">
 @if(named && !all.problems().isEmpty())

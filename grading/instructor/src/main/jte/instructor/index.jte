@@ -8,6 +8,7 @@
 <header class="page-head">
 <p class="eyebrow">Gossip Kit ${first.matrix().reference().kit()} · instructor's report · ${first.seedText()}</p>
 <h1>How good the checks are</h1>
+@template.piece.course()
 </header>
 <main class="stack">
 <section class="card stack" id="labs">

@@ -10,6 +10,7 @@
 <header class="page-head">
 <p class="eyebrow">Gossip Kit ${report.kit()} · lab ${report.lab().id()} · seed ${report.seed()}</p>
 <h1 class="quoted">Own tests: ${report.subject()}</h1>
+@template.piece.course(terms = report.lab().terms())
 </header>
 <main class="stack">
 <section class="card stack" aria-labelledby="result">

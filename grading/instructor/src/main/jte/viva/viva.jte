@@ -7,6 +7,7 @@
 <header class="page-head">
 <p class="eyebrow">Gossip Kit · viva <span id="code">${viva.code()}</span></p>
 <h1><span class="quoted">${viva.name()}</span></h1>
+@template.piece.course()
 </header>
 <main class="stack">
 <p>${Viva.TASK}</p>

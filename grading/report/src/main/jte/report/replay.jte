@@ -6,6 +6,7 @@
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
 <h1><span class="quoted">${page.title()}</span></h1>
+@template.piece.course()
 </header>
 <main class="stack replay">
 @template.piece.verdict(replay = page)

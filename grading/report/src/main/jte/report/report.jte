@@ -8,9 +8,7 @@
 <header class="page-head">
 <p class="eyebrow">Gossip Kit ${page.report().kit()} · ${page.report().seedText()}</p>
 <h1><span class="quoted">${page.report().subject()}</span></h1>
-@if(page.report().lab().terms().heading().isPresent())
-<p class="soft quoted">${page.report().lab().terms().heading().get()}</p>
-@endif
+@template.piece.course(terms = page.report().lab().terms())
 </header>
 <main class="stack">
 @if(!page.feedback().isEmpty())

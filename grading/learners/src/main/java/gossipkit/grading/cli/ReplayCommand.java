@@ -188,6 +188,7 @@ final class ReplayCommand implements Callable<Integer> {
         CheckReport full = CheckReport.of(result);
         CheckReport check =
                 told.seedIsHidden() ? full.withoutSeed() : target.remembered() ? full.replayedByName() : full;
+        subject.lab().terms().heading().ifPresent(screen::println);
         if (result.passed() && Token.isOld(run)) {
             screen.println("  " + check.id() + "  " + paint.strong(ReplayPage.NOTHING));
             screen.println(

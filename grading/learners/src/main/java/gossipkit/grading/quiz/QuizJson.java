@@ -18,6 +18,7 @@ public final class QuizJson {
         root.put("schema", GradeReport.SCHEMA);
         root.put("kit", report.kit());
         root.put("exercise", report.lab().id());
+        report.lab().terms().forEachField(root::put);
         root.put("marked", report.isMarked());
         if (report.isMarked()) {
             root.put("score", report.score());

@@ -22,6 +22,7 @@ public final class QuizText {
     public static String of(QuizReport report, Paint paint) {
         QuizText text = new QuizText(paint);
         text.lines.add("Gossip Kit " + report.kit() + "  quiz, lab " + report.lab());
+        report.lab().terms().heading().ifPresent(text.lines::add);
         text.lines.add("");
         if (report.open().size() == report.maxScore()) {
             text.lines.add("  Read exercise/%s/QUIZ.md, and write your answers into exercise/%<s/quiz.txt."

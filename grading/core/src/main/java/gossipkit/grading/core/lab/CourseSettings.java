@@ -65,10 +65,14 @@ public final class CourseSettings {
         return Harmless.line(name, Harmless.CHARS_MAX);
     }
 
+    /** The course's name without any lab's settings, for reports to which no deadline applies. */
+    public CourseTerms terms() {
+        return new CourseTerms(name, Optional.empty(), Optional.empty(), CourseTerms.NONE.dropped());
+    }
+
     /** That lab as the course sets it. */
     Lab applyTo(Lab card) {
-        CourseTerms named = new CourseTerms(name, Optional.empty(), Optional.empty(), CourseTerms.NONE.dropped());
-        return changed.getOrDefault(card.id(), card.with(card.passMark(), Item::points, card.classicMistakes(), named));
+        return changed.getOrDefault(card.id(), card.with(card.passMark(), Item::points, card.classicMistakes(), terms()));
     }
 
     /** A file that sets those labs as they are, without the comments and the other labs of the instructor's file. */

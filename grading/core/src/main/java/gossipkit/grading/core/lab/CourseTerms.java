@@ -1,5 +1,6 @@
 package gossipkit.grading.core.lab;
 
+import java.util.function.BiConsumer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -46,5 +47,16 @@ public record CourseTerms(
         Optional<String> due = deadline.map(time -> "due " + time);
         return course.map(name -> name + due.map(time -> ", " + time).orElse(""))
                 .or(() -> due);
+    }
+
+    /** The {@link #heading} as a line of a text report, or nothing. */
+    public String headingLine() {
+        return heading().map(text -> text + "\n").orElse("");
+    }
+
+    /** Passes the name and the deadline, where there is one, under the keys that they have in JSON and XML reports. */
+    public void forEachField(BiConsumer<String, String> field) {
+        course.ifPresent(name -> field.accept("course", name));
+        deadline.ifPresent(time -> field.accept("deadline", time));
     }
 }

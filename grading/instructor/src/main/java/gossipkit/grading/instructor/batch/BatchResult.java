@@ -30,6 +30,7 @@ public record BatchResult(List<Grade> grades, int gradedNow, Submissions submiss
     public String summary(BatchOrder order) {
         String text = grades.size() + " submissions: " + counts() + "\n"
                 + "graded as the lab " + order.lab() + "\n"
+                + order.lab().terms().headingLine()
                 + submissions.naming() + "\n"
                 + "graded now: " + gradedNow + "; the others were graded before, are identical to"
                 + " another one, or could not be read\n"

@@ -88,16 +88,33 @@ public final class Regrade {
         Map<String, String> adjusted = adjusted(results.resolve(Gradebook.MARKS));
         Map<String, Graded> all = new TreeMap<>();
         for (List<String> row : Table.cellsOf(results.resolve("grades.csv"), "name", "folder")) {
-            Path file = results.resolve("reports").resolve(row.get(1)).resolve("report.json");
-            try {
-                all.put(
-                        row.get(0),
-                        graded(new JsonMapper().readTree(TextFile.read(file)), adjusted.getOrDefault(row.get(0), "")));
-            } catch (JsonProcessingException e) {
-                throw new UsageError(file + " is damaged: run that batch again");
-            }
+            all.put(row.get(0), graded(report(results, row.get(1)), adjusted.getOrDefault(row.get(0), "")));
         }
         return all;
+    }
+
+    private static JsonNode report(Path results, String folder) {
+        Path file = results.resolve("reports").resolve(folder).resolve("report.json");
+        try {
+            return new JsonMapper().readTree(TextFile.read(file));
+        } catch (JsonProcessingException e) {
+            throw new UsageError(file + " is damaged: run that batch again");
+        }
+    }
+
+    /** A line with the course that each batch names; empty if neither names one. */
+    public static Optional<String> courses(Path older, Path newer) {
+        Optional<String> before = course(older);
+        Optional<String> after = course(newer);
+        return before.equals(after)
+                ? before.map(name -> "course: " + name)
+                : Optional.of("course: " + before.orElse("none named") + " -> " + after.orElse("none named"));
+    }
+
+    private static Optional<String> course(Path results) {
+        return Table.cellsOf(results.resolve("grades.csv"), "name", "folder").stream()
+                .findFirst()
+                .map(row -> report(results, row.get(1)).path("course").textValue());
     }
 
     /** The final marks that are not the scores, in words, by submission. Earlier kits wrote no such file. */

@@ -89,6 +89,7 @@ final class BatchOfTests {
                 .map(verdict -> report.count(verdict) + " " + (verdict == Verdict.GRADED ? "graded" : verdict))
                 .collect(Collectors.joining(", "));
         screen.println("tests of " + report.rows().size() + " submissions, lab " + order.lab() + ": " + counts);
+        order.lab().terms().heading().ifPresent(screen::println);
         screen.println(opened.submissions().naming());
         screen.println("graded now: " + gradedNow
                 + "; the others were graded before, are identical to another one, or could not be read");

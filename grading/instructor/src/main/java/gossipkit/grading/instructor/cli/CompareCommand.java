@@ -32,6 +32,7 @@ final class CompareCommand implements Callable<Integer> {
     public Integer call() {
         List<String> changes = Regrade.changes(older, newer);
         PrintWriter screen = spec.commandLine().getOut();
+        Regrade.courses(older, newer).ifPresent(screen::println);
         changes.forEach(screen::println);
         screen.println(changes.isEmpty() ? "no grade has changed" : "changed grades: " + changes.size());
         screen.flush();

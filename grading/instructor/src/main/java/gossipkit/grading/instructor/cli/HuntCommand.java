@@ -100,6 +100,7 @@ final class HuntCommand implements Callable<Integer> {
                     + " whoever has seen the reference finds them by comparing");
         }
         int now = hunt.deal(roster, bugs, seed.value());
+        lab.terms().course().ifPresent(this::say);
         say("learners: " + roster.learners().size() + ", new in this hunt: " + now + ", different bugs in the kit: "
                 + bugs.size());
         say("for learners: " + hunt.learners() + ", a folder for each");
@@ -115,6 +116,7 @@ final class HuntCommand implements Callable<Integer> {
         GradebookOptions.Opened opened = gradebook.open(lab, "hunt", submissions, folder, this::warn);
         Submissions handedIn = opened.submissions();
         Gradebook marks = opened.gradebook();
+        lab.terms().course().ifPresent(this::say);
         say(handedIn.naming());
         ExitStatus status = ExitStatus.OK;
         try (IsolatedSubjects subjects = unsafe.start(equipment.isolated(), true);

@@ -148,6 +148,7 @@ final class ReportCommand implements Callable<Integer> {
         if (!reports.stream().allMatch(report -> report.pit().isComplete())) {
             screen.println("To run PIT, add --with-pit.");
         }
+        Labs.settings().terms().course().ifPresent(name -> screen.println("course: " + name));
         screen.println("report: " + out.resolve(reports.size() == 1 ? "report.html" : InstructorFolder.INDEX));
         if (minScore != null) {
             screen.println(shortfalls.isEmpty() ? "--min-score is reached." : "--min-score is not reached:");

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.cli;
 
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.IsolationOption;
@@ -145,6 +146,7 @@ final class VivaCommand implements Callable<Integer> {
             byFolder.values().forEach(viva -> screen.print(VivaText.forExaminer(viva)));
         } else if (!byFolder.isEmpty()) {
             byFolder.forEach(this::write);
+            screen.print(Labs.settings().terms().headingLine());
             screen.println("vivas: " + byFolder.size());
             screen.println("for learners: " + out.resolve("learners") + ", a folder for each");
             screen.println("with the answers, only for you: " + out.resolve("private"));
@@ -166,7 +168,7 @@ final class VivaCommand implements Callable<Integer> {
         byFolder.values().forEach(marks::add);
         without.forEach(problem -> marks.addWithoutMark(problem.name(), "no viva: " + problem.reason()));
         folder.ifPresent(files -> files.write("viva.csv", marks.csv()));
-        spec.commandLine().getOut().print(marks.text());
+        spec.commandLine().getOut().print(Labs.settings().terms().headingLine() + marks.text());
         return marks.allPassed() ? ExitStatus.OK : ExitStatus.BELOW;
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.exam;
 
+import gossipkit.grading.report.text.MarkdownText;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.Lab;
@@ -27,6 +28,7 @@ public record HuntTask(Lab lab, String instructions, String test) {
         return Resource.text(HuntTask.class, template)
                 .replace("@lab@", lab.id())
                 .replace("@class@", lab.exercise().className())
-                .replace("@vocabulary@", lab.vocabulary());
+                .replace("@vocabulary@", lab.vocabulary())
+                .replace("@course@", MarkdownText.course(lab.terms()));
     }
 }

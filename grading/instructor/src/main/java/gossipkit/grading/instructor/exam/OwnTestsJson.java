@@ -21,6 +21,7 @@ public final class OwnTestsJson {
         root.put("kit", report.kit());
         root.put("subject", report.subject());
         root.put("exercise", report.lab().id());
+        report.lab().terms().forEachField(root::put);
         root.put("seed", report.seed());
         root.put("isolation", report.isolation().mode());
         root.put("verdict", report.verdict().name());

@@ -27,12 +27,13 @@ public final class OwnTestsText {
     /** The whole report, also of tests that were not graded. */
     public static String of(OwnTestsReport report, Paint paint) {
         if (report.verdict() != Verdict.GRADED) {
-            return notGraded(report) + "\n";
+            return notGraded(report) + "\n" + report.lab().terms().headingLine();
         }
         StringBuilder text = new StringBuilder("Gossip Kit ").append(report.kit());
         text.append("  tests in ").append(report.subject());
         text.append(", lab ").append(report.lab());
-        text.append(", seed ").append(report.seed()).append("\n\n");
+        text.append(", seed ").append(report.seed()).append('\n');
+        text.append(report.lab().terms().headingLine()).append('\n');
         text.append("  kills  test\n");
         report.tests().forEach(test -> text.append(line(test, paint)));
         if (!report.results().leftOut().isEmpty()) {

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.exam;
 
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.report.text.FilesText;
 import java.util.function.BiFunction;
@@ -16,6 +17,7 @@ public final class VivaText {
     /** With the right answers, the whole runs, and whose the wrong answers are. */
     public static String forExaminer(Viva viva) {
         return "Viva of " + viva.name() + ", with the answers. " + Viva.PASS_MARK + " of " + Viva.QUESTIONS + " pass.\n"
+                + Labs.settings().terms().headingLine()
                 + viva.files()
                         .map(files -> String.join("\n", FilesText.lines(files)) + "\n")
                         .orElse("")
@@ -24,7 +26,7 @@ public final class VivaText {
 
     /** With a line for each answer, as {@link Reply} reads it. */
     public static String forLearner(Viva viva) {
-        return "viva: " + viva.code() + "\n\n" + Viva.TASK
+        return "viva: " + viva.code() + "\n" + Labs.settings().terms().headingLine() + "\n" + Viva.TASK
                 + "\nWrite two letters after each \"answer\", such as: b x. Then hand in this file.\n"
                 + questions(viva);
     }

@@ -1,5 +1,7 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.report.text.MarkdownText;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.GradeReport;
@@ -19,6 +21,7 @@ public final class InstructorMarkdown {
     public static String of(InstructorReport report) {
         GradeReport reference = report.matrix().reference();
         return "# How good the checks are: " + report.lab() + "\n\n"
+                + MarkdownText.course(Labs.settings().terms())
                 + "Gossip Kit " + reference.kit() + ", " + report.seedText() + ", fingerprint "
                 + Fingerprint.of(report.lab())
                 + ". The reference has " + reference.score() + " of " + Points.of(reference.maxScore())

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.report.text.MarkdownText;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Item;
@@ -106,8 +107,8 @@ final class CourseInstructions {
 
     private String summary(Words words) {
         List<String> lines = new ArrayList<>();
-        lab.terms().course().ifPresent(name -> lines.add(words.course().formatted(asText(name))));
-        lab.terms().deadline().ifPresent(time -> lines.add(words.deadline().formatted(asText(time))));
+        lab.terms().course().ifPresent(name -> lines.add(words.course().formatted(MarkdownText.escape(name))));
+        lab.terms().deadline().ifPresent(time -> lines.add(words.deadline().formatted(MarkdownText.escape(time))));
         if (lab.passMark() != card.passMark()) {
             lines.add(words.passMark().formatted(lab.passMark()));
         }
@@ -141,11 +142,6 @@ final class CourseInstructions {
     /** Adds a quotation below the first such heading. */
     private static String addBelow(Pattern heading, String page, String note) {
         return heading.matcher(page).replaceFirst(found -> Matcher.quoteReplacement(found.group() + "\n\n> " + note));
-    }
-
-    /** The instructor's words, with nothing in them that Markdown would interpret. */
-    static String asText(String words) {
-        return words.replaceAll("[\\\\`*_\\[\\]<>|#&~${}]", "\\\\$0");
     }
 
     private record Words(

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.report.text.MarkdownText;
 import gossipkit.grading.core.lab.Lab;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -35,7 +36,7 @@ final class Overview {
                 .entrySet()) {
             text = text.replace(part.getKey(), part.getValue());
         }
-        String title = first.terms().course().map(CourseInstructions::asText).orElse(heading(text));
+        String title = first.terms().course().map(MarkdownText::escape).orElse(heading(text));
         return text.replaceFirst("(?m)^# .*", Matcher.quoteReplacement("# " + title));
     }
 
@@ -49,7 +50,7 @@ final class Overview {
                         lab.hours().text(),
                         lab.terms()
                                 .deadline()
-                                .map(time -> ", due **" + CourseInstructions.asText(time) + "**")
+                                .map(time -> ", due **" + MarkdownText.escape(time) + "**")
                                 .orElse(""));
     }
 

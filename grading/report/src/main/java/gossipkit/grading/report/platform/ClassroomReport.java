@@ -51,6 +51,7 @@ final class ClassroomReport {
                 .put("version", 1)
                 .put("status", graded ? status(report.passed()) : "error")
                 .put("max_score", report.maxScore());
+        report.lab().terms().forEachField(root::put);
         ArrayNode tests = root.putArray("tests");
         if (!graded) {
             String why = Harmless.block(NotGraded.withApology(report), messageChars);

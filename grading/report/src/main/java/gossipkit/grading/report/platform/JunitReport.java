@@ -82,6 +82,7 @@ final class JunitReport {
         writeProperty("kit", report.kit());
         writeProperty("fingerprint", Fingerprint.of(report.lab()));
         writeProperty("subject", report.subject());
+        report.lab().terms().forEachField(this::writeProperty);
         report.seed().ifPresent(seed -> writeProperty("seed", seed));
         writeProperty("verdict", report.verdict());
         writeProperty("score", report.score());

@@ -33,8 +33,7 @@ public final class JsonReport {
         root.put("fingerprint", Fingerprint.of(report.lab()));
         root.put("subject", report.subject());
         root.put("exercise", report.lab().id());
-        putIfPresent(root, "course", report.lab().terms().course());
-        putIfPresent(root, "deadline", report.lab().terms().deadline());
+        report.lab().terms().forEachField(root::put);
         root.set("seed", JsonText.seed(report.seed()));
         root.put("isolation", report.isolation().mode());
         putIfPresent(root, "box", report.isolation().box());
