@@ -565,7 +565,8 @@
 
   <profiles>
     <!-- In a handout, the grader comes built. A mirror of "*" would hide its folder, so it is copied to where Maven
-         looks first. That happens here, since Maven looks for all that a module needs before it runs any step of it. -->
+         looks first. That happens here, since Maven looks for all that a module needs before it runs any step of it.
+         The handout's .mvn/maven.config keeps this project in a build with -pl. -->
     <profile>
       <id>built-grader</id>
       <activation>

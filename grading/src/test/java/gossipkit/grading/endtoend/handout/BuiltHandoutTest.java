@@ -1,5 +1,6 @@
 package gossipkit.grading.endtoend.handout;
 
+import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -49,6 +50,7 @@ class BuiltHandoutTest {
 
     private static Path handout;
     private static Ran tests;
+    private static Ran ownTests;
     private static Ran starter;
 
     private record Ran(int status, String out, String err) {
@@ -64,8 +66,16 @@ class BuiltHandoutTest {
         new Handout(KIT.root(), List.of(Swim.LAB), SECRETS::search).write(handout);
         useLocalRepository();
         hideTheRepositoryOfJars();
+        // This comes first: any other build would leave the grader in the local repository.
+        forgetTheGrader();
+        ownTests = run(commandOfTheInstructions());
         tests = run("mvn", "-B", "-q", "test", "-Dtest=BootstrapTest");
         starter = run("grading/kit", "grade", "--json");
+    }
+
+    private static String[] commandOfTheInstructions() throws IOException {
+        String page = Files.readString(handout.resolve("exercise/swim/README.md"));
+        return Pattern.compile("`(mvn [^`]+)`").matcher(page).results().findFirst().orElseThrow().group(1).split(" ");
     }
 
     /** A mirror of all repositories does the same. */
@@ -105,6 +115,11 @@ class BuiltHandoutTest {
                 }
             }
         }
+    }
+
+    @Test
+    void theMavenCommandOfTheInstructionsWorksFirstBehindAMirror() {
+        assertThat(ownTests.status()).as(ownTests.all()).isZero();
     }
 
     @Test
