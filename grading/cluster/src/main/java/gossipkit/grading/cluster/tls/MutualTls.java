@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.tls;
 
+import java.util.stream.Stream;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.net.Address;
@@ -63,12 +64,12 @@ public final class MutualTls {
     public static MutualTls read(String certificateFile, String keyFile, String authorityFile) {
         PemFile certificate = new PemFile("--tls-cert", certificateFile);
         PemFile secret = new PemFile("--tls-key", keyFile);
-        List<X509Certificate> chain = certificate.certificates();
+        List<X509Certificate> chain = ownFirst(certificate.certificates(), secret);
         PrivateKey key = secret.privateKey(chain.get(0).getPublicKey());
         List<X509Certificate> authorities = new PemFile("--tls-ca", authorityFile).certificates();
         try {
             if (!belongTogether(key, chain.get(0))) {
-                throw secret.wrong("the key does not belong to the first certificate of --tls-cert");
+                throw secret.wrong("the key does not belong to any certificate of --tls-cert");
             }
             KeyStore own = emptyStore();
             own.setKeyEntry("node", key, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
@@ -80,8 +81,25 @@ public final class MutualTls {
         }
     }
 
+    /** TLS 1.3 fixes only the place of the sender's own certificate (RFC 8446, 4.4.2). */
+    private static List<X509Certificate> ownFirst(List<X509Certificate> certificates, PemFile secret) {
+        return Stream.concat(certificates.stream().filter(one -> hasKeyOf(secret, one)), certificates.stream())
+                .distinct()
+                .toList();
+    }
+
+    private static boolean hasKeyOf(PemFile secret, X509Certificate certificate) {
+        try {
+            return belongTogether(secret.privateKey(certificate.getPublicKey()), certificate);
+        } catch (UsageError | GeneralSecurityException otherKindOfKey) {
+            // If the key fits no certificate, read() tries the first one again and reports the cause.
+            return false;
+        }
+    }
+
+    /** A PKCS12 store would refuse a chain in which a certificate is not followed by its issuer. */
     private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
+        KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         return store;
     }

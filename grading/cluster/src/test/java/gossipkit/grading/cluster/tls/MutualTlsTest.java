@@ -1,5 +1,11 @@
 package gossipkit.grading.cluster.tls;
 
+import gossipkit.net.Address;
+import javax.net.ssl.SSLSocket;
+import java.util.concurrent.FutureTask;
+import java.io.InputStream;
+import java.net.Socket;
+import java.net.ServerSocket;
 import static gossipkit.grading.cluster.tls.TestCertificates.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -74,5 +80,27 @@ class MutualTlsTest {
     @CsvSource({"expired, it expired at", "elsewhere, does not name IP:127.0.0.1"})
     void aNodeKnowsWhenOthersWillRefuseIt(String certificate, String words) {
         assertThat(flaw(TestCertificates.of(certificate)).orElseThrow()).contains(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"leaf lower upper", "leaf root lower upper", "leaf upper lower", "leaf leaf lower upper lower", "root upper lower leaf", "leaf lower foreign upper"})
+    void nodesShakeHandsWithAChainInAnyOrder(String names, @TempDir Path folder) throws Exception {
+        StringBuilder chain = new StringBuilder();
+        for (String name : names.split(" ")) {
+            chain.append(Files.readString(Path.of(file(name + ".pem"))));
+        }
+        Path joined = Files.writeString(folder.resolve("chain.pem"), chain);
+        MutualTls tls = MutualTls.read(joined.toString(), file("leaf.key"), file("root.pem"));
+
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket client = new Socket(server.getInetAddress(), server.getLocalPort());
+                Socket accepted = server.accept()) {
+            FutureTask<SSLSocket> other = new FutureTask<>(() -> tls.accept(accepted, InputStream.nullInputStream()));
+            new Thread(other).start();
+            SSLSocket own = tls.connect(client, new Address("127.0.0.1", server.getLocalPort()));
+
+            assertThat(own.getSession().getPeerPrincipal()).hasToString("CN=leaf");
+            assertThat(other.get().getSession().getPeerPrincipal()).hasToString("CN=leaf");
+        }
     }
 }
