@@ -1563,6 +1563,10 @@ guarantees:
         replaces DEAD in every view.
 
 # A class makes a mistake if one of these checks sees its symptom.
+# A submission that skips one of these tasks misses crashes, or declares running members dead.
+needs:
+  F: [bootstrap, probe_cycle, ping_ack, suspicion_timeout]
+
 classicMistakes:
   A:
     name: no indirect probe

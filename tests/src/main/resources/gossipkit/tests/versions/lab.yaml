@@ -222,6 +222,9 @@ guarantees:
         before you unite the contexts.
 
 # Any one of them means "not passed".
+needs:
+  guarantees: [overwrite, conflict, merge, answer]
+
 classicMistakes:
   A:
     name: the last writer wins

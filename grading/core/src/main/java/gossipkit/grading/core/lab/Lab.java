@@ -128,17 +128,6 @@ public record Lab(
                 new CourseTerms(terms.course(), terms.deadline(), terms.hints(), new TreeSet<>(dropped)));
     }
 
-    /** The tasks that the guarantees of a card may need: the first ones, which together reach its pass mark. */
-    public List<Item> tasksOfGuarantees() {
-        List<Item> tasks = new ArrayList<>();
-        for (Item item : exercise.items()) {
-            if (tasks.stream().mapToInt(Item::points).sum() < passMark) {
-                tasks.add(item);
-            }
-        }
-        return tasks;
-    }
-
     /** The learner's class, and that of the bonus if there is one. */
     public List<Part> parts() {
         return Stream.concat(Stream.of(exercise), bonus.stream()).toList();

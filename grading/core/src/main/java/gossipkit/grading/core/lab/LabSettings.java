@@ -43,9 +43,10 @@ final class LabSettings {
                 find(keys, POINTS).map(node -> points(node, card)).orElse(Map.of());
         SortedSet<String> dropped = new TreeSet<>(points.keySet());
         dropped.removeIf(item -> points.get(item) > 0);
+        Prerequisites needs = Prerequisites.of(card);
         boolean guarantees = find(keys, GUARANTEES)
                 .map(CardNode::yesOrNo)
-                .orElse(card.tasksOfGuarantees().stream().map(Item::id).noneMatch(dropped::contains));
+                .orElse(needs.ofGuarantees().stream().map(Item::id).noneMatch(dropped::contains));
         if (!guarantees && !card.guarantees().isEmpty()) {
             dropped.add(Item.GUARANTEES.id());
         }
@@ -54,7 +55,7 @@ final class LabSettings {
                 item -> points.getOrDefault(item.id(), item.points()),
                 find(keys, MISTAKES)
                         .map(node -> chosenMistakes(node, card, dropped))
-                        .orElseGet(() -> mistakesBefore(dropped, card)),
+                        .orElseGet(() -> needs.mistakesWithout(dropped)),
                 new CourseTerms(
                         course,
                         find(keys, DEADLINE).map(LabSettings::deadline),
@@ -95,18 +96,6 @@ final class LabSettings {
             }
         }
         return points;
-    }
-
-    /** A later task may show the symptom of a mistake only because the dropped one was not written. */
-    private static List<ClassicMistake> mistakesBefore(Set<String> dropped, Lab card) {
-        List<String> before = card.exercise().items().stream()
-                .map(Item::id)
-                .takeWhile(item -> !dropped.contains(item))
-                .toList();
-        return card.classicMistakes().stream()
-                .filter(mistake -> before.size() == card.exercise().items().size()
-                        || mistake.items().anyMatch(before::contains))
-                .toList();
     }
 
     private static List<ClassicMistake> chosenMistakes(CardNode node, Lab card, Set<String> dropped) {

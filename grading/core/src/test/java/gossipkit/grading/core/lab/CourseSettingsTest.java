@@ -1,5 +1,6 @@
 package gossipkit.grading.core.lab;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -52,17 +53,39 @@ public class CourseSettingsTest {
     }
 
     @Test
-    void whatMayNeedADroppedTaskDoesNotDecideThePass() {
+    void whatNeedsADroppedTaskDoesNotDecideThePass() {
         Lab lab = versions("points: {merge: 0, delete: 40}");
 
         assertThat(CheckCatalogue.of(lab).guarantees()).isEmpty();
-        assertThat(lab.classicMistakes()).map(ClassicMistake::letter).containsExactly("A", "B");
+        assertThat(lab.classicMistakes()).map(ClassicMistake::letter).containsExactly("A", "B", "D");
         assertThat(lab.item("delete").orElseThrow().task()).isEqualTo("6");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            swim     | leave: 0, refutation: 20        | ABCDEF | true
+            swim     | fanout_limit: 0, refutation: 25 | ABCF   | true
+            swim     | ping_ack: 0, refutation: 25     | ABCDE  | false
+            quorum   | ready: 0, deliver: 40           | BCDE   | false
+            seal     | fresh: 0, limits: 30            | ABCD   | true
+            versions | compare: 0, merge: 35           | ABCD   | true
+            """)
+    void whatDoesNotNeedADroppedTaskStillCounts(String id, String points, String letters, boolean guarantees) {
+        Lab lab = set(id, "labs: {" + id + ": {points: {" + points + "}}}");
+
+        assertThat(lab.classicMistakes()).map(ClassicMistake::letter).containsExactly(letters.split(""));
+        assertThat(!lab.guarantees().isEmpty()).isEqualTo(guarantees);
+    }
+
+    @Test
+    void aCardThatNeedsAnUnknownTaskIsRefused() {
+        assertThatThrownBy(() -> new Prerequisites(CARD, CardNode.read("lab.yaml", "needs: {A: [marge]}")))
+                .hasMessageContainingAll("lab.yaml", "marge", "no task");
     }
 
     @Test
     void theInstructorMayDecideOtherwise() {
-        Lab strict = versions("points: {compare: 0, merge: 35}, guarantees: yes, classicMistakes: [D, A]");
+        Lab strict = versions("points: {overwrite: 0, merge: 35}, guarantees: yes, classicMistakes: [D, A]");
         Lab mild = versions("guarantees: false, classicMistakes: []");
 
         assertThat(strict.guarantees()).isEqualTo(CARD.guarantees());

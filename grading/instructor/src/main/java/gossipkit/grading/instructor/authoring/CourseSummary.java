@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.authoring;
 
+import gossipkit.grading.core.lab.Prerequisites;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -59,8 +60,8 @@ public record CourseSummary(Lab lab, Lab card) {
                             .collect(Collectors.joining(", ", "a class passes with these classic mistakes: ", ""))
                     + ". \"classicMistakes\" lists those that count");
         }
-        List<Item> needed = card.tasksOfGuarantees();
-        String tasks = "tasks 1 to " + needed.size();
+        List<Item> needed = Prerequisites.of(card).ofGuarantees();
+        String tasks = needed.stream().map(Item::task).collect(Collectors.joining(", ", "tasks ", ""));
         int worth = needed.stream()
                 .flatMap(item -> lab.item(item.id()).stream())
                 .mapToInt(Item::points)
@@ -79,7 +80,7 @@ public record CourseSummary(Lab lab, Lab card) {
     }
 
     private boolean reachesPassMarkEarlier(int worth) {
-        List<Item> needed = card.tasksOfGuarantees();
+        List<Item> needed = Prerequisites.of(card).ofGuarantees();
         return !needed.isEmpty()
                 && worth
                                 - lab.item(needed.get(needed.size() - 1).id())

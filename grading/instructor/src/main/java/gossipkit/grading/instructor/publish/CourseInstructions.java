@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.lab.Prerequisites;
 import gossipkit.grading.report.text.MarkdownText;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.CourseTerms;
@@ -24,6 +25,11 @@ final class CourseInstructions {
     /** Sums in running text, which other points make untrue. */
     private static final Pattern SUM =
             Pattern.compile("(Tasks\\s+\\d+\\s+to\\s+\\d+\\s+are|Each\\s+task\\s+is)\\s+worth\\s+\\d+\\s+points\\.\\s");
+
+    private static final Pattern ANY_MISTAKE = Pattern.compile("(With any one of these|Avec une seule de ces erreurs)([^.]*\\.)\\s");
+    private static final Pattern TWO_MISTAKES = Pattern.compile("([A-Z]) (?:and|et) ([A-Z]) (?:count|comptent) [^.]*\\.\\s");
+    private static final Pattern GUARANTEE_DECIDES = Pattern.compile("\\s(A broken guarantee costs|Each guarantee must hold)[^.]*\\.");
+    private static final Pattern HINT_OFFER = Pattern.compile("  more hints: .*\n| `--hint 2` shows the next one\\.");
 
     private static final Pattern GLOSSARY = Pattern.compile("(you need to pass: )\\d+( of 100)");
 
@@ -57,15 +63,25 @@ final class CourseInstructions {
             text = SUM.matcher(text).replaceAll("");
         }
         if (dropsGuarantees()) {
-            text = addBelow(GUARANTEES, text, words.noGuarantees());
+            text = addBelow(GUARANTEES, GUARANTEE_DECIDES.matcher(text).replaceAll(""), words.noGuarantees());
         }
         if (!lab.classicMistakes().equals(card.classicMistakes())) {
-            text = addBelow(MISTAKES, text, waived(words));
+            text = addBelow(MISTAKES, withoutWaivedMistakes(text, words), waived(words));
+        }
+        if (lab.terms().hints().isPresent()) {
+            text = HINT_OFFER.matcher(text).replaceAll("");
         }
         if (name.startsWith("README") && !summary(words).isEmpty()) {
             return addBelow(TITLE, text, summary(words));
         }
         return name.equals("GUIDE.md") && changesMarking() ? addBelow(TITLE, text, Words.SAMPLES) : text;
+    }
+
+    /** Rewrites or removes the sentences which say that a waived mistake counts. */
+    private String withoutWaivedMistakes(String page, Words words) {
+        String counted = letters(lab.classicMistakes());
+        String text = ANY_MISTAKE.matcher(page).replaceAll(counted.isEmpty() ? "" : words.anyMistake().formatted(counted) + "$2\n");
+        return TWO_MISTAKES.matcher(text).replaceAll(found -> counted.contains(found.group(1)) && counted.contains(found.group(2)) ? "$0" : "");
     }
 
     private boolean changesMarking() {
@@ -85,8 +101,15 @@ final class CourseInstructions {
                 .replaceAll(
                         "(?i)(#(?:task|tâche)-" + item.task() + "--?" + id + "-)\\d+(-points)", "$1" + points + "$2")
                 .replaceAll("(?m)^(\\| " + item.task() + " \\| `" + id + "` \\| [^|]+ \\| )\\d+", "$1" + points);
+        return points > 0 ? text : addBelow(Pattern.compile(heading), text, noteOnDropped(item, words));
+    }
+
+    private String noteOnDropped(Item item, Words words) {
+        if (!lab.guarantees().isEmpty() && Prerequisites.of(card).ofGuarantees().contains(item)) {
+            return words.neededToPass();
+        }
         boolean last = lab.items().stream().noneMatch(set -> set.bonus() == item.bonus() && set.compareTo(item) > 0);
-        return points > 0 ? text : addBelow(Pattern.compile(heading), text, last ? words.skip() : words.needed());
+        return last ? words.skip() : words.needed();
     }
 
     private String passing(MatchResult sentence, Words words) {
@@ -153,6 +176,8 @@ final class CourseInstructions {
             String hints,
             String skip,
             String needed,
+            String neededToPass,
+            String anyMistake,
             String noGuarantees,
             String allGuarantees,
             String noMistake,
@@ -165,11 +190,13 @@ final class CourseInstructions {
                 "Course: **%s**",
                 "Deadline: **%s**",
                 "Pass mark: %d points",
-                "Tasks that are not graded: %s",
+                "Tasks that are not graded, not even with `--item`: %s",
                 "Classic mistakes that do not count in your course: %s",
                 "Hints for each failure: %d",
                 "This task is not graded in your course. You can skip it.",
                 "This task is not graded in your course. Later tasks may build on it: write as much of it as they need.",
+"This task is not graded in your course, but the guarantees need it: write it to pass.",
+"With any mistake that counts (%s)",
                 "In your course, the guarantees are not checked, and you do not need them to pass.",
                 "all [guarantees](#guarantees)",
                 "none of these classic mistakes: %s",
@@ -179,12 +206,15 @@ final class CourseInstructions {
                 "Cours : **%s**",
                 "Date limite : **%s**",
                 "Seuil de réussite : %d points",
-                "Tâches qui ne sont pas notées : %s",
+                "Tâches qui ne sont pas notées, même avec `--item` : %s",
                 "Erreurs classiques qui ne comptent pas dans votre cours : %s",
                 "Indices pour chaque échec : %d",
                 "Cette tâche n'est pas notée dans votre cours. Vous pouvez la sauter.",
                 "Cette tâche n'est pas notée dans votre cours. Les suivantes peuvent en dépendre : écrivez-en ce qu'il"
                         + " leur faut.",
+"Cette tâche n'est pas notée dans votre cours, mais les garanties en dépendent : écrivez-la pour"
+ + " réussir.",
+"Avec une seule des erreurs qui comptent (%s)",
                 "Dans votre cours, les garanties ne sont pas contrôlées, et il ne vous les faut pas pour réussir.",
                 "toutes les [garanties](#garanties)",
                 "aucune de ces erreurs classiques : %s",

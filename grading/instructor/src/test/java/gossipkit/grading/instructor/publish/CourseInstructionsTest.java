@@ -1,5 +1,8 @@
 package gossipkit.grading.instructor.publish;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.TextFile;
@@ -46,7 +49,7 @@ class CourseInstructionsTest {
         String page = page(
                 card,
                 "README.md",
-                "passMark: 41, deadline: 2027-03-01, points: {%s: 0, %s: %d}".formatted(first.id(), second.id(), both));
+                "guarantees: no, classicMistakes: [], passMark: 41, deadline: 2027-03-01, points: {%s: 0, %s: %d}".formatted(first.id(), second.id(), both));
 
         assertThat(page)
                 .contains("Course: **\\<b\\>DS\\</b\\> \\$1**", "Deadline: **2027-03-01**")
@@ -66,5 +69,35 @@ class CourseInstructionsTest {
                 .contains("### Tâche 1 : bootstrap (10 points)", "#tâche-1--bootstrap-10-points", "faut 60 points")
                 .contains("Cette tâche n'est pas notée")
                 .doesNotContain("bootstrap-5-points");
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void whicheverTaskIsDroppedThePageDemandsOnlyWhatCounts(Lab card) {
+        List<Item> tasks = card.exercise().items();
+        for (Item task : tasks) {
+            Item heir = tasks.get((tasks.indexOf(task) + 1) % tasks.size());
+            String points = "points: {%s: 0, %s: %d}".formatted(task.id(), heir.id(), task.points() + heir.points());
+            String page = page(card, "README.md", points).replaceAll("\\s+", " ");
+            MatchResult needed = Pattern.compile("# Guarantees .*?[Tt]asks (\\d) to (\\d)").matcher(page).results().findFirst().orElseThrow();
+            int number = Integer.parseInt(task.task());
+            boolean waived = number >= Integer.parseInt(needed.group(1)) && number <= Integer.parseInt(needed.group(2));
+
+            assertThat(page.contains("the guarantees are not checked")).as(points).isEqualTo(waived);
+            assertThat(waived && page.contains("but you do not pass")).as(points).isFalse();
+            assertThat(page.contains("With any one of these")).as(points).isNotEqualTo(page.contains("mistakes that do not count"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"README.md, D and E count, write it to pass", "README.fr.md, D et E comptent, écrivez-la pour réussir"})
+    void bothLanguagesFollowWhatCounts(String name, String mistakes, String needed) {
+        Lab swim = Labs.flagship();
+
+        assertThat(page(swim, name, "points: {leave: 0, refutation: 20}")).contains(mistakes, "more hints");
+        assertThat(page(swim, name, "points: {fanout_limit: 0, refutation: 25}, hints: 0"))
+                .contains("(A, B, C, F)")
+                .doesNotContain(mistakes, "more hints");
+        assertThat(page(swim, name, "points: {ping_ack: 0, refutation: 25}, guarantees: yes")).contains(needed);
     }
 }

@@ -1,0 +1,57 @@
+package gossipkit.grading.core.lab;
+
+import gossipkit.grading.core.base.UsageError;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The tasks that a lab's guarantees and classic mistakes need: {@code needs} in its card. */
+public final class Prerequisites {
+
+    private static final String GUARANTEES = "guarantees";
+
+    private final Lab lab;
+    private final Map<String, List<Item>> needs = new HashMap<>();
+
+    /** @throws UsageError if the card names a task or a mistake that the lab does not have */
+    Prerequisites(Lab lab, CardNode card) {
+        this.lab = lab;
+        List<String> keys = new ArrayList<>(List.of(GUARANTEES));
+        lab.classicMistakes().forEach(mistake -> keys.add(mistake.letter()));
+        card.find("needs").ifPresent(all -> all.entriesAmong(keys, "key").forEach((key, ids) -> needs.put(key, tasks(ids))));
+    }
+
+    /** The prerequisites in a lab's own card, whatever the course sets. */
+    public static Prerequisites of(Lab lab) {
+        return new Prerequisites(Labs.whole(lab.id()), Labs.card(lab.id()));
+    }
+
+    private List<Item> tasks(CardNode ids) {
+        return ids.oneOrMoreTexts().stream()
+                .map(id -> lab.item(id).orElseThrow(() -> ids.wrongKey("names \"" + id + "\", which is no task")))
+                .sorted()
+                .toList();
+    }
+
+    /** The tasks that the guarantees need: by default the first ones, which together reach the pass mark. */
+    public List<Item> ofGuarantees() {
+        List<Item> first = new ArrayList<>();
+        for (Item item : lab.exercise().items()) {
+            if (first.stream().mapToInt(Item::points).sum() < lab.passMark()) {
+                first.add(item);
+            }
+        }
+        return needs.getOrDefault(GUARANTEES, first);
+    }
+
+    /** The mistakes that a check still looks for, and whose symptom cannot come from skipping a dropped task. */
+    List<ClassicMistake> mistakesWithout(Set<String> dropped) {
+        return lab.classicMistakes().stream()
+                .filter(mistake -> dropped.isEmpty() || !mistake.items().allMatch(dropped::contains))
+                .filter(mistake -> needs.getOrDefault(mistake.letter(), List.of()).stream()
+                        .noneMatch(task -> dropped.contains(task.id())))
+                .toList();
+    }
+}
