@@ -1,5 +1,10 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.watch.WatchedCourse;
+import java.util.List;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.UsageError;
@@ -85,8 +90,9 @@ final class WatchCommand implements Callable<Integer> {
     private int watch(Subject subject, SubjectLoader loader, Isolation where) {
         try (WatchedSubject watched =
                 new WatchedSubject(argument, equipment.subjects(), loader, where, equipment.isolated())) {
-            Watch watch = new Watch(watched, equipment.grader(subject.lab()), seed.value());
-            watch.follow(new SourceWatch(watched::look));
+            WatchedCourse course = new WatchedCourse(ActiveCourse.folder().map(CourseFolder::settings), () -> equipment.grader(Labs.of(subject.lab().id())));
+            Watch watch = new Watch(watched, course::grader, seed.value());
+            watch.follow(new SourceWatch(() -> List.of(watched.look(), course.look())));
             return run(watch, new Remembering(display(watch), LastGrades.of(equipment.kit()), subject));
         }
     }

@@ -1,5 +1,6 @@
 package gossipkit.grading.watch;
 
+import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.GradeReport;
 import java.time.Duration;
@@ -7,8 +8,14 @@ import java.time.Duration;
 /** What can happen while a subject is watched. */
 public sealed interface Event {
 
-    /** The sources have changed. */
+    /** The sources or the course's settings have changed. */
     record Saved() implements Event {}
+
+    /** The course's settings were read: grades under earlier settings no longer hold. */
+    record CourseRead(CourseTerms terms) implements Event {}
+
+    /** The course's settings are wrong, so nothing is graded until the next save. */
+    record CourseRefused(String why) implements Event {}
 
     /** An item is graded from now on. */
     record Began(Item item) implements Event {}

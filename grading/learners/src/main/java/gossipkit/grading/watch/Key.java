@@ -1,5 +1,6 @@
 package gossipkit.grading.watch;
 
+import gossipkit.grading.core.lab.CourseTerms;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -26,5 +27,10 @@ enum Key {
         return Arrays.stream(values())
                 .filter(key -> key.letter == Character.toLowerCase(character))
                 .findFirst();
+    }
+
+    /** The {@link #LEGEND} without a key that does nothing in that course. */
+    static String legend(CourseTerms terms) {
+        return terms.allowsHint(2) ? LEGEND : LEGEND.replace("  h next hint", "");
     }
 }

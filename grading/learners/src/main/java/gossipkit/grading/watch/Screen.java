@@ -53,10 +53,10 @@ record Screen(String subject, Paint paint) {
     List<String> lines(Standing standing, Size size) {
         Grades grades = standing.grades();
         int columns = size.getColumns();
-        List<String> foot = wrapped(joined(foot(standing), List.of(paint.weak("  " + Key.LEGEND))), columns);
+        List<String> foot = wrapped(joined(foot(standing), List.of(paint.weak("  " + Key.legend(standing.terms())))), columns);
         int room = Math.max(0, size.getRows() - foot.size());
         List<String> body = body(standing, columns);
-        List<String> whole = wrapped(joined(items(grades, grades.items()), body), columns);
+        List<String> whole = wrapped(joined(items(standing, grades.items()), body), columns);
         List<String> all = joined(
                 whole.size() <= room
                         ? whole
@@ -81,7 +81,7 @@ record Screen(String subject, Paint paint) {
         Grades grades = standing.grades();
         List<ItemReport> notFull =
                 grades.items().stream().filter(item -> !item.isFull()).toList();
-        return Stream.of(joined(items(grades, notFull), body(standing, columns)), inShort(standing, columns, true))
+        return Stream.of(joined(items(standing, notFull), body(standing, columns)), inShort(standing, columns, true))
                 .map(lines -> wrapped(lines, columns))
                 .filter(lines -> lines.size() <= room)
                 .findFirst()
@@ -93,7 +93,7 @@ record Screen(String subject, Paint paint) {
         Grades grades = standing.grades();
         return standing.shown().filter(check -> grades.refusal().isEmpty()).flatMap(check -> {
             List<String> head =
-                    wrapped(joined(List.of(title(grades) + position(standing, check)), score(grades)), columns);
+                    wrapped(joined(List.of(title(standing) + position(standing, check)), score(grades)), columns);
             return new TightFailure(check, standing.hints(), paint, columns)
                     .lines(room - head.size())
                     .map(failure -> joined(head, failure));
@@ -129,8 +129,9 @@ record Screen(String subject, Paint paint) {
         return pieces;
     }
 
-    private List<String> items(Grades grades, List<ItemReport> shown) {
-        List<String> lines = new ArrayList<>(List.of(title(grades), ""));
+    private List<String> items(Standing standing, List<ItemReport> shown) {
+Grades grades = standing.grades();
+        List<String> lines = new ArrayList<>(List.of(title(standing), ""));
         lines.addAll(rows(grades, shown));
         if (shown.size() < grades.items().size()) {
             lines.add("  and " + (grades.items().size() - shown.size()) + " in full");
@@ -139,11 +140,11 @@ record Screen(String subject, Paint paint) {
         return lines;
     }
 
-    private String title(Grades grades) {
+    private String title(Standing standing) {
         return paint.strong("Gossip Kit") + "  watches "
-                + grades.newest()
+ + standing.grades().newest()
                         .map(report -> TextReport.withLab(subject, report.lab()))
-                        .orElse(subject);
+                        .orElse(subject) + standing.terms().heading().map(course -> ", " + course).orElse("");
     }
 
     private List<String> rows(Grades grades, List<ItemReport> shown) {
@@ -164,7 +165,7 @@ record Screen(String subject, Paint paint) {
         List<String> body = shown.isEmpty()
                 ? body(standing, columns)
                 : failure(standing, columns, drawn).lines().toList();
-        return joined(List.of(title(grades)), rows(grades, item), score(grades), body);
+        return joined(List.of(title(standing)), rows(grades, item), score(grades), body);
     }
 
     /** Known as soon as each item was graded once. */

@@ -1,5 +1,6 @@
 package gossipkit.grading.watch;
 
+import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
@@ -12,6 +13,7 @@ import java.util.function.UnaryOperator;
 /**
  * All that there is to show.
  *
+ * @param terms what the course sets for the lab
  * @param grades what was found out
  * @param chosen the failing check that the user has chosen, as in {@link CheckReport#id()}; empty if it is the first,
  *     whichever that is
@@ -20,14 +22,20 @@ import java.util.function.UnaryOperator;
  * @param stuck whether runs of earlier saves go on in this process for ever
  * @param page 0 for what fits into the window; from 1 on, which page of the whole text is shown
  */
-public record Standing(Grades grades, String chosen, int hints, String activity, boolean stuck, int page) {
+public record Standing(CourseTerms terms, Grades grades, String chosen, int hints, String activity, boolean stuck, int page) {
 
-    static final Standing START = new Standing(Grades.NONE, "", 1, "compiling", false, 0);
+    static final Standing START = new Standing(CourseTerms.NONE, Grades.NONE, "", 1, "compiling", false, 0);
 
     /** What there is to show after that event. */
     Standing after(Event event) {
         if (event instanceof Event.Saved || event.equals(new Event.Pressed(Key.ALL))) {
-            return new Standing(grades.saved(), chosen, hints, "compiling", stuck, 0);
+            return new Standing(terms, grades.saved(), chosen, hints, "compiling", stuck, 0);
+        }
+        if (event instanceof Event.CourseRead read) {
+            return new Standing(read.terms(), Grades.NONE, "", 1, activity, stuck, 0);
+        }
+        if (event instanceof Event.CourseRefused refused) {
+            return new Standing(terms, Grades.NONE, "", 1, "not graded: " + refused.why(), stuck, 0);
         }
         if (event instanceof Event.Began began) {
             return doing(
@@ -43,7 +51,7 @@ public record Standing(Grades grades, String chosen, int hints, String activity,
             return doing(graded + "waiting for the next save");
         }
         if (event.equals(new Event.Pressed(Key.MORE))) {
-            return new Standing(grades, chosen, hints, activity, stuck, page + 1);
+            return new Standing(terms, grades, chosen, hints, activity, stuck, page + 1);
         }
         if (event instanceof Event.Pressed pressed) {
             return shown().map(check -> pressed(pressed.key(), check)).orElse(this);
@@ -54,18 +62,18 @@ public record Standing(Grades grades, String chosen, int hints, String activity,
     /** The same with a changed report. */
     public Standing withReport(UnaryOperator<GradeReport> change) {
         Grades changed = new Grades(grades.newest().map(change), grades.fresh(), grades.refusal());
-        return new Standing(changed, chosen, hints, activity, stuck, page);
+        return new Standing(terms, changed, chosen, hints, activity, stuck, page);
     }
 
     private Standing doing(String now) {
-        return new Standing(grades, chosen, hints, now, stuck, page);
+        return new Standing(terms, grades, chosen, hints, now, stuck, page);
     }
 
     /** The user stays where he is as long as that check fails, and is led to the first failure if it does not. */
     private Standing graded(GradeReport report) {
         Grades newer = grades.with(report);
         boolean stays = newer.failures().stream().anyMatch(check -> check.id().equals(chosen));
-        return new Standing(
+        return new Standing(terms, 
                 newer,
                 stays ? chosen : "",
                 stays ? hints : 1,
@@ -84,7 +92,7 @@ public record Standing(Grades grades, String chosen, int hints, String activity,
     }
 
     private Standing lookingAt(CheckReport check, int hintsShown) {
-        return new Standing(grades, check.id(), hintsShown, activity, stuck, 0);
+        return new Standing(terms, grades, check.id(), hintsShown, activity, stuck, 0);
     }
 
     /** After the last failure comes the first. */

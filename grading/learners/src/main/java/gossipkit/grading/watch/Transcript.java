@@ -31,7 +31,9 @@ public final class Transcript implements Display {
                 && standing.grades().refusal().isEmpty()) {
             List<String> rows = table.lines(graded.report().items()).lines().toList();
             Screen.wrapped(rows, Screen.COLUMNS).forEach(line -> out.print(line + "\n"));
-        } else if (event instanceof Event.Finished) {
+        } else if (event instanceof Event.CourseRead read) {
+            out.print(read.terms().headingLine());
+        } else if (event instanceof Event.Finished || event instanceof Event.CourseRefused) {
             screen.afterItems(standing).forEach(line -> out.print(line + "\n"));
         }
         out.flush();

@@ -1,5 +1,8 @@
 package gossipkit.grading.watch;
 
+import gossipkit.grading.core.lab.Lab;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
@@ -25,12 +28,12 @@ public final class Watch {
     private static final Duration FAREWELL = Duration.ofSeconds(1);
 
     private final WatchedSubject watched;
-    private final Grader grader;
+    private final Supplier<Grader> graders;
     private final long seed;
     private final BlockingQueue<Happened> events = new LinkedBlockingQueue<>();
     private final ExecutorService worker = Executors.newSingleThreadExecutor(Watch::daemon);
     private Standing standing = Standing.START;
-    private Job job;
+    private Optional<Job> job = Optional.empty();
     private Thread follower;
 
     /** An event, with the job that it comes from; null if it comes from outside. */
@@ -43,12 +46,12 @@ public final class Watch {
 
     /**
      * @param watched what to grade
-     * @param grader grades it, and is warm from the second time on
+     * @param graders gives the same, warm grader until the course's settings change
      * @param seed rules everything that is chosen at random
      */
-    public Watch(WatchedSubject watched, Grader grader, long seed) {
+    public Watch(WatchedSubject watched, Supplier<Grader> graders, long seed) {
         this.watched = watched;
-        this.grader = grader;
+        this.graders = graders;
         this.seed = seed;
     }
 
@@ -82,17 +85,16 @@ public final class Watch {
      * @throws gossipkit.grading.core.base.GraderFault if the grader itself fails
      */
     public void run(Display display) throws InterruptedException {
-        start(Plan.all(grader.lab()));
+        start(Plan::all, display);
         for (Event event = next(); !isQuit(event); event = next()) {
             if (event instanceof Event.Broke broke) {
                 throw broke.why();
             }
-            standing = standing.after(event);
-            planFor(event);
-            display.show(event, standing);
+            show(event, display);
+            planFor(event, display);
         }
         follower.interrupt();
-        job.abandoned = true;
+        job.ifPresent(Job::abandon);
         worker.shutdown();
         worker.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -106,20 +108,31 @@ public final class Watch {
         return event.equals(new Event.Pressed(Key.QUIT));
     }
 
-    private void planFor(Event event) {
+    private void planFor(Event event, Display display) {
         if (event instanceof Event.Saved) {
-            start(Plan.afterSave(grader.lab(), standing));
+            start(lab -> Plan.afterSave(lab, standing), display);
         } else if (event.equals(new Event.Pressed(Key.ALL))) {
-            start(Plan.all(grader.lab()));
+            start(Plan::all, display);
         }
     }
 
-    private void start(Plan plan) {
-        if (job != null) {
-            job.abandoned = true;
+    private void start(Function<Lab, Plan> plan, Display display) {
+        job.ifPresent(Job::abandon);
+        try {
+            Grader grader = graders.get();
+            if (job.filter(last -> last.grader == grader).isEmpty()) {
+                show(new Event.CourseRead(grader.lab().terms()), display);
+            }
+            job = Optional.of(new Job(grader, plan.apply(grader.lab())));
+            job.ifPresent(worker::execute);
+        } catch (UsageError wrong) {
+            show(new Event.CourseRefused(wrong.getMessage()), display);
         }
-        job = new Job(plan);
-        worker.execute(job);
+    }
+
+    private void show(Event event, Display display) {
+        standing = standing.after(event);
+        display.show(event, standing);
     }
 
     private static Thread daemon(Runnable work) {
@@ -131,12 +144,18 @@ public final class Watch {
     /** Carries out one plan on the sources as they are now, unless it is abandoned before the end. */
     private final class Job implements Runnable {
 
+        private final Grader grader;
         private final Plan plan;
         /** Nobody wants to know any more: it ends after the check that it is at. */
         private volatile boolean abandoned;
 
-        Job(Plan plan) {
+        Job(Grader grader, Plan plan) {
+            this.grader = grader;
             this.plan = plan;
+        }
+
+        void abandon() {
+            abandoned = true;
         }
 
         @Override

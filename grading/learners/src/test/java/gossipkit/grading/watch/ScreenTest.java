@@ -1,5 +1,8 @@
 package gossipkit.grading.watch;
 
+import java.util.TreeSet;
+import java.util.Optional;
+import gossipkit.grading.core.lab.CourseTerms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.fixtures.Swim;
@@ -31,6 +34,15 @@ class ScreenTest {
                 .contains("    hint      first hint of ping_ack.a\n")
                 .doesNotContain("ping_ack.b", "before this save")
                 .endsWith("\n  " + Key.LEGEND);
+    }
+
+    @Test
+    void newSettingsClearTheGradesNameTheCourseAndOfferNoWithheldHint() {
+        CourseTerms terms = new CourseTerms(Optional.of("DS"), Optional.empty(), Optional.of(1), new TreeSet<>());
+
+        assertThat(text(TWO_FAIL.after(new Event.CourseRead(terms)), 100))
+                .contains("watches exercise, DS", "q quit")
+                .doesNotContain("hint", "score");
     }
 
     @Test

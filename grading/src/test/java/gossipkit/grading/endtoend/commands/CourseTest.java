@@ -1,5 +1,7 @@
 package gossipkit.grading.endtoend.commands;
 
+import org.junit.jupiter.api.Timeout;
+import java.util.Scanner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
@@ -54,11 +56,15 @@ class CourseTest {
         return run(status, KitProcess.command(List.of(), List.of((line + " --course course").split(" "))));
     }
 
-    private String run(int status, List<String> command) throws Exception {
+    private Process start(List<String> command) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
-        Process process = builder.start();
+        return builder.start();
+    }
+
+    private String run(int status, List<String> command) throws Exception {
+        Process process = start(command);
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isEqualTo(status);
         return output;
@@ -89,7 +95,7 @@ class CourseTest {
                 .doesNotContain("sixty", "100.0 of 100");
         write("course/course.yaml", DROPPED);
 
-        assertThat(kit(0, batch)).contains("graded now: 0");
+        assertThat(kit(0, batch)).contains("graded now: 0", "Gossip 101");
         assertThat(folder.resolve("class-grades/reports/ada/report.txt"))
                 .content()
                 .contains("Gossip 101", " / 35", "pass mark 50")
@@ -166,5 +172,40 @@ class CourseTest {
                 Files.readString(folder.resolve(CHECK)).replace("SelfMerge", "TwinMerge"));
 
         assertThat(kit(2, "labs")).hasLineCount(1).contains("MergeChecks.java", "two checks have the id");
+    }
+
+    @Test
+    void eachReportNamesTheCourseAndOffersNoWithheldHint() throws Exception {
+        write("course/course.yaml", "name: Gossip 101\nlabs: {versions: {hints: 1}}");
+        new Subjects().find("solution:versions").files().forEach((name, text) -> write("class/ada/" + name, text.replaceFirst("void merge\\(.*\\{", "$0 if (!read().values().isEmpty()) { return; }")));
+
+        kit(1, "grade class/ada --item merge --isolation none --out reports/one");
+        kit(0, "batch class --no-mutants --jobs 1 --isolation none --out code");
+        assertThat(kit(0, "batch class --tests --lab versions --unsafe --out own")).contains("Gossip 101");
+        assertThat(kit(0, "compare code code")).contains("course: Gossip 101");
+
+        for (String reports : List.of("reports", "code/reports", "own/reports", "own/class.html")) {
+            assertThat(CodeSources.filesIn(folder.resolve(reports)).values())
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(file).content(StandardCharsets.UTF_8).contains("Gossip 101").doesNotContain("--hint"));
+        }
+    }
+
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void watchFollowsTheSettingsAndSurvivesAMistakeInThem() throws Exception {
+        Process watch = start(KitProcess.command(List.of(), List.of("watch", "versions", "--course", "course")));
+        try (Scanner output = new Scanner(watch.getInputStream(), StandardCharsets.UTF_8)) {
+            output.useDelimiter("waiting for the next save|not graded: ");
+            assertThat(output.next()).contains("restart", "pass mark 70");
+
+            write("course/course.yaml", "nmae: x");
+            assertThat(output.next()).doesNotContain("score");
+
+            write("course/course.yaml", DROPPED);
+            assertThat(output.next()).contains("nmae", "Gossip 101", " / 35", "pass mark 50").doesNotContain("restart");
+        } finally {
+            watch.destroyForcibly().waitFor();
+        }
     }
 }

@@ -37,6 +37,11 @@ public record CourseTerms(
         return drops(check.split("\\.", 2)[0]);
     }
 
+    /** Whether a report may give or offer the hint with that number, from 1. */
+    public boolean allowsHint(int number) {
+        return hints.orElse(number) >= number;
+    }
+
     /** Those of a check's hints that a report may give. */
     public List<String> allowed(List<String> all) {
         return all.stream().limit(hints.orElse(all.size())).toList();

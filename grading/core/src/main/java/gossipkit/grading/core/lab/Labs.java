@@ -54,7 +54,7 @@ public final class Labs {
      *
      * @throws UsageError if there is none, or its card or the course's settings are wrong
      */
-    public static Lab of(String id) {
+    public static synchronized Lab of(String id) {
         Lab card = whole(id);
         return Boolean.getBoolean(WHOLE)
                 ? card
@@ -68,13 +68,24 @@ public final class Labs {
      */
     public static synchronized CourseSettings settings() {
         if (settings == null) {
-            String file = ActiveCourse.folder()
-                    .map(course -> course.settings().toString())
-                    .orElse(CourseFolder.SETTINGS);
-            Optional<String> text = ActiveCourse.settings();
-            settings = CourseSettings.read(file, text.orElse(""), text.isEmpty() ? List.of() : names(), Labs::whole);
+            settings = parse(ActiveCourse.settings());
         }
         return settings;
+    }
+
+    /**
+     * Replaces the course's settings in this process by a newer text of {@code course.yaml}.
+     *
+     * @throws UsageError if the text is wrong; nothing changes then
+     */
+    public static synchronized void reload(String text) {
+        settings = parse(Optional.of(text));
+        SET.clear();
+    }
+
+    private static CourseSettings parse(Optional<String> text) {
+        String file = ActiveCourse.folder().map(course -> course.settings().toString()).orElse(CourseFolder.SETTINGS);
+        return CourseSettings.read(file, text.orElse(""), text.isEmpty() ? List.of() : names(), Labs::whole);
     }
 
     /**

@@ -181,12 +181,7 @@ public record CheckReport(
                 outcome,
                 broken,
                 anew,
-                lab.terms().allowed(hints),
-                replay,
-                diagram,
-                alone,
-                history,
-                suspects);
+                lab.terms().allowed(hints),replay, diagram, alone, history, lab.terms().allowsHint(Suspects.FROM_HINT) ? suspects : Suspects.NONE);
     }
 
     /** What the member held when the check failed, if the lab tells it. */
