@@ -1,5 +1,8 @@
 package gossipkit.grading.endtoend.commands;
 
+import gossipkit.grading.core.fixtures.Programs;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.Timeout;
 import java.util.Scanner;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -207,5 +210,31 @@ class CourseTest {
         } finally {
             watch.destroyForcibly().waitFor();
         }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void anImportedLabWithSoftAssertionsFitsClassroom50AndGradesThere() throws Exception {
+        String python = Programs.require("python3").toString();
+        String reference = "public class Doubler implements Twice { public int of(int n) { return 2 * n; } }";
+        write("twice/Twice.java", "public interface Twice { int of(int n); }");
+        write("twice/Doubler.java", reference);
+        write("twice/TwiceTest.java", """
+                class TwiceTest {
+                    @org.junit.jupiter.api.Test
+                    void doubles() {
+                        int six = new Doubler().of(3);
+                        org.assertj.core.api.SoftAssertions.assertSoftly(all -> all.assertThat(six).isEqualTo(6));
+                    }
+                }
+                """);
+        kit(0, "lab import twice twice");
+        kit(0, "package classroom50 --lab twice --out bundle");
+        write("exercise/src/main/java/gossipkit/exercise/twice/Doubler.java", reference);
+
+        run(0, List.of("env", "CLASSROOM=c", "ASSIGNMENT=a", "SUBMISSION_TAG=s", "COMMIT_URL=c", "RELEASE_URL=r", "REVIEW_URL=r", "GITHUB_OUTPUT=status", python, "bundle/autograder.py"));
+
+        assertThat(Files.size(folder.resolve("bundle/gossip-kit.zip"))).isLessThan(10_485_760);
+        assertThat(folder.resolve("release-body.md")).content().startsWith("# passed: 100.0");
     }
 }

@@ -46,6 +46,9 @@ public final class BuiltGrader {
     private static final String LAUNCHER = "kit.jar";
 
     private static final String GROUP = "gossipkit";
+
+    /** Byte Buddy, which AssertJ needs, has all its classes a second time there, in a newer class file format. */
+    private static final String BYTE_BUDDY_COPY = "META-INF/versions/9/net/bytebuddy/";
     /** The modules of the kit that are in it, each by one of its classes. */
     private static final Map<String, Class<?>> MODULES = new TreeMap<>(Map.of(
             "gossipkit-exercise", Bytes.class,
@@ -161,8 +164,10 @@ public final class BuiltGrader {
     public SortedMap<String, byte[]> uncompressedJars() throws IOException {
         SortedMap<String, byte[]> jars = files();
         jars.keySet().removeIf(path -> !path.endsWith(".jar"));
-        for (Map.Entry<String, byte[]> library : libraries.entrySet()) {
-            jars.put(library.getKey(), JarBytes.of(unpacked(library.getValue())));
+        for (Map.Entry<String, byte[]> jar : jars.entrySet()) {
+            SortedMap<String, byte[]> entries = unpacked(jar.getValue());
+            entries.keySet().removeIf(path -> path.startsWith(BYTE_BUDDY_COPY));
+            jar.setValue(JarBytes.of(entries));
         }
         return jars;
     }

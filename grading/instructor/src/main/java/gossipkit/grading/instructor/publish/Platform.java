@@ -80,12 +80,12 @@ public enum Platform {
      * @param lab what is graded there
      * @param hiddenSeed the secret to grade with, for a platform that keeps secrets
      * @return the files, as paths from there
-     * @throws gossipkit.grading.core.base.UsageError if that folder cannot be written to
+     * @throws gossipkit.grading.core.base.UsageError if that folder cannot be written to, or the files are too large
      */
     public List<String> write(KitFolder kit, Path out, Lab lab, Optional<String> hiddenSeed) {
+        // The zip comes first: if it is refused, nothing is written.
+        zip.ifPresent(one -> new OutputFolder(out).write(one.name(), file -> writeZip(file, kit.root(), lab, hiddenSeed)));
         writeFiles(kit, out, lab);
-        zip.ifPresent(one -> new OutputFolder(out)
-                .write(one.name(), file -> one.write(file, grader(kit.root(), lab), lab, hiddenSeed)));
         return Stream.concat(files.stream().map(Placed::path), zip.map(RuntimeZip::name).stream())
                 .toList();
     }
@@ -102,9 +102,11 @@ public enum Platform {
         }
     }
 
-    private BuiltGrader grader(Path kit, Lab lab) throws IOException {
-        return this == CLASSROOM50
-                ? BuiltGrader.forLearners(kit, List.of(lab))
-                : BuiltGrader.withHiddenChecks(kit, lab);
+    private void writeZip(Path file, Path kit, Lab lab, Optional<String> hiddenSeed) throws IOException {
+        if (this == CLASSROOM50) {
+            new Classroom50Bundle(zip.orElseThrow(), Classroom50Bundle.BYTES_MAX).write(file, BuiltGrader.forLearners(kit, List.of(lab)).uncompressedJars(), lab);
+        } else {
+            zip.orElseThrow().write(file, BuiltGrader.withHiddenChecks(kit, lab).uncompressedJars(), lab, hiddenSeed);
+        }
     }
 }

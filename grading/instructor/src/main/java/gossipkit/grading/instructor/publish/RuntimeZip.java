@@ -35,10 +35,11 @@ record RuntimeZip(String name, String folder, List<Placed> files) {
      * Writes it; only its owner can read it if there is a secret in it.
      *
      * @param file to be made
+     * @param jars the files of the grader, by their paths in {@code grading/lib}
      * @param hiddenSeed the secret to grade with, in a file of its own
      * @throws GraderFault if the kit cannot be read, or the file not written
      */
-    void write(Path file, BuiltGrader grader, Lab lab, Optional<String> hiddenSeed) {
+    void write(Path file, Map<String, byte[]> jars, Lab lab, Optional<String> hiddenSeed) {
         Map<String, String> posix = Map.of("create", "true", "enablePosixFileAttributes", "true");
         try (FileSystem zip = FileSystems.newFileSystem(URI.create("jar:" + file.toUri()), posix)) {
             Path kit = zip.getPath("/", folder);
@@ -49,7 +50,7 @@ record RuntimeZip(String name, String folder, List<Placed> files) {
             Files.createDirectories(kit.resolve("exercise"));
             Path lib = Files.createDirectories(kit.resolve("grading/lib"));
             add(kit.resolve(SCRIPT.path()), SCRIPT.text(lab));
-            for (Map.Entry<String, byte[]> jar : grader.uncompressedJars().entrySet()) {
+            for (Map.Entry<String, byte[]> jar : jars.entrySet()) {
                 Path to = lib.resolve(jar.getKey());
                 Files.createDirectories(to.getParent());
                 Files.write(to, jar.getValue());

@@ -3,7 +3,9 @@
 The grader comes from the zip beside this file. Of the checkout, only the sources of the lab are read.
 """
 
+import io
 import json
+import lzma
 import os
 import subprocess
 import sys
@@ -37,6 +39,11 @@ def grade(scratch):
     """Returns the folder with the reports."""
     with zipfile.ZipFile(Path(__file__).with_name("gossip-kit.zip")) as kit:
         kit.extractall(scratch)
+    # A large grader is compressed with xz to fit the platform's size limit.
+    packed = scratch / "gossip-kit/grading/lib/jars.zip.xz"
+    if packed.exists():
+        with zipfile.ZipFile(io.BytesIO(lzma.decompress(packed.read_bytes()))) as jars:
+            jars.extractall(packed.parent)
     reports = scratch / "reports"
     # GitHub's runners allow no sandbox, and there is nothing secret in this kit.
     command = ["bash", scratch / "gossip-kit/grade.sh", SOURCES if SOURCES.is_dir() else ".", reports, "--unsafe"]
