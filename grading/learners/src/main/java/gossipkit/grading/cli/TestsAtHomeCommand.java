@@ -53,7 +53,8 @@ final class TestsAtHomeCommand implements Callable<Integer> {
             String warnings = tests.warnings(Terminal.paint(spec));
             PrintWriter out = spec.commandLine().getOut();
             out.print("Gossip Kit " + KitVersion.text() + "  your tests on your class, lab " + lab + ", seed " + seed
-                    + "\n" + lab.terms().headingLine() + "\n" + (warnings.isEmpty() ? "" : warnings + "\n") + "  " + tests.summary() + "\n");
+                    + "\n" + lab.terms().headingLine() + "\n" + (warnings.isEmpty() ? "" : warnings + "\n") + "  "
+                    + tests.summary() + "\n");
             out.print(
                     "  For points, a test must also pass on your instructor's correct classes, and fail on a mutant.\n");
             out.flush();

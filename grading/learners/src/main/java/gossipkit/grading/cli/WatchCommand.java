@@ -1,13 +1,11 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.course.CourseFolder;
-import gossipkit.grading.core.course.ActiveCourse;
-import gossipkit.grading.watch.WatchedCourse;
-import java.util.List;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.Ungradable;
@@ -19,7 +17,9 @@ import gossipkit.grading.watch.Standing;
 import gossipkit.grading.watch.TerminalDisplay;
 import gossipkit.grading.watch.Transcript;
 import gossipkit.grading.watch.Watch;
+import gossipkit.grading.watch.WatchedCourse;
 import gossipkit.grading.watch.WatchedSubject;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -90,7 +90,9 @@ final class WatchCommand implements Callable<Integer> {
     private int watch(Subject subject, SubjectLoader loader, Isolation where) {
         try (WatchedSubject watched =
                 new WatchedSubject(argument, equipment.subjects(), loader, where, equipment.isolated())) {
-            WatchedCourse course = new WatchedCourse(ActiveCourse.folder().map(CourseFolder::settings), () -> equipment.grader(Labs.of(subject.lab().id())));
+            WatchedCourse course = new WatchedCourse(
+                    ActiveCourse.folder().map(CourseFolder::settings),
+                    () -> equipment.grader(Labs.of(subject.lab().id())));
             Watch watch = new Watch(watched, course::grader, seed.value());
             watch.follow(new SourceWatch(() -> List.of(watched.look(), course.look())));
             return run(watch, new Remembering(display(watch), LastGrades.of(equipment.kit()), subject));

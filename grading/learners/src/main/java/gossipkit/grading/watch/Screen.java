@@ -53,7 +53,8 @@ record Screen(String subject, Paint paint) {
     List<String> lines(Standing standing, Size size) {
         Grades grades = standing.grades();
         int columns = size.getColumns();
-        List<String> foot = wrapped(joined(foot(standing), List.of(paint.weak("  " + Key.legend(standing.terms())))), columns);
+        List<String> foot =
+                wrapped(joined(foot(standing), List.of(paint.weak("  " + Key.legend(standing.terms())))), columns);
         int room = Math.max(0, size.getRows() - foot.size());
         List<String> body = body(standing, columns);
         List<String> whole = wrapped(joined(items(standing, grades.items()), body), columns);
@@ -130,7 +131,7 @@ record Screen(String subject, Paint paint) {
     }
 
     private List<String> items(Standing standing, List<ItemReport> shown) {
-Grades grades = standing.grades();
+        Grades grades = standing.grades();
         List<String> lines = new ArrayList<>(List.of(title(standing), ""));
         lines.addAll(rows(grades, shown));
         if (shown.size() < grades.items().size()) {
@@ -142,9 +143,11 @@ Grades grades = standing.grades();
 
     private String title(Standing standing) {
         return paint.strong("Gossip Kit") + "  watches "
- + standing.grades().newest()
+                + standing.grades()
+                        .newest()
                         .map(report -> TextReport.withLab(subject, report.lab()))
-                        .orElse(subject) + standing.terms().heading().map(course -> ", " + course).orElse("");
+                        .orElse(subject)
+                + standing.terms().heading().map(course -> ", " + course).orElse("");
     }
 
     private List<String> rows(Grades grades, List<ItemReport> shown) {

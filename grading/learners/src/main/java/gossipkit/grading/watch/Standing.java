@@ -22,7 +22,8 @@ import java.util.function.UnaryOperator;
  * @param stuck whether runs of earlier saves go on in this process for ever
  * @param page 0 for what fits into the window; from 1 on, which page of the whole text is shown
  */
-public record Standing(CourseTerms terms, Grades grades, String chosen, int hints, String activity, boolean stuck, int page) {
+public record Standing(
+        CourseTerms terms, Grades grades, String chosen, int hints, String activity, boolean stuck, int page) {
 
     static final Standing START = new Standing(CourseTerms.NONE, Grades.NONE, "", 1, "compiling", false, 0);
 
@@ -73,7 +74,8 @@ public record Standing(CourseTerms terms, Grades grades, String chosen, int hint
     private Standing graded(GradeReport report) {
         Grades newer = grades.with(report);
         boolean stays = newer.failures().stream().anyMatch(check -> check.id().equals(chosen));
-        return new Standing(terms, 
+        return new Standing(
+                terms,
                 newer,
                 stays ? chosen : "",
                 stays ? hints : 1,

@@ -1,12 +1,10 @@
 package gossipkit.grading.watch;
 
-import gossipkit.grading.core.lab.Lab;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
@@ -17,6 +15,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Grades once, and again whenever it is told of a save, until the user quits. One thread takes the events and draws,

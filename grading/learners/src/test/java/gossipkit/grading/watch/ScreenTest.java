@@ -1,14 +1,14 @@
 package gossipkit.grading.watch;
 
-import java.util.TreeSet;
-import java.util.Optional;
-import gossipkit.grading.core.lab.CourseTerms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.report.text.Paint;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
 import org.jline.terminal.Size;
 import org.junit.jupiter.api.Test;
 

@@ -1,16 +1,12 @@
 package gossipkit.grading.endtoend.commands;
 
-import gossipkit.grading.core.fixtures.Programs;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.Timeout;
-import java.util.Scanner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.instructor.authoring.KitProcess;
@@ -19,10 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Scanner;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -180,17 +180,26 @@ class CourseTest {
     @Test
     void eachReportNamesTheCourseAndOffersNoWithheldHint() throws Exception {
         write("course/course.yaml", "name: Gossip 101\nlabs: {versions: {hints: 1}}");
-        new Subjects().find("solution:versions").files().forEach((name, text) -> write("class/ada/" + name, text.replaceFirst("void merge\\(.*\\{", "$0 if (!read().values().isEmpty()) { return; }")));
+        new Subjects()
+                .find("solution:versions")
+                .files()
+                .forEach((name, text) -> write(
+                        "class/ada/" + name,
+                        text.replaceFirst("void merge\\(.*\\{", "$0 if (!read().values().isEmpty()) { return; }")));
 
         kit(1, "grade class/ada --item merge --isolation none --out reports/one");
         kit(0, "batch class --no-mutants --jobs 1 --isolation none --out code");
-        assertThat(kit(0, "batch class --tests --lab versions --unsafe --out own")).contains("Gossip 101");
+        assertThat(kit(0, "batch class --tests --lab versions --unsafe --out own"))
+                .contains("Gossip 101");
         assertThat(kit(0, "compare code code")).contains("course: Gossip 101");
 
         for (String reports : List.of("reports", "code/reports", "own/reports", "own/class.html")) {
             assertThat(CodeSources.filesIn(folder.resolve(reports)).values())
                     .isNotEmpty()
-                    .allSatisfy(file -> assertThat(file).content(StandardCharsets.UTF_8).contains("Gossip 101").doesNotContain("--hint"));
+                    .allSatisfy(file -> assertThat(file)
+                            .content(StandardCharsets.UTF_8)
+                            .contains("Gossip 101")
+                            .doesNotContain("--hint"));
         }
     }
 
@@ -206,7 +215,9 @@ class CourseTest {
             assertThat(output.next()).doesNotContain("score");
 
             write("course/course.yaml", DROPPED);
-            assertThat(output.next()).contains("nmae", "Gossip 101", " / 35", "pass mark 50").doesNotContain("restart");
+            assertThat(output.next())
+                    .contains("nmae", "Gossip 101", " / 35", "pass mark 50")
+                    .doesNotContain("restart");
         } finally {
             watch.destroyForcibly().waitFor();
         }
@@ -232,7 +243,19 @@ class CourseTest {
         kit(0, "package classroom50 --lab twice --out bundle");
         write("exercise/src/main/java/gossipkit/exercise/twice/Doubler.java", reference);
 
-        run(0, List.of("env", "CLASSROOM=c", "ASSIGNMENT=a", "SUBMISSION_TAG=s", "COMMIT_URL=c", "RELEASE_URL=r", "REVIEW_URL=r", "GITHUB_OUTPUT=status", python, "bundle/autograder.py"));
+        run(
+                0,
+                List.of(
+                        "env",
+                        "CLASSROOM=c",
+                        "ASSIGNMENT=a",
+                        "SUBMISSION_TAG=s",
+                        "COMMIT_URL=c",
+                        "RELEASE_URL=r",
+                        "REVIEW_URL=r",
+                        "GITHUB_OUTPUT=status",
+                        python,
+                        "bundle/autograder.py"));
 
         assertThat(Files.size(folder.resolve("bundle/gossip-kit.zip"))).isLessThan(10_485_760);
         assertThat(folder.resolve("release-body.md")).content().startsWith("# passed: 100.0");

@@ -1,6 +1,5 @@
 package gossipkit.grading.endtoend.handout;
 
-import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -75,7 +75,13 @@ class BuiltHandoutTest {
 
     private static String[] commandOfTheInstructions() throws IOException {
         String page = Files.readString(handout.resolve("exercise/swim/README.md"));
-        return Pattern.compile("`(mvn [^`]+)`").matcher(page).results().findFirst().orElseThrow().group(1).split(" ");
+        return Pattern.compile("`(mvn [^`]+)`")
+                .matcher(page)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1)
+                .split(" ");
     }
 
     /** A mirror of all repositories does the same. */

@@ -1,6 +1,5 @@
 package gossipkit.grading.cluster.tls;
 
-import java.util.stream.Stream;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.net.Address;
@@ -17,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;

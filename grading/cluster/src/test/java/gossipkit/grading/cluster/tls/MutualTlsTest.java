@@ -1,23 +1,23 @@
 package gossipkit.grading.cluster.tls;
 
-import gossipkit.net.Address;
-import javax.net.ssl.SSLSocket;
-import java.util.concurrent.FutureTask;
-import java.io.InputStream;
-import java.net.Socket;
-import java.net.ServerSocket;
 import static gossipkit.grading.cluster.tls.TestCertificates.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.net.Address;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,7 +83,14 @@ class MutualTlsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"leaf lower upper", "leaf root lower upper", "leaf upper lower", "leaf leaf lower upper lower", "root upper lower leaf", "leaf lower foreign upper"})
+    @CsvSource({
+        "leaf lower upper",
+        "leaf root lower upper",
+        "leaf upper lower",
+        "leaf leaf lower upper lower",
+        "root upper lower leaf",
+        "leaf lower foreign upper"
+    })
     void nodesShakeHandsWithAChainInAnyOrder(String names, @TempDir Path folder) throws Exception {
         StringBuilder chain = new StringBuilder();
         for (String name : names.split(" ")) {

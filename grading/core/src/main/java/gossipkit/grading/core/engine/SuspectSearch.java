@@ -52,7 +52,9 @@ final class SuspectSearch {
                 .filter(result -> result.run().isPresent())
                 .limit(FAILING_RUNS_MAX)
                 .toList();
-        if (failed.isEmpty() || subject.origin().isEmpty() || !report.lab().terms().allowsHint(Suspects.FROM_HINT)) {
+        if (failed.isEmpty()
+                || subject.origin().isEmpty()
+                || !report.lab().terms().allowsHint(Suspects.FROM_HINT)) {
             return report;
         }
         Suspects suspects = find(subject.origin().get(), failed, passed);

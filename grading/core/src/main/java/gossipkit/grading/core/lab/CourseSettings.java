@@ -72,7 +72,8 @@ public final class CourseSettings {
 
     /** That lab as the course sets it. */
     Lab applyTo(Lab card) {
-        return changed.getOrDefault(card.id(), card.with(card.passMark(), Item::points, card.classicMistakes(), terms()));
+        return changed.getOrDefault(
+                card.id(), card.with(card.passMark(), Item::points, card.classicMistakes(), terms()));
     }
 
     /** A file that sets those labs as they are, without the comments and the other labs of the instructor's file. */

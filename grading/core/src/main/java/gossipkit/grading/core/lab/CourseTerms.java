@@ -1,11 +1,11 @@
 package gossipkit.grading.core.lab;
 
-import java.util.function.BiConsumer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /**
  * What a course says of a lab, beside its points and its pass mark.

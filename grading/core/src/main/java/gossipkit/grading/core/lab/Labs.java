@@ -84,7 +84,9 @@ public final class Labs {
     }
 
     private static CourseSettings parse(Optional<String> text) {
-        String file = ActiveCourse.folder().map(course -> course.settings().toString()).orElse(CourseFolder.SETTINGS);
+        String file = ActiveCourse.folder()
+                .map(course -> course.settings().toString())
+                .orElse(CourseFolder.SETTINGS);
         return CourseSettings.read(file, text.orElse(""), text.isEmpty() ? List.of() : names(), Labs::whole);
     }
 

@@ -20,7 +20,8 @@ public final class Prerequisites {
         this.lab = lab;
         List<String> keys = new ArrayList<>(List.of(GUARANTEES));
         lab.classicMistakes().forEach(mistake -> keys.add(mistake.letter()));
-        card.find("needs").ifPresent(all -> all.entriesAmong(keys, "key").forEach((key, ids) -> needs.put(key, tasks(ids))));
+        card.find("needs")
+                .ifPresent(all -> all.entriesAmong(keys, "key").forEach((key, ids) -> needs.put(key, tasks(ids))));
     }
 
     /** The prerequisites in a lab's own card, whatever the course sets. */

@@ -181,7 +181,12 @@ public record CheckReport(
                 outcome,
                 broken,
                 anew,
-                lab.terms().allowed(hints),replay, diagram, alone, history, lab.terms().allowsHint(Suspects.FROM_HINT) ? suspects : Suspects.NONE);
+                lab.terms().allowed(hints),
+                replay,
+                diagram,
+                alone,
+                history,
+                lab.terms().allowsHint(Suspects.FROM_HINT) ? suspects : Suspects.NONE);
     }
 
     /** What the member held when the check failed, if the lab tells it. */

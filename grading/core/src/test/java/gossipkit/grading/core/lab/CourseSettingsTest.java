@@ -1,8 +1,8 @@
 package gossipkit.grading.core.lab;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.UsageError;

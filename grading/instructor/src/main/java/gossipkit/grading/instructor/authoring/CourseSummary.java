@@ -1,12 +1,12 @@
 package gossipkit.grading.instructor.authoring;
 
-import gossipkit.grading.core.lab.Prerequisites;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Prerequisites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.IsolationOption;
@@ -9,6 +8,7 @@ import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.SubjectFinder;

@@ -1,10 +1,10 @@
 package gossipkit.grading.instructor.exam;
 
-import gossipkit.grading.report.text.MarkdownText;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.report.text.MarkdownText;
 import java.nio.file.Files;
 
 /**

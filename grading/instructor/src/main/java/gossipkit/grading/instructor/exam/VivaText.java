@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.exam;
 
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.report.text.FilesText;
 import java.util.function.BiFunction;
 import java.util.function.Function;

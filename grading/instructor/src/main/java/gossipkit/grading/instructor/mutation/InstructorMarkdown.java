@@ -1,11 +1,11 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.report.text.MarkdownText;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.report.text.MarkdownText;
 import java.util.List;
 import java.util.stream.Collectors;
 

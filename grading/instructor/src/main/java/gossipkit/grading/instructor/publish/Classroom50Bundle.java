@@ -42,8 +42,9 @@ record Classroom50Bundle(RuntimeZip zip, int bytesMax) {
         }
         long bytes = Files.size(file) + OTHER_BYTES;
         if (bytes > bytesMax) {
-            throw new UsageError("no package written: the lab " + lab + " needs " + bytes + " bytes, and Classroom 50 takes at most "
-                    + bytesMax + ". Make the data files of its tests smaller, or choose the platform github");
+            throw new UsageError(
+                    "no package written: the lab " + lab + " needs " + bytes + " bytes, and Classroom 50 takes at most "
+                            + bytesMax + ". Make the data files of its tests smaller, or choose the platform github");
         }
     }
 

@@ -1,11 +1,11 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.core.lab.Prerequisites;
-import gossipkit.grading.report.text.MarkdownText;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Prerequisites;
+import gossipkit.grading.report.text.MarkdownText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -26,9 +26,12 @@ final class CourseInstructions {
     private static final Pattern SUM =
             Pattern.compile("(Tasks\\s+\\d+\\s+to\\s+\\d+\\s+are|Each\\s+task\\s+is)\\s+worth\\s+\\d+\\s+points\\.\\s");
 
-    private static final Pattern ANY_MISTAKE = Pattern.compile("(With any one of these|Avec une seule de ces erreurs)([^.]*\\.)\\s");
-    private static final Pattern TWO_MISTAKES = Pattern.compile("([A-Z]) (?:and|et) ([A-Z]) (?:count|comptent) [^.]*\\.\\s");
-    private static final Pattern GUARANTEE_DECIDES = Pattern.compile("\\s(A broken guarantee costs|Each guarantee must hold)[^.]*\\.");
+    private static final Pattern ANY_MISTAKE =
+            Pattern.compile("(With any one of these|Avec une seule de ces erreurs)([^.]*\\.)\\s");
+    private static final Pattern TWO_MISTAKES =
+            Pattern.compile("([A-Z]) (?:and|et) ([A-Z]) (?:count|comptent) [^.]*\\.\\s");
+    private static final Pattern GUARANTEE_DECIDES =
+            Pattern.compile("\\s(A broken guarantee costs|Each guarantee must hold)[^.]*\\.");
     private static final Pattern HINT_OFFER = Pattern.compile("  more hints: .*\n| `--hint 2` shows the next one\\.");
 
     private static final Pattern GLOSSARY = Pattern.compile("(you need to pass: )\\d+( of 100)");
@@ -80,8 +83,12 @@ final class CourseInstructions {
     /** Rewrites or removes the sentences which say that a waived mistake counts. */
     private String withoutWaivedMistakes(String page, Words words) {
         String counted = letters(lab.classicMistakes());
-        String text = ANY_MISTAKE.matcher(page).replaceAll(counted.isEmpty() ? "" : words.anyMistake().formatted(counted) + "$2\n");
-        return TWO_MISTAKES.matcher(text).replaceAll(found -> counted.contains(found.group(1)) && counted.contains(found.group(2)) ? "$0" : "");
+        String text = ANY_MISTAKE
+                .matcher(page)
+                .replaceAll(counted.isEmpty() ? "" : words.anyMistake().formatted(counted) + "$2\n");
+        return TWO_MISTAKES
+                .matcher(text)
+                .replaceAll(found -> counted.contains(found.group(1)) && counted.contains(found.group(2)) ? "$0" : "");
     }
 
     private boolean changesMarking() {
@@ -195,8 +202,8 @@ final class CourseInstructions {
                 "Hints for each failure: %d",
                 "This task is not graded in your course. You can skip it.",
                 "This task is not graded in your course. Later tasks may build on it: write as much of it as they need.",
-"This task is not graded in your course, but the guarantees need it: write it to pass.",
-"With any mistake that counts (%s)",
+                "This task is not graded in your course, but the guarantees need it: write it to pass.",
+                "With any mistake that counts (%s)",
                 "In your course, the guarantees are not checked, and you do not need them to pass.",
                 "all [guarantees](#guarantees)",
                 "none of these classic mistakes: %s",
@@ -212,9 +219,9 @@ final class CourseInstructions {
                 "Cette tâche n'est pas notée dans votre cours. Vous pouvez la sauter.",
                 "Cette tâche n'est pas notée dans votre cours. Les suivantes peuvent en dépendre : écrivez-en ce qu'il"
                         + " leur faut.",
-"Cette tâche n'est pas notée dans votre cours, mais les garanties en dépendent : écrivez-la pour"
- + " réussir.",
-"Avec une seule des erreurs qui comptent (%s)",
+                "Cette tâche n'est pas notée dans votre cours, mais les garanties en dépendent : écrivez-la pour"
+                        + " réussir.",
+                "Avec une seule des erreurs qui comptent (%s)",
                 "Dans votre cours, les garanties ne sont pas contrôlées, et il ne vous les faut pas pour réussir.",
                 "toutes les [garanties](#garanties)",
                 "aucune de ces erreurs classiques : %s",

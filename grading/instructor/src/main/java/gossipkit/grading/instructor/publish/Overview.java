@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.report.text.MarkdownText;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.report.text.MarkdownText;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;

@@ -84,7 +84,8 @@ public enum Platform {
      */
     public List<String> write(KitFolder kit, Path out, Lab lab, Optional<String> hiddenSeed) {
         // The zip comes first: if it is refused, nothing is written.
-        zip.ifPresent(one -> new OutputFolder(out).write(one.name(), file -> writeZip(file, kit.root(), lab, hiddenSeed)));
+        zip.ifPresent(one ->
+                new OutputFolder(out).write(one.name(), file -> writeZip(file, kit.root(), lab, hiddenSeed)));
         writeFiles(kit, out, lab);
         return Stream.concat(files.stream().map(Placed::path), zip.map(RuntimeZip::name).stream())
                 .toList();
@@ -104,7 +105,8 @@ public enum Platform {
 
     private void writeZip(Path file, Path kit, Lab lab, Optional<String> hiddenSeed) throws IOException {
         if (this == CLASSROOM50) {
-            new Classroom50Bundle(zip.orElseThrow(), Classroom50Bundle.BYTES_MAX).write(file, BuiltGrader.forLearners(kit, List.of(lab)).uncompressedJars(), lab);
+            new Classroom50Bundle(zip.orElseThrow(), Classroom50Bundle.BYTES_MAX)
+                    .write(file, BuiltGrader.forLearners(kit, List.of(lab)).uncompressedJars(), lab);
         } else {
             zip.orElseThrow().write(file, BuiltGrader.withHiddenChecks(kit, lab).uncompressedJars(), lab, hiddenSeed);
         }

@@ -1,8 +1,5 @@
 package gossipkit.grading.instructor.publish;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.TextFile;
@@ -12,8 +9,11 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class CourseInstructionsTest {
@@ -49,7 +49,8 @@ class CourseInstructionsTest {
         String page = page(
                 card,
                 "README.md",
-                "guarantees: no, classicMistakes: [], passMark: 41, deadline: 2027-03-01, points: {%s: 0, %s: %d}".formatted(first.id(), second.id(), both));
+                "guarantees: no, classicMistakes: [], passMark: 41, deadline: 2027-03-01, points: {%s: 0, %s: %d}"
+                        .formatted(first.id(), second.id(), both));
 
         assertThat(page)
                 .contains("Course: **\\<b\\>DS\\</b\\> \\$1**", "Deadline: **2027-03-01**")
@@ -79,13 +80,23 @@ class CourseInstructionsTest {
             Item heir = tasks.get((tasks.indexOf(task) + 1) % tasks.size());
             String points = "points: {%s: 0, %s: %d}".formatted(task.id(), heir.id(), task.points() + heir.points());
             String page = page(card, "README.md", points).replaceAll("\\s+", " ");
-            MatchResult needed = Pattern.compile("# Guarantees .*?[Tt]asks (\\d) to (\\d)").matcher(page).results().findFirst().orElseThrow();
+            MatchResult needed = Pattern.compile("# Guarantees .*?[Tt]asks (\\d) to (\\d)")
+                    .matcher(page)
+                    .results()
+                    .findFirst()
+                    .orElseThrow();
             int number = Integer.parseInt(task.task());
             boolean waived = number >= Integer.parseInt(needed.group(1)) && number <= Integer.parseInt(needed.group(2));
 
-            assertThat(page.contains("the guarantees are not checked")).as(points).isEqualTo(waived);
-            assertThat(waived && page.contains("but you do not pass")).as(points).isFalse();
-            assertThat(page.contains("With any one of these")).as(points).isNotEqualTo(page.contains("mistakes that do not count"));
+            assertThat(page.contains("the guarantees are not checked"))
+                    .as(points)
+                    .isEqualTo(waived);
+            assertThat(waived && page.contains("but you do not pass"))
+                    .as(points)
+                    .isFalse();
+            assertThat(page.contains("With any one of these"))
+                    .as(points)
+                    .isNotEqualTo(page.contains("mistakes that do not count"));
         }
     }
 
@@ -98,6 +109,7 @@ class CourseInstructionsTest {
         assertThat(page(swim, name, "points: {fanout_limit: 0, refutation: 25}, hints: 0"))
                 .contains("(A, B, C, F)")
                 .doesNotContain(mistakes, "more hints");
-        assertThat(page(swim, name, "points: {ping_ack: 0, refutation: 25}, guarantees: yes")).contains(needed);
+        assertThat(page(swim, name, "points: {ping_ack: 0, refutation: 25}, guarantees: yes"))
+                .contains(needed);
     }
 }
