@@ -1562,11 +1562,11 @@ guarantees:
       - The Sync tells the member that it is DEAD. It refutes that like a suspicion, and ALIVE at the higher incarnation
         replaces DEAD in every view.
 
-# A class makes a mistake if one of these checks sees its symptom.
 # A submission that skips one of these tasks misses crashes, or declares running members dead.
 needs:
   F: [bootstrap, probe_cycle, ping_ack, suspicion_timeout]
 
+# A class makes a mistake if one of these checks sees its symptom.
 classicMistakes:
   A:
     name: no indirect probe

@@ -221,10 +221,10 @@ guarantees:
       - A value lives after a merge if both held it, or if one held it and the other did not know its write. Decide that
         before you unite the contexts.
 
-# Any one of them means "not passed".
 needs:
   guarantees: [overwrite, conflict, merge, answer]
 
+# Any one of them means "not passed".
 classicMistakes:
   A:
     name: the last writer wins

@@ -224,6 +224,7 @@ class CourseTest {
     }
 
     @Test
+    @Tag("weekly")
     @DisabledOnOs(OS.WINDOWS)
     void anImportedLabWithSoftAssertionsFitsClassroom50AndGradesThere() throws Exception {
         String python = Programs.require("python3").toString();

@@ -29,7 +29,7 @@ final class CourseInstructions {
     private static final Pattern ANY_MISTAKE =
             Pattern.compile("(With any one of these|Avec une seule de ces erreurs)([^.]*\\.)\\s");
     private static final Pattern TWO_MISTAKES =
-            Pattern.compile("([A-Z]) (?:and|et) ([A-Z]) (?:count|comptent) [^.]*\\.\\s");
+            Pattern.compile("\\s([A-Z]) (?:and|et) ([A-Z]) (?:count|comptent) [^.]*\\.");
     private static final Pattern GUARANTEE_DECIDES =
             Pattern.compile("\\s(A broken guarantee costs|Each guarantee must hold)[^.]*\\.");
     private static final Pattern HINT_OFFER = Pattern.compile("  more hints: .*\n| `--hint 2` shows the next one\\.");

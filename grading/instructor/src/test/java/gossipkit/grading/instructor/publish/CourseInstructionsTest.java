@@ -108,6 +108,7 @@ class CourseInstructionsTest {
         assertThat(page(swim, name, "points: {leave: 0, refutation: 20}")).contains(mistakes, "more hints");
         assertThat(page(swim, name, "points: {fanout_limit: 0, refutation: 25}, hints: 0"))
                 .contains("(A, B, C, F)")
+                .containsPattern("sympt(om|ôme)\\.\n\n\\|")
                 .doesNotContain(mistakes, "more hints");
         assertThat(page(swim, name, "points: {ping_ack: 0, refutation: 25}, guarantees: yes"))
                 .contains(needed);
