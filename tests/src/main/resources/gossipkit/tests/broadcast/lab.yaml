@@ -571,6 +571,9 @@ guarantees:
       - Answer a duplicate with Prune, and a Prune with nothing. Send payloads to eager peers only. Empty the waiting
         ids when you announce them.
 
+# No classic mistake shows only because another task was skipped.
+needs: {}
+
 # Any one of them means "not passed".
 classicMistakes:
   A:

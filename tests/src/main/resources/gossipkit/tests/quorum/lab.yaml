@@ -556,6 +556,9 @@ guarantees:
       - E2 allows one Echo in a slot, and Q3 one Ready, however many votes follow.
       - Keep a flag for the Echo and one for the Ready in each slot. Check and set it before you send.
 
+# No classic mistake shows only because another task was skipped.
+needs: {}
+
 # Any one of them means "not passed".
 classicMistakes:
   A:

@@ -408,6 +408,9 @@ guarantees:
       - Hash the entries that you hold now, in the order of their keys. Send only the buckets that differ, and never
         answer Entries.
 
+# No classic mistake shows only because another task was skipped.
+needs: {}
+
 # Any one of them means "not passed".
 classicMistakes:
   A:

@@ -590,6 +590,9 @@ guarantees:
       - A push tick tells fanout peers (P1), and a pull tick asks one (Q1), however many there are.
       - Stop drawing peers when you have settings.fanout() of them for a Push, or one for a Pull.
 
+# No classic mistake shows only because another task was skipped.
+needs: {}
+
 # Any one of them means "not passed".
 classicMistakes:
   A:

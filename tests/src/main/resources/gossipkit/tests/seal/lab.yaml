@@ -401,6 +401,9 @@ guarantees:
       - By A6, a forgery changes nothing but tokens. If the forgery is ACCEPTED, read A5 and S2 first.
       - Verify the signature on all five fields. Only if it fits, remember the number and move the window.
 
+# No classic mistake shows only because another task was skipped.
+needs: {}
+
 # Any one of them means "not passed".
 classicMistakes:
   A:

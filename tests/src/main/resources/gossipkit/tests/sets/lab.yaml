@@ -278,6 +278,9 @@ guarantees:
       - Keep increments and decrements for each replica. A merge keeps the larger count, and counter() is the difference
         of the sums.
 
+# No classic mistake shows only because another task was skipped.
+needs: {}
+
 # Any one of them means "not passed".
 classicMistakes:
   A:

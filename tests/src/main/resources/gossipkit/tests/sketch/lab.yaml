@@ -434,6 +434,9 @@ guarantees:
       - add and merge must treat a register alike (H3, M2), and estimate() must use the registers as they are now (E3).
       - Both add and merge keep the higher of two ranks. Compute the estimate anew in each call.
 
+# No classic mistake shows only because another task was skipped.
+needs: {}
+
 # Any one of them means "not passed".
 classicMistakes:
   A:

@@ -21,12 +21,24 @@ public final class Prerequisites {
         List<String> keys = new ArrayList<>(List.of(GUARANTEES));
         lab.classicMistakes().forEach(mistake -> keys.add(mistake.letter()));
         card.find("needs")
-                .ifPresent(all -> all.entriesAmong(keys, "key").forEach((key, ids) -> needs.put(key, tasks(ids))));
+                .ifPresentOrElse(
+                        all -> all.entriesAmong(keys, "key").forEach((key, ids) -> needs.put(key, tasks(ids))),
+                        () -> lab.classicMistakes()
+                                .forEach(mistake -> needs.put(mistake.letter(), tasksUpTo(mistake))));
     }
 
     /** The prerequisites in a lab's own card, whatever the course sets. */
     public static Prerequisites of(Lab lab) {
         return new Prerequisites(Labs.whole(lab.id()), Labs.card(lab.id()));
+    }
+
+    /** If the card is silent, skipping any earlier task may give a correct submission the symptom. */
+    private List<Item> tasksUpTo(ClassicMistake mistake) {
+        List<Item> tasks = lab.exercise().items();
+        long before = tasks.stream()
+                .takeWhile(task -> mistake.items().noneMatch(task.id()::equals))
+                .count();
+        return tasks.stream().limit(before + 1).toList();
     }
 
     private List<Item> tasks(CardNode ids) {

@@ -8,6 +8,7 @@ import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Fingerprint;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +76,15 @@ public class CourseSettingsTest {
 
         assertThat(lab.classicMistakes()).map(ClassicMistake::letter).containsExactly(letters.split(""));
         assertThat(!lab.guarantees().isEmpty()).isEqualTo(guarantees);
+    }
+
+    @Test
+    void aCardWithoutNeedsCountsNoMistakeAfterADroppedTask() {
+        Prerequisites silent = new Prerequisites(Labs.flagship(), CardNode.read("lab.yaml", "id: swim"));
+
+        assertThat(silent.mistakesWithout(Set.of("leave")))
+                .map(ClassicMistake::letter)
+                .containsExactly("A", "B", "C", "F");
     }
 
     @Test
