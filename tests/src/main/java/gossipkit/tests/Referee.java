@@ -31,6 +31,7 @@ public final class Referee {
     private final Set<Integer> blamed = new HashSet<>();
     private final List<Finding> deferred = new ArrayList<>();
     private int sceneTask = NO_SCENE;
+    private Listener listener;
     private boolean lost;
     private RuleBroken thrown;
     private int playing;
@@ -63,6 +64,20 @@ public final class Referee {
     public static Referee ofScene(int task, String... rules) {
         Referee referee = ofRules(rules);
         referee.sceneTask = task;
+        return referee;
+    }
+
+    /** Gets the findings of a referee that decides nothing. */
+    public interface Listener {
+
+        /** @param diverged whether the model has lost track of the class, so that no finding follows */
+        void found(int task, RuleBroken broken, boolean diverged);
+    }
+
+    /** A referee that passes each finding on, and fails no check by itself. */
+    public static Referee reportingTo(Listener listener) {
+        Referee referee = ofRules();
+        referee.listener = listener;
         return referee;
     }
 
@@ -118,6 +133,9 @@ public final class Referee {
             throw broken;
         }
         blamed.add(task);
+        if (listener != null && !lost) {
+            listener.found(task, broken, false);
+        }
     }
 
     /** As {@link #note}, but only at {@link #endCall}, and only if the call has no mistake of an earlier task. */
@@ -142,7 +160,10 @@ public final class Referee {
     /** Reports a mistake that ends the run: whatever went wrong later could be a consequence of it. */
     public void stop(int task, RuleBroken broken) {
         deferred.clear();
-        if (task <= sceneTask && !lost) {
+        if (listener != null && !lost) {
+            lost = true;
+            listener.found(task, broken, true);
+        } else if (task <= sceneTask && !lost) {
             throw broken;
         } else if (sceneTask != NO_SCENE) {
             lost = true;

@@ -30,9 +30,10 @@ import org.objectweb.asm.tree.ClassNode;
 /** Public types without their code, for japicmp to compare. */
 record Signature(SortedMap<String, byte[]> classes) {
 
-    /** The module exercise without the starters, and what every lab is built from. */
+    /** The module exercise without the starters, what every lab is built from, and what the authors' guide names. */
     private static final String ALWAYS_OFFERED =
-            "gossipkit/(?!exercise/|tests/).*|gossipkit/tests/((protocol|simulation|story|viva)/)?\\w+";
+            "gossipkit/(?!exercise/|tests/).*|gossipkit/tests/((protocol|simulation|story|viva)/)?\\w+"
+                    + "|gossipkit/tests/swim/model/(Model|Call|Clause|Finding)";
 
     /** The types in the packages below a lab's checks. */
     private static final String OFFERED_IF_USED = "gossipkit/tests/(?!purity/)\\w+/\\w+/\\w+";

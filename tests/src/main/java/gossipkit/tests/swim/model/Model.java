@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -283,5 +284,26 @@ public final class Model {
     private void endCall() {
         referee.endCall();
         view.unpin();
+    }
+
+    // The forms that checks of release 1.1.0 call.
+
+    @Deprecated(since = "1.2.0")
+    public Model(Peer self, GossipConfig config, Call birth, Consumer<Finding> listener) {
+        this(
+                self,
+                config,
+                birth,
+                Referee.reportingTo((task, broken, diverged) -> listener.accept(Finding.of(task, broken, diverged))));
+    }
+
+    @Deprecated(since = "1.2.0")
+    public void timer(Call call, boolean stale) {
+        timer("", call, stale);
+    }
+
+    @Deprecated(since = "1.2.0")
+    public void unchanged(Clause clause, Call call) {
+        unchanged(clause.since("this call changes nothing"), call);
     }
 }
