@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.report.text.Paint;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.jline.terminal.Size;
@@ -38,7 +39,8 @@ class ScreenTest {
 
     @Test
     void newSettingsClearTheGradesNameTheCourseAndOfferNoWithheldHint() {
-        CourseTerms terms = new CourseTerms(Optional.of("DS"), Optional.empty(), Optional.of(1), new TreeSet<>());
+        CourseTerms terms = new CourseTerms(
+                Optional.of("DS"), Optional.empty(), Optional.of(1), new TreeSet<>(), Optional.empty(), Map.of());
 
         assertThat(text(TWO_FAIL.after(new Event.CourseRead(terms)), 100))
                 .contains("watches exercise, DS", "q quit")

@@ -67,7 +67,7 @@ public final class CourseSettings {
 
     /** The course's name without any lab's settings, for reports to which no deadline applies. */
     public CourseTerms terms() {
-        return new CourseTerms(name, Optional.empty(), Optional.empty(), CourseTerms.NONE.dropped());
+        return CourseTerms.named(name);
     }
 
     /** That lab as the course sets it. */

@@ -1,7 +1,10 @@
 package gossipkit.grading.core.lab;
 
+import gossipkit.grading.core.base.UsageError;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -11,20 +14,37 @@ import java.util.function.BiConsumer;
  * What a course says of a lab, beside its points and its pass mark.
  *
  * @param course the course's name
- * @param deadline as it is shown: {@code 2027-03-01 23:59}. The kit does not enforce it
+ * @param deadline as it is shown: {@code 2027-03-01 23:59}
  * @param hints how many hints a report gives for a failure, if the learner may not choose
  * @param dropped the ids of the items that are not graded, and that of {@link Item#GUARANTEES} if these are not
+ * @param late what it costs to miss the deadline
+ * @param parts what each part of the final mark is worth, in the course's order; empty if the code is all
  */
 public record CourseTerms(
-        Optional<String> course, Optional<String> deadline, Optional<Integer> hints, SortedSet<String> dropped) {
+        Optional<String> course,
+        Optional<String> deadline,
+        Optional<Integer> hints,
+        SortedSet<String> dropped,
+        Optional<LatePolicy> late,
+        Map<String, Integer> parts) {
 
     /** Those of a lab as its card has it. */
-    public static final CourseTerms NONE =
-            new CourseTerms(Optional.empty(), Optional.empty(), Optional.empty(), new TreeSet<>());
+    public static final CourseTerms NONE = named(Optional.empty());
 
-    /** Copies the set. */
+    /** Copies the collections. */
     public CourseTerms {
         dropped = Collections.unmodifiableSortedSet(new TreeSet<>(dropped));
+        parts = Collections.unmodifiableMap(new LinkedHashMap<>(parts));
+    }
+
+    /** The terms of a lab for which a course sets nothing. */
+    static CourseTerms named(Optional<String> course) {
+        return new CourseTerms(course, Optional.empty(), Optional.empty(), new TreeSet<>(), Optional.empty(), Map.of());
+    }
+
+    /** The deadline, to calculate with. */
+    public Optional<Deadline> due() {
+        return deadline.map(text -> Deadline.parse(text, UsageError::new));
     }
 
     /** Whether the checks of the item with that id do not run. */

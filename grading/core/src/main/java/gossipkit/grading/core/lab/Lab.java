@@ -124,7 +124,13 @@ public record Lab(
                 passMark,
                 Item::points,
                 classicMistakes,
-                new CourseTerms(terms.course(), terms.deadline(), terms.hints(), new TreeSet<>(dropped)));
+                new CourseTerms(
+                        terms.course(),
+                        terms.deadline(),
+                        terms.hints(),
+                        new TreeSet<>(dropped),
+                        terms.late(),
+                        terms.parts()));
     }
 
     /** The learner's class, and that of the bonus if there is one. */

@@ -2,18 +2,15 @@ package gossipkit.grading.core.lab;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.time.LocalDate;
-import java.time.LocalTime;
-import java.time.format.DateTimeParseException;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The part of {@code course.yaml} that is about one lab. */
 final class LabSettings {
@@ -24,15 +21,13 @@ final class LabSettings {
     private static final String HINTS = "hints";
     private static final String GUARANTEES = "guarantees";
     private static final String MISTAKES = "classicMistakes";
+    private static final String LATE = "late";
+    private static final String PARTS = "parts";
 
-    static final List<String> KEYS = List.of(DEADLINE, PASS_MARK, POINTS, HINTS, GUARANTEES, MISTAKES);
+    static final List<String> KEYS = List.of(DEADLINE, PASS_MARK, POINTS, HINTS, GUARANTEES, MISTAKES, LATE, PARTS);
 
     private static final int FULL = 100;
     private static final int HINTS_MAX = 3;
-
-    /** A day, a time, and a time zone such as {@code CET}, {@code +01:00} or {@code Europe/Paris}. */
-    private static final Pattern TIME =
-            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[ T](\\d?\\d:\\d\\d)(:\\d\\d)?( ?[A-Za-z+-][\\w/:+-]{0,40})?)?");
 
     private LabSettings() {}
 
@@ -50,6 +45,9 @@ final class LabSettings {
         if (!guarantees && !card.guarantees().isEmpty()) {
             dropped.add(Item.GUARANTEES.id());
         }
+        if (keys.containsKey(LATE) && !keys.containsKey(DEADLINE)) {
+            throw keys.get(LATE).wrongKey("needs a deadline: add one, such as \"deadline: 2027-03-01 23:59\"");
+        }
         return card.with(
                 find(keys, PASS_MARK).map(CardNode::percent).orElse(card.passMark()),
                 item -> points.getOrDefault(item.id(), item.points()),
@@ -58,9 +56,13 @@ final class LabSettings {
                         .orElseGet(() -> needs.mistakesWithout(dropped)),
                 new CourseTerms(
                         course,
-                        find(keys, DEADLINE).map(LabSettings::deadline),
+                        find(keys, DEADLINE)
+                                .map(node ->
+                                        Deadline.parse(node.text(), node::wrong).toString()),
                         find(keys, HINTS).map(node -> node.number(0, HINTS_MAX)),
-                        dropped));
+                        dropped,
+                        find(keys, LATE).map(LatePolicy::read),
+                        find(keys, PARTS).map(LabSettings::parts).orElse(Map.of())));
     }
 
     private static Map<String, CardNode> keys(CardNode settings, Lab card) {
@@ -118,30 +120,29 @@ final class LabSettings {
         return chosen;
     }
 
-    private static String deadline(CardNode node) {
-        Matcher parts = TIME.matcher(node.text().strip().replaceAll("\\h+", " "));
-        if (!parts.matches()) {
-            throw node.wrong("must look like 2027-03-01 or 2027-03-01 23:59, which is the 1st of March");
-        }
-        try {
-            LocalDate day = LocalDate.parse(parts.group(1));
-            if (parts.group(2) == null) {
-                return day.toString();
+    private static Map<String, Integer> parts(CardNode all) {
+        Map<String, Integer> parts = new LinkedHashMap<>();
+        all.entries().forEach((name, node) -> {
+            if (!name.matches("\\p{L}[\\p{L}\\d _-]{0,39}") || name.matches("(?i)name|reason|points|mark|days|until")) {
+                throw node.wrongKey("cannot be the name of a part: write a word and its points, such as \"essay: 10\"");
             }
-            String hour = parts.group(2).replaceFirst("^\\d:", "0$0");
-            LocalTime time =
-                    LocalTime.parse(hour + Optional.ofNullable(parts.group(3)).orElse(""));
-            String zone = Optional.ofNullable(parts.group(4)).orElse("").strip();
-            return (day + " " + time + " " + (zone.equals("Z") ? "UTC" : zone)).strip();
-        } catch (DateTimeParseException e) {
-            throw node.wrong("is not a day or a time that exists: " + parts.group());
+            parts.put(name.toLowerCase(Locale.ROOT), node.number(1, FULL));
+        });
+        int sum = parts.values().stream().mapToInt(Integer::intValue).sum();
+        if (sum != FULL) {
+            throw all.wrongKey("add up to " + sum + ", not to " + FULL);
         }
+        return parts;
     }
 
     /** The other way round. */
     static void write(Lab lab, ObjectNode settings) {
         CourseTerms terms = lab.terms();
         terms.deadline().ifPresent(deadline -> settings.put(DEADLINE, deadline));
+        terms.late().ifPresent(late -> late.write(settings.putObject(LATE)));
+        if (!terms.parts().isEmpty()) {
+            terms.parts().forEach(settings.putObject(PARTS)::put);
+        }
         terms.hints().ifPresent(hints -> settings.put(HINTS, hints));
         settings.put(PASS_MARK, lab.passMark()).put(GUARANTEES, !terms.drops(Item.GUARANTEES.id()));
         ArrayNode letters = settings.putArray(MISTAKES);

@@ -119,7 +119,8 @@ public class CourseSettingsTest {
                 name: 'Systèmes "répartis": 2'  # secret remark
                 labs:
                   sets: {passMark: 10}
-                  versions: {deadline: 2027-03-01 23:59 CET, hints: 0, points: {merge: 0, delete: 40}}
+                  versions: {deadline: 2027-03-01 23:59 CET, hints: 0, points: {merge: 0, delete: 40},
+                    late: {grace: 2h, perDay: 2.5 %, maxDays: 3}, parts: {code: 80, Oral exam: 20}}
                 """);
 
         String text = CourseSettings.textFor(List.of(lab));
@@ -147,6 +148,12 @@ public class CourseSettingsTest {
             labs:/  versions:/    deadline: 01.03.2027      | 3: deadline must look like 2027-03-01
             labs:/  versions:/    deadline: 2027-02-30      | 3: deadline is not a day or a time that exists
             labs:/  versions:/    guarantees: some          | 3: guarantees must be true or false
+            labs:/  sets:/    late: {perDay: 5}             | 3: late needs a deadline
+            labs:/  sets: {deadline: 2027-03-01,/    late: {perDay: 110%}}         | 3: perDay must be points
+            labs:/  sets: {deadline: 2027-03-01,/    late: {perDay: 5, grace: 15}} | 3: grace must be minutes
+            labs:/  sets: {deadline: 2027-03-01,/    late: {perday: 5}}            | 3: there is no key "perday"
+            labs:/  sets:/    parts: {code: 60, tests: 30}  | 3: parts add up to 90, not to 100
+            labs:/  sets:/    parts: {code: 60, days: 40}   | 3: days cannot be the name of a part
             labs:/  versions:/    classicMistakes: [Z]      | 3: classicMistakes must be a list of some of these
             """)
     void aMistakeNamesItsLineAndItsCause(String lines, String message) {

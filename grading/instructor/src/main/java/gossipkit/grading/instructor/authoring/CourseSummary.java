@@ -26,6 +26,8 @@ public record CourseSummary(Lab lab, Lab card) {
             lines.add("your own lab: " + lab.title());
         }
         lab.terms().deadline().ifPresent(time -> lines.add("deadline: " + time));
+        lab.terms().late().ifPresent(late -> lines.add("late: " + late));
+        lab.terms().parts().forEach((part, points) -> lines.add("part of the final mark: " + part + " " + points));
         if (lab.passMark() != card.passMark()) {
             lines.add("pass mark: " + lab.passMark());
         }

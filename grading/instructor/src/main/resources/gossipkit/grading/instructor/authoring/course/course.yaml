@@ -6,7 +6,9 @@
 # name: Distributed Systems
 
 # Each lab can have these keys:
-#   deadline     a day, or a day and a time. Reports and handouts show it; the kit does not enforce it
+#   deadline     a day, or a day and a time. Reports and handouts show it
+#   late         what it costs to miss the deadline, such as {grace: 15m, perDay: 10%, maxDays: 3}
+#   parts        the parts of the final mark, such as {code: 60, tests: 30, essay: 10}
 #   passMark     the points that pass, from 0 to 100
 #   points       what each task is worth. They must add up to 100. A task with 0 points is dropped
 #   hints        how many hints a report gives for a failure, from 0 to 3. Without it, learners choose

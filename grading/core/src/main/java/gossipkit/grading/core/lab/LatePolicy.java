@@ -1,0 +1,78 @@
+package gossipkit.grading.core.lab;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What it costs to hand in late.
+ *
+ * @param grace a delay up to this is free; a longer one counts from the deadline
+ * @param percent whether {@code perDay} is a percentage of the earned mark, and not points
+ * @param maxDays a later submission gets no mark
+ */
+public record LatePolicy(Duration grace, BigDecimal perDay, boolean percent, Optional<Integer> maxDays) {
+
+    /** The policy for late days that an instructor enters, if the course has none. */
+    public static final LatePolicy DEFAULT = new LatePolicy(Duration.ZERO, BigDecimal.TEN, false, Optional.empty());
+
+    private static final String GRACE = "grace";
+    private static final String PER_DAY = "perDay";
+    private static final String MAX_DAYS = "maxDays";
+    private static final int DAYS_MAX = 365;
+    private static final Pattern COST = Pattern.compile("(100|\\d\\d?(?:\\.\\d{1,4})?)\\h*(%?)");
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\h*(m|min|h|d)|0");
+
+    static LatePolicy read(CardNode late) {
+        late.entriesAmong(List.of(GRACE, PER_DAY, MAX_DAYS), "key");
+        Matcher cost = COST.matcher(late.get(PER_DAY).text().strip());
+        if (!cost.matches()) {
+            throw late.get(PER_DAY).wrong("must be points such as 10, or a percentage such as 10%, from 0 to 100");
+        }
+        return new LatePolicy(
+                late.find(GRACE).map(LatePolicy::duration).orElse(Duration.ZERO),
+                new BigDecimal(cost.group(1)),
+                !cost.group(2).isEmpty(),
+                late.find(MAX_DAYS).map(days -> days.number(0, DAYS_MAX)));
+    }
+
+    private static Duration duration(CardNode node) {
+        Matcher parts = DURATION.matcher(node.text().strip());
+        if (!parts.matches()) {
+            throw node.wrong("must be minutes, hours or days, such as 15m, 2h or 1d");
+        }
+        long count = Long.parseLong(Objects.toString(parts.group(1), "0"));
+        return switch (Objects.toString(parts.group(2), "m")) {
+            case "d" -> Duration.ofDays(count);
+            case "h" -> Duration.ofHours(count);
+            default -> Duration.ofMinutes(count);
+        };
+    }
+
+    void write(ObjectNode late) {
+        late.put(GRACE, grace.toMinutes() + "m").put(PER_DAY, perDay + (percent ? "%" : ""));
+        maxDays.ifPresent(days -> late.put(MAX_DAYS, days));
+    }
+
+    /** This policy with another cost for each day. */
+    public LatePolicy costing(BigDecimal points) {
+        return new LatePolicy(grace, points, false, maxDays);
+    }
+
+    /** The late days for a delay. A day that has begun counts as a whole one. */
+    public long daysOf(Duration delay) {
+        return delay.compareTo(grace) <= 0 ? 0 : delay.minusNanos(1).toDays() + 1;
+    }
+
+    @Override
+    public String toString() {
+        return "each day costs " + perDay + (percent ? "% of the earned mark" : " points")
+                + (grace.isZero() ? "" : ", with " + grace.toMinutes() + " min of grace")
+                + maxDays.map(days -> "; no mark after day " + days).orElse("");
+    }
+}
