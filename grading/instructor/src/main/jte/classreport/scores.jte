@@ -7,6 +7,9 @@
 
 <section class="card stack" aria-labelledby="scores">
 <h2 id="scores">Scores</h2>
+@if(page.report().marks().passes().isPresent())
+<p>By the final marks, <strong>${page.report().marks().passes().get()}</strong>. The figures below count only the checks of the code.</p>
+@endif
 <dl class="figures">
 <div><dt>submissions</dt><dd class="number" id="total">${page.report().rows().size()}</dd></div>
 <div><dt>passed</dt><dd class="number"><span id="passed">${scores.passed()}</span> <span class="soft">of <span id="count">${scores.count()}</span></span></dd></div>

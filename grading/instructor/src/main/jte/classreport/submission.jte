@@ -4,7 +4,7 @@
 @param ClassPage page
 @param Row row
 @param boolean withBonus
-!{var entry = row.entry(); String name = page.name(entry.name()); String marks = page.marks(entry);}
+!{var entry = row.entry(); String name = page.name(entry.name()); String marks = page.report().marks().marksOf(entry.name());}
 
 <tr>
 <th scope="row" class="quoted">
@@ -21,7 +21,7 @@ ${name}
 @if(withBonus)
 <td class="number right bonus" data-value="${ClassPage.bonusTenths(entry)}">${entry.bonusText()}</td>
 @endif
-<td>@template.piece.badge(text = ClassPage.result(entry), tone = ClassPage.tone(entry))
+<td>@template.piece.badge(text = page.result(entry), tone = page.tone(entry))
 @if(entry.reason().isPresent())
 <p class="soft quoted">${entry.reason().get()}</p>
 @endif

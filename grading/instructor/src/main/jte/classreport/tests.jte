@@ -14,11 +14,11 @@
 @template.piece.course(terms = all.order().lab().terms())
 </header>
 <main class="stack">
-@if(named && !all.problems().isEmpty())
+@if(named && !all.marks().problems().isEmpty())
 <section class="card stack" aria-labelledby="attention">
 <h2 id="attention">No mark yet</h2>
 <ul>
-@for(var problem : all.problems())
+@for(var problem : all.marks().problems())
 <li class="quoted">${problem.toString()}</li>
 @endfor
 </ul>
@@ -48,7 +48,7 @@
 ${i + 1}
 @endif
 </th>
-<td class="number right" data-value="${report.verdict().hasScore() ? report.score().tenths() : -1}">${row.score()}</td>
+<td class="number right" data-value="${report.verdict().hasScore() ? report.score().tenths() : -1}">${row.score()}<p class="soft">${all.marks().marksOf(row.name())}</p></td>
 <td class="number right" data-value="${report.killed()}">${ran ? "" + report.killed() : ""}</td>
 <td class="number right" data-value="${report.tests().size()}">${ran ? "" + report.tests().size() : ""}</td>
 <td class="number right" data-value="${report.wrong()}">${ran ? "" + report.wrong() : ""}</td>

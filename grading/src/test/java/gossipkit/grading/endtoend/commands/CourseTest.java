@@ -128,6 +128,22 @@ class CourseTest {
     }
 
     @Test
+    void oneBatchGradesAllPartsOfTheMark() throws Exception {
+        write("course/course.yaml", "labs: {versions: {parts: {code: 50, tests: 30, talk: 20}}}");
+        new Subjects().find("solution:versions").files().forEach((name, text) -> write("class/ada/" + name, text));
+        write("talks.csv", "name,talk\nada,12\n");
+
+        kit(0, "batch class --no-mutants --jobs 1 --unsafe --adjust talks.csv");
+
+        assertThat(folder.resolve("class-grades/reports/ada/report.txt"))
+                .content()
+                .contains("final mark: 62.0 of 100, not passed", "tests: 0.0 of 30", "talk: 12.0 of 20");
+        assertThat(folder.resolve("class-grades/reports/ada/tests.txt"))
+                .content()
+                .contains("not graded");
+    }
+
+    @Test
     void aHandoutGradesByItsCourseAndHasNoHiddenCheck() throws Exception {
         write("course/course.yaml", DROPPED);
         Path handout = folder.resolve("handout");

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.result;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 
 /**
  * Points to one decimal, held exactly, so that items always add up to the score that is shown.
@@ -17,6 +18,17 @@ public record Points(int tenths) implements Comparable<Points> {
     /** Whole points. */
     public static Points of(int points) {
         return new Points(points * TENTHS);
+    }
+
+    /** Rounded to one decimal. */
+    public static Points of(BigDecimal points) {
+        return new Points(
+                points.movePointRight(1).setScale(0, RoundingMode.HALF_UP).intValueExact());
+    }
+
+    /** That percentage of these points, rounded to one decimal. */
+    public Points percent(BigDecimal percent) {
+        return of(BigDecimal.valueOf(tenths, 1).multiply(percent).movePointLeft(2));
     }
 
     /** The sum. */

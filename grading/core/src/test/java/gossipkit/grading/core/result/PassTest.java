@@ -52,14 +52,6 @@ class PassTest {
     }
 
     @Test
-    void noAdjustmentMakesUpForAGuarantee() {
-        Feedback extra = new Feedback(List.of(new Feedback.Adjustment(Points.of(10), "effort")), List.of());
-
-        assertThat(extra.passes(report().withGuarantees(List.of(guarantee(Outcome.FAILED)))))
-                .isFalse();
-    }
-
-    @Test
     void aHiddenSeedTakesTheTokenOfAGuaranteeAndLeavesItsOutcome() {
         GradeReport shown =
                 new LearnersView(false, false).of(report().withGuarantees(List.of(guarantee(Outcome.FAILED))));

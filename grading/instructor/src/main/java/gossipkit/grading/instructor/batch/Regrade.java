@@ -7,15 +7,18 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.table.Table;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Whose grade differs between two batches, and by which checks. */
@@ -85,11 +88,13 @@ public final class Regrade {
         if (!Files.isRegularFile(results.resolve("grades.csv"))) {
             throw new UsageError("there is no grades.csv in " + results + ": name a folder that kit batch has written");
         }
-        Map<String, String> adjusted = adjusted(results.resolve(Gradebook.MARKS));
+        Map<String, List<FinalMark>> marks = marks(results.resolve(Gradebook.MARKS));
         Map<String, Graded> all = new TreeMap<>();
         for (List<String> row : Table.cellsOf(results.resolve("grades.csv"), "name", "folder")) {
-            all.put(row.get(0), graded(report(results, row.get(1)), adjusted.getOrDefault(row.get(0), "")));
+            all.put(row.get(0), graded(report(results, row.get(1)), marks.getOrDefault(row.get(0), List.of())));
         }
+        marks.forEach((name, own) ->
+                all.putIfAbsent(name, new Graded(Graded.ABSENT.result + inWords(own, ""), Map.of(), Map.of())));
         return all;
     }
 
@@ -117,23 +122,46 @@ public final class Regrade {
                 .map(row -> report(results, row.get(1)).path("course").textValue());
     }
 
-    /** The final marks that are not the scores, in words, by submission. Earlier kits wrote no such file. */
-    private static Map<String, String> adjusted(Path marks) {
-        Map<String, String> adjusted = new TreeMap<>();
-        if (Files.exists(marks)) {
-            // The members of a team may have different marks for one submission.
-            Table.cellsOf(marks, "submission", "score", "final").stream()
-                    .filter(row -> !row.get(1).equals(row.get(2)))
-                    .distinct()
-                    .forEach(row -> adjusted.merge(row.get(0), ", final mark " + row.get(2), String::concat));
+    /** @param result points and verdict; empty if the learner has no mark */
+    private record FinalMark(String learner, String result) {}
+
+    /** The final marks by submission, or by learner where there is none. Earlier kits wrote no such file. */
+    private static Map<String, List<FinalMark>> marks(Path file) {
+        Map<String, List<FinalMark>> marks = new TreeMap<>();
+        if (Files.exists(file)) {
+            for (List<String> row : Table.cellsOf(file, "learner", "submission", "final", "passed")) {
+                String result = row.get(2).isEmpty() ? "" : row.get(2) + verdict(Boolean.parseBoolean(row.get(3)));
+                marks.computeIfAbsent(row.get(row.get(1).isEmpty() ? 0 : 1), first -> new ArrayList<>())
+                        .add(new FinalMark(row.get(0), result));
+            }
         }
-        return adjusted;
+        return marks;
     }
 
-    private static Graded graded(JsonNode report, String adjusted) {
+    /** Nothing if all marks are the expected one. Names the members of a team if their marks differ. */
+    private static String inWords(List<FinalMark> marks, String expected) {
+        if (marks.stream().map(FinalMark::result).allMatch(expected::equals)) {
+            return "";
+        }
+        boolean differ = marks.stream().map(FinalMark::result).distinct().count() > 1;
+        return marks.stream()
+                .map(mark -> (mark.result.isEmpty() ? ", no mark" : ", final mark " + mark.result)
+                        + (differ ? " for " + mark.learner : ""))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining());
+    }
+
+    private static String verdict(boolean passed) {
+        return passed ? " passed" : " not passed";
+    }
+
+    private static Graded graded(JsonNode report, List<FinalMark> marks) {
         String verdict = report.path("verdict").asText();
         if (!verdict.equals(Verdict.GRADED.name())) {
-            return new Graded(verdict + adjusted, Map.of(), Map.of());
+            List<FinalMark> given =
+                    marks.stream().filter(mark -> !mark.result.isEmpty()).toList();
+            return new Graded(verdict + inWords(given, Points.ZERO + verdict(false)), Map.of(), Map.of());
         }
         Map<String, Boolean> passed = new TreeMap<>();
         Map<String, String> items = new TreeMap<>();
@@ -144,9 +172,9 @@ public final class Regrade {
         report.findParents("points")
                 .forEach(item ->
                         items.put(item.path("id").asText(), item.path("points").asText()));
+        String ofChecks = report.path("score") + verdict(report.path("passed").asBoolean());
+        String finalMarks = inWords(marks, ofChecks);
         return new Graded(
-                report.path("score") + (report.path("passed").asBoolean() ? " passed" : " not passed") + adjusted,
-                passed,
-                items);
+                finalMarks.isEmpty() ? ofChecks : "score " + report.path("score") + finalMarks, passed, items);
     }
 }

@@ -7,7 +7,6 @@ import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Rubric;
-import gossipkit.grading.core.result.Feedback;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -17,7 +16,8 @@ import gossipkit.grading.instructor.classroom.Comments;
 import gossipkit.grading.instructor.classroom.Entry;
 import gossipkit.grading.instructor.classroom.Gathering;
 import gossipkit.grading.instructor.classroom.Gradebook;
-import gossipkit.grading.instructor.classroom.Mark;
+import gossipkit.grading.instructor.classroom.MarkingScheme;
+import gossipkit.grading.instructor.classroom.Score;
 import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.text.NotGraded;
 import java.nio.file.Path;
@@ -93,13 +93,16 @@ final class ReportWriter implements Pipeline.Reports {
             Submission submission, GradeReport shared, Optional<Entry.Sources> compared, OptionalLong millis) {
         GradeReport full = shared.withFiles(files.getOrDefault(submission.name(), Optional.empty()));
         GradeReport report = order.view().of(full);
-        Feedback feedback = Feedback.NONE;
         if (report.verdict().hasScore()) {
-            feedback = new Feedback(gradebook.adjustmentsOf(submission.name()), comments.on(report));
-            gradebook.enter(submission.name(), own -> Mark.of(report, own));
+            gradebook.enter(submission.name(), MarkingScheme.Work.CODE, Score.of(report));
         } else {
             gradebook.withhold(submission.name(), NotGraded.text(report).replaceAll("\\s+", " "));
         }
+        List<String> feedback = new ArrayList<>(gradebook.accountOf(submission.name()));
+        if (!feedback.isEmpty()) {
+            feedback.add("the score and the verdict below count only the checks of your code");
+        }
+        feedback.addAll(comments.on(report));
         // Its author has the submission at home; the instructor's commands replay it where it is.
         writeFiles(order.out(), submission, report, Subject.Starter.argumentFor(report.lab()), feedback);
         if (order.seed().hidden()) {
@@ -127,7 +130,8 @@ final class ReportWriter implements Pipeline.Reports {
         }
     }
 
-    private void writeFiles(Path top, Submission submission, GradeReport report, String subject, Feedback feedback) {
+    private void writeFiles(
+            Path top, Submission submission, GradeReport report, String subject, List<String> feedback) {
         OutputFolder folder = new OutputFolder(top.resolve("reports").resolve(submission.folder()));
         ReportFiles.of(report.withSubject(submission.name()), subject, order.hintSteps(), feedback)
                 .forEach(folder::write);

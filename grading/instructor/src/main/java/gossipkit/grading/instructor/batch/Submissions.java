@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.submission.SubjectFinder;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.instructor.classroom.DownloadName;
-import gossipkit.grading.instructor.classroom.FolderNaming;
+import gossipkit.grading.instructor.classroom.Platform;
 import gossipkit.grading.instructor.classroom.Roster;
 import gossipkit.tests.story.Names;
 import java.io.IOException;
@@ -55,7 +55,7 @@ public record Submissions(List<Submission> all, List<String> leftOut, String nam
             throw new UsageError("there are no submissions in " + folder + ": no folder, zip or .java file");
         }
         Map<String, DownloadName> downloads =
-                FolderNaming.of(visible.stream().map(Submissions::nameOf).toList(), roster);
+                Platform.namesOf(visible.stream().map(Submissions::nameOf).toList(), roster);
         List<Submission> all = named(visible, downloads);
         return new Submissions(
                 all,
@@ -82,7 +82,7 @@ public record Submissions(List<Submission> all, List<String> leftOut, String nam
         List<String> beside = Files.isReadable(path.getParent())
                 ? entries(path.getParent()).stream().map(Submissions::nameOf).toList()
                 : List.of();
-        Map<String, DownloadName> download = FolderNaming.ofOne(nameOf(path), beside)
+        Map<String, DownloadName> download = Platform.nameOf(nameOf(path), beside)
                 .map(name -> Map.of(nameOf(path), name))
                 .orElse(Map.of());
         return named(List.of(path), download).get(0);

@@ -2,26 +2,31 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.result.Feedback.Adjustment;
+import gossipkit.grading.core.lab.CourseTerms;
+import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.instructor.classroom.LearnerTerms.Correction;
 import gossipkit.grading.instructor.classroom.table.Column;
 import gossipkit.grading.instructor.classroom.table.Layout;
 import gossipkit.grading.instructor.classroom.table.Numbers;
 import gossipkit.grading.instructor.classroom.table.Row;
 import gossipkit.grading.instructor.classroom.table.Table;
+import gossipkit.grading.instructor.classroom.table.Words;
 import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The points that an instructor adds or takes off, for late days and for other reasons. */
+/** Reads what holds for single learners from the instructor's tables. */
 public final class Adjustments {
 
     private static final List<Column> WHO = Stream.concat(PersonColumns.ALL.stream(), Stream.of(PersonColumns.GROUP))
@@ -64,107 +69,176 @@ public final class Adjustments {
             "Motivo",
             "Razón");
 
+    private static final Column MARK = Column.number("mark", "Final mark");
+    private static final Column UNTIL = Column.text("until", "Extension", "Extension until");
+
     /** What {@link #addLateDays} reads. */
     public static final Layout LATE = Layout.of(WHO, DAYS);
 
-    /** What {@link #addPoints} reads. */
-    public static final Layout CHANGES = Layout.of(WHO, POINTS, REASON);
-
     private final Function<Table, NamedRows> names;
-    private final Map<Learner, List<Adjustment>> byLearner = new HashMap<>();
-    private final Set<Learner> withLateDays = new HashSet<>();
-    private final Set<Learner> givenPoints = new HashSet<>();
+    private final Map<Learner, LearnerTerms> byLearner = new ConcurrentHashMap<>();
 
     Adjustments(Function<Table, NamedRows> names) {
         this.names = names;
     }
 
     /**
-     * Takes points off for late days. An empty cell or a dash means on time.
+     * What {@link #add} reads.
+     *
+     * @throws UsageError if a part has the name of another column
+     */
+    public static Layout layout(CourseTerms course) {
+        List<Column> columns = new ArrayList<>(List.of(MARK, DAYS, UNTIL));
+        for (String part : partsByHand(course)) {
+            if (isAmong(part, columns)) {
+                throw new UsageError(
+                        "course.yaml: the part \"" + part + "\" has the name of another column of --adjust: rename it");
+            }
+            columns.add(Column.number(part));
+        }
+        String others = columns.stream().map(Column::name).collect(Collectors.joining(", "));
+        return new Layout(
+                WHO, List.of(POINTS, REASON), columns, "the header must be name, reason, and any of points, " + others);
+    }
+
+    private static boolean isAmong(String header, List<Column> others) {
+        return Stream.of(WHO, List.of(POINTS, REASON), others)
+                .flatMap(List::stream)
+                .anyMatch(column -> column.keys().contains(Words.key(header)));
+    }
+
+    private static List<String> partsByHand(CourseTerms course) {
+        return course.parts().keySet().stream()
+                .filter(part -> MarkingScheme.Work.ofPart(part).isEmpty())
+                .toList();
+    }
+
+    /**
+     * Sets late days. A dash means on time.
      *
      * @throws UsageError if a row is wrong
      */
-    public void addLateDays(Table table, BigDecimal pointsPerDay) {
+    public void addLateDays(Table table) {
         NamedRows named = names.apply(table);
         int column = table.indexOf(DAYS);
         Set<Learner> seen = new HashSet<>();
-        for (Row row : rows(table, named, column)) {
-            BigDecimal days = row.cell(column).matches("-?") ? BigDecimal.ZERO : row.number(column);
-            if (days.signum() < 0) {
-                throw row.wrong(column, "is negative: write how many days late the submission was");
-            }
+        for (Row row : rows(table, named, List.of(column))) {
             for (Learner learner : named.learnersIn(row)) {
                 if (!seen.add(learner)) {
                     throw named.wrong(row, "has late days in an earlier line too: keep one of them");
                 }
                 if (!row.cell(column).isEmpty()) {
-                    addLateDays(learner, days, pointsPerDay);
+                    of(learner).lateDays = Optional.of(days(row, column));
                 }
             }
         }
     }
 
-    void addLateDays(Learner learner, BigDecimal days, BigDecimal pointsPerDay) {
-        withLateDays.add(learner);
-        if (days.signum() > 0) {
-            add(learner, days.multiply(pointsPerDay).negate(), lateness(days));
-        }
-    }
-
-    /** Whether the instructor has said how many days count for the learner, even if these are 0. */
-    boolean hasLateDays(Learner learner) {
-        return withLateDays.contains(learner);
-    }
-
-    private static String lateness(BigDecimal days) {
-        BigDecimal rounded = days.setScale(2, RoundingMode.HALF_UP);
-        String shown = (rounded.signum() == 0 ? days.round(new MathContext(1)) : rounded)
-                .stripTrailingZeros()
-                .toPlainString();
-        return shown + (shown.equals("1") ? " day late" : " days late");
-    }
-
     /**
-     * Adds points, or takes them off. A row with neither points nor a reason changes nothing.
+     * Adds corrections, marks, late days, extensions and the points of parts. Its late days replace those set before.
      *
+     * @param warnings is told of columns that mean nothing here
      * @throws UsageError if a row is wrong
      */
-    public void addPoints(Table table) {
+    public void add(Table table, CourseTerms course, Consumer<String> warnings) {
         NamedRows named = names.apply(table);
-        int points = table.indexOf(POINTS);
-        int reason = table.indexOf(REASON);
-        for (Row row : rows(table, named, points)) {
+        List<Column> others = layout(course).alternatives();
+        table.header().stream()
+                .filter(header -> !header.isEmpty() && !isAmong(header, others))
+                .forEach(header -> warnings.accept(
+                        table.source() + ": the column \"" + Entry.printable(header) + "\" is ignored"));
+        List<Column> columns = Stream.concat(Stream.of(POINTS), others.stream())
+                .filter(column -> table.indexOf(column) >= 0)
+                .toList();
+        Set<Map.Entry<Learner, Column>> seen = new HashSet<>();
+        for (Row row : rows(table, named, columns.stream().map(table::indexOf).toList())) {
             // Also for a row that changes nothing: a whole line in one cell looks the same.
             List<Learner> learners = named.learnersIn(row);
-            if (row.cell(points).isEmpty() && row.cell(reason).isEmpty()) {
-                continue;
+            String reason = Harmless.line(row.cell(table.indexOf(REASON)), Harmless.CHARS_MAX);
+            List<Column> filled = columns.stream()
+                    .filter(column -> !row.cell(table.indexOf(column)).isEmpty())
+                    .toList();
+            if (filled.isEmpty() && !reason.isEmpty()) {
+                throw row.wrong(table.indexOf(columns.get(0)), "leaves this line with only a reason: fill it in");
             }
-            BigDecimal change = row.number(points);
-            if (row.cell(reason).isEmpty()) {
-                throw row.wrong(reason, "needs a reason: the learner will read it");
-            }
-            for (Learner learner : learners) {
-                add(learner, change, Harmless.line(row.cell(reason), Harmless.CHARS_MAX));
-                givenPoints.add(learner);
+            for (Column column : filled) {
+                for (Learner learner : learners) {
+                    if (!column.equals(POINTS) && !seen.add(Map.entry(learner, column))) {
+                        throw named.wrong(
+                                row, "has \"" + column.name() + "\" in an earlier line too: keep one of them");
+                    }
+                    set(of(learner), column, new Cell(row, table.indexOf(column), reason), course);
+                }
             }
         }
     }
 
-    private static List<Row> rows(Table table, NamedRows named, int number) {
-        return table.rows(row -> Numbers.parse(row.cell(number)).isPresent() && named.mentionsSomebody(row));
+    /** A filled cell, with the reason of its row. */
+    private record Cell(Row row, int index, String reason) {
+
+        UsageError wrong(String cause) {
+            return row.wrong(index, cause);
+        }
+
+        Correction upTo(int most) {
+            BigDecimal points = row.number(index);
+            if (points.signum() < 0 || points.compareTo(BigDecimal.valueOf(most)) > 0) {
+                throw wrong("must be from 0 to " + most);
+            }
+            return new Correction(Points.of(points), reason);
+        }
     }
 
-    private void add(Learner learner, BigDecimal points, String reason) {
-        int tenths = points.movePointRight(1).setScale(0, RoundingMode.HALF_UP).intValueExact();
-        byLearner.computeIfAbsent(learner, first -> new ArrayList<>()).add(new Adjustment(new Points(tenths), reason));
+    private static void set(LearnerTerms terms, Column column, Cell cell, CourseTerms course) {
+        if (column.equals(POINTS)) {
+            terms.corrections.add(new Correction(Points.of(cell.row.number(cell.index)), cell.reason));
+        } else if (column.equals(MARK)) {
+            terms.mark = Optional.of(cell.upTo(100));
+        } else if (column.equals(DAYS)) {
+            terms.lateDays = Optional.of(days(cell.row, cell.index));
+            terms.lateReason = cell.reason;
+        } else if (column.equals(UNTIL)) {
+            terms.extension = Optional.of(extension(cell, course));
+            terms.lateReason = cell.reason;
+        } else {
+            terms.parts.put(column.name(), cell.upTo(course.parts().get(column.name())));
+        }
+        if (cell.reason.isEmpty() && List.of(POINTS, MARK).contains(column)) {
+            throw cell.wrong("needs a reason, in the column \"reason\": the learner will read it");
+        }
+        if (terms.extension.isPresent() && terms.isLate()) {
+            throw cell.wrong("gives this learner both late days and an extension: keep one of them");
+        }
     }
 
-    List<Adjustment> of(Learner learner) {
-        return byLearner.getOrDefault(learner, List.of());
+    private static Deadline extension(Cell cell, CourseTerms course) {
+        Deadline until = Deadline.parse(cell.row.cell(cell.index), cell::wrong);
+        if (!until.zone().isEmpty()
+                && !until.zone().equals(course.due().map(Deadline::zone).orElse(""))) {
+            throw cell.wrong("has another time zone than the deadline: write the course's local time, without a zone");
+        }
+        if (course.due()
+                .filter(due -> until.lastMinute().isBefore(due.lastMinute()))
+                .isPresent()) {
+            throw cell.wrong("is before the deadline, " + course.deadline().orElseThrow());
+        }
+        return until;
     }
 
-    /** Whether the learner has more than late days. */
-    boolean givesPointsTo(Learner learner) {
-        return givenPoints.contains(learner);
+    private static BigDecimal days(Row row, int column) {
+        BigDecimal days = row.cell(column).equals("-") ? BigDecimal.ZERO : row.number(column);
+        if (days.signum() < 0) {
+            throw row.wrong(column, "is negative: write how many days late the submission was");
+        }
+        return days;
+    }
+
+    private static List<Row> rows(Table table, NamedRows named, List<Integer> values) {
+        Predicate<String> isValue = cell -> Numbers.parse(cell).isPresent() || cell.matches("\\d{4}-.*");
+        return table.rows(row -> values.stream().map(row::cell).anyMatch(isValue) && named.mentionsSomebody(row));
+    }
+
+    LearnerTerms of(Learner learner) {
+        return byLearner.computeIfAbsent(learner, first -> new LearnerTerms());
     }
 }

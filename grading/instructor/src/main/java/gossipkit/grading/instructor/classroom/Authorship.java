@@ -25,7 +25,7 @@ final class Authorship {
 
     Authorship(Roster roster, List<Submission> all) {
         this.roster = roster;
-        this.numbering = roster.is(RosterFormat.PLAIN) ? numberingOf(all) : Numbering.SAME;
+        this.numbering = roster.isPlain() ? numberingOf(all) : Numbering.SAME;
     }
 
     /** A plain roster may have the platform's numbers, or student numbers. Learners with unique names show which. */
@@ -75,14 +75,14 @@ final class Authorship {
         if (teams.isEmpty()) {
             boolean mayBeTeam = roster.teams().isEmpty()
                     && roster.withDownloadName(name).isEmpty()
-                    && !RosterFormat.isHiddenName(name);
+                    && !Worksheet.isHiddenName(name);
             return advised(person, mayBeTeam ? ADD_TEAMS + "; or else " + RENAME : renaming());
         }
         // The number of a team says nothing of a learner who has the same one.
         Match team = (person.isSure() ? person : Match.of(List.of())).orTeam(teams);
         // Moodle writes the number of the team, Canvas that of one member.
         if (team.isSure()
-                && roster.is(RosterFormat.CANVAS)
+                && roster.is(RosterFormat::numbersTeamsByMember)
                 && Match.common(team.learners(), owners(id)).isEmpty()) {
             return Match.unclear(
                     Match.union(team.learners(), owners(id)),
@@ -101,7 +101,7 @@ final class Authorship {
                     && Match.common(named, owners).isEmpty();
             return contradicts ? TypedNames.contradiction(named, owners) : Match.of(named);
         }
-        boolean hidden = roster.is(RosterFormat.MOODLE) && RosterFormat.isHiddenName(name);
+        boolean hidden = roster.is(RosterFormat::isOfOneAssignment) && Worksheet.isHiddenName(name);
         List<Learner> agreeing = owners.stream()
                 .filter(owner -> hidden || named.contains(owner) || named.isEmpty() && owner.answersTo(name))
                 .toList();

@@ -3,12 +3,14 @@ package gossipkit.grading.instructor.classroom;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Something in Moodle's worksheet that the instructor should know about a submission. It changes no mark. */
+/** Something that the instructor should know about a submission. It changes no mark. */
 record Caution(Kind kind, String text) {
 
     /** Each kind is a list of its own on the screen, so that many of one kind do not hide another. */
     enum Kind {
+        CHANGE,
         LATE,
+        HAND_IN,
         DRAFT,
         CONTRADICTION,
         COMMENT
@@ -16,7 +18,8 @@ record Caution(Kind kind, String text) {
 
     /** The caution for a changed row that has text of the instructor's. */
     static final Caution FLATTENED_COMMENT = new Caution(
-            Kind.COMMENT, "your comment keeps its text, but loses any links and lists: Moodle does not export them");
+            Kind.COMMENT,
+            "your comment stays, but loses any links, lists and <bracketed> words: Moodle does not export them");
 
     /**
      * Those for a learner whose submission is in the folder.
@@ -26,7 +29,9 @@ record Caution(Kind kind, String text) {
     static List<Caution> of(SubmissionStatus status, boolean hasLateDays) {
         List<Caution> all = new ArrayList<>();
         status.lateness()
-                .map(late -> hasLateDays ? late : late + ", which costs nothing without --late-from-roster")
+                .map(late -> hasLateDays
+                        ? late
+                        : late + ", which costs nothing without --late-from-roster, or \"late\" in course.yaml")
                 .ifPresent(text -> all.add(new Caution(Kind.LATE, text)));
         switch (status.state()) {
             case DRAFT -> all.add(new Caution(Kind.DRAFT, "this is a draft, which was not submitted"));

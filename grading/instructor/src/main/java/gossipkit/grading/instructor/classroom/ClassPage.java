@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 public record ClassPage(ClassReport report) {
 
     private static final int RULES_SHOWN = 10;
+    private static final String PASSED = "passed";
+    private static final String NOT_PASSED = "not passed";
 
     /** The page. It tells times, so no two batches write the same one. */
     static String of(ClassReport report) {
@@ -31,7 +33,10 @@ public record ClassPage(ClassReport report) {
     /** What the layout needs to know. */
     public Page page() {
         return Page.of("Class report on " + report.setting().lab() + ": "
-                        + report.scores().passed() + " of " + report.scores().count() + " passed")
+                        + report.marks()
+                                .passes()
+                                .orElse(report.scores().passed() + " of "
+                                        + report.scores().count() + " passed"))
                 .withStyle(Asset.text("sortable.css") + Asset.text("classreport.css"))
                 .withScript(Asset.text("sortable.js") + Asset.text("comments.js"));
     }
@@ -41,26 +46,12 @@ public record ClassPage(ClassReport report) {
         List<MarkSheet.Author> authors = report.marks().authorsOf(submission);
         return authors.isEmpty()
                 ? submission
-                : authors.stream().map(MarkSheet.Author::name).collect(Collectors.joining(" + "));
+                : authors.stream().map(MarkSheet.Author::name).distinct().collect(Collectors.joining(" + "));
     }
 
     /** The same for several submissions. */
     public String names(List<String> submissions) {
         return submissions.stream().map(this::name).collect(Collectors.joining(", "));
-    }
-
-    /** What the gradebook has for the authors of a submission; empty if that is the score. */
-    public String marks(Entry entry) {
-        List<String> marks = report.marks().authorsOf(entry.name()).stream()
-                .map(author -> author.mark().map(Points::toString).orElse(""))
-                .distinct()
-                .toList();
-        if (marks.isEmpty() || marks.equals(List.of(entry.scoreText()))) {
-            return "";
-        }
-        return marks.stream()
-                .map(mark -> mark.isEmpty() ? "mark not written" : "mark " + mark)
-                .collect(Collectors.joining(", "));
     }
 
     /** The rules that most fail at. */
@@ -95,13 +86,29 @@ public record ClassPage(ClassReport report) {
     }
 
     /** What became of a submission, as a colour. */
-    public static Tone tone(Entry entry) {
-        return entry.passed() ? Tone.GOOD : entry.counts() ? Tone.BAD : Tone.WARN;
+    public Tone tone(Entry entry) {
+        List<String> verdicts = verdicts(entry);
+        return verdicts.equals(List.of(PASSED))
+                ? Tone.GOOD
+                : entry.counts() && verdicts.equals(List.of(NOT_PASSED)) ? Tone.BAD : Tone.WARN;
     }
 
     /** What became of a submission, in a few words. */
-    public static String result(Entry entry) {
-        return entry.isGraded() ? (entry.passed() ? "passed" : "not passed") : title(entry.verdict());
+    public String result(Entry entry) {
+        return entry.isGraded() || verdicts(entry).contains(PASSED)
+                ? String.join(", ", verdicts(entry))
+                : title(entry.verdict());
+    }
+
+    /** The verdicts of the authors' final marks, or that of the checks if the authors are unknown. */
+    private List<String> verdicts(Entry entry) {
+        List<String> verdicts = report.marks().authorsOf(entry.name()).stream()
+                .map(author -> author.mark()
+                        .map(mark -> mark.passed() ? PASSED : NOT_PASSED)
+                        .orElse("no mark"))
+                .distinct()
+                .toList();
+        return verdicts.isEmpty() ? List.of(entry.passed() ? PASSED : NOT_PASSED) : verdicts;
     }
 
     /** A verdict in a few words. */

@@ -89,7 +89,7 @@ public record ClassReport(
     /**
      * The report on all that was gathered.
      *
-     * @param marks what the gradebook has; an anonymous report does not use it
+     * @param marks what the gradebook has; an anonymous report shows it without names
      */
     public static ClassReport of(
             Gathering gathering, KnownMistakes mistakes, Setting setting, MarkSheet marks, Comments comments) {
@@ -102,7 +102,9 @@ public record ClassReport(
         return new ClassReport(
                 setting,
                 attention(entries, setting.anonymous ? List.of() : marks.problems()),
-                setting.anonymous ? MarkSheet.of(entries) : marks,
+                setting.anonymous
+                        ? marks.anonymous(named.stream().sorted(SECRET_ORDER).toList(), entries)
+                        : marks,
                 Scores.of(graded),
                 SharedMistake.of(graded, gathering.mistakes(), comments),
                 verdicts(entries),

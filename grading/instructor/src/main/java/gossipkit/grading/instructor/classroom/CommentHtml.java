@@ -3,15 +3,18 @@ package gossipkit.grading.instructor.classroom;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Moodle imports a feedback comment as HTML, but exports it as plain text, with three spaces after each paragraph. A
- * comment that goes back as it came loses its paragraphs and whatever looks like a tag.
+ * Moodle imports a feedback comment as HTML, but exports it as plain text, with three spaces after each paragraph.
+ * Moodle 5 keeps only the space that stood between paragraphs. A comment that goes back as it came loses its paragraphs
+ * and whatever looks like a tag.
  */
 final class CommentHtml {
 
     private static final Pattern PARAGRAPHS = Pattern.compile("(?s)<p[ >].*</p>");
     private static final Pattern BETWEEN_PARAGRAPHS = Pattern.compile("\\s{3,}|[\\r\\n]+");
+    private static final Pattern TAG = Pattern.compile("</?\\p{Alpha}[^>]*>");
     private static final Pattern REFERENCE = Pattern.compile("&(lt|amp|#\\d+);");
 
     private CommentHtml() {}
@@ -28,7 +31,19 @@ final class CommentHtml {
                 .toList();
         return paragraphs.size() == 1
                 ? paragraphs.get(0)
-                : paragraphs.stream().map(text -> "<p>" + text + "</p>").collect(Collectors.joining());
+                : paragraphs.stream().map(text -> "<p>" + text + "</p>").collect(Collectors.joining("   "));
+    }
+
+    /** What {@link #ofCell} may give for an imported line. Moodle 5 exports {@code Set<Dot>} as {@code Set}. */
+    static Stream<String> exportedForms(String line) {
+        return Stream.of(line, withoutTags(line), withoutTags(line + "</p>"))
+                .map(String::strip)
+                .flatMap(text -> Stream.of(ofText(text), text))
+                .distinct();
+    }
+
+    static String withoutTags(String html) {
+        return TAG.matcher(html).replaceAll("");
     }
 
     /** The HTML that shows that text. */

@@ -2,7 +2,9 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.submission.Submission;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,17 +19,6 @@ import java.util.stream.Stream;
  */
 public record DownloadName(
         Platform platform, String learner, Optional<String> id, String upload, Optional<String> file) {
-
-    /** Who has written the name. */
-    public enum Platform {
-        MOODLE,
-        CANVAS;
-
-        @Override
-        public String toString() {
-            return this == MOODLE ? "Moodle" : "Canvas";
-        }
-    }
 
     private static final String MOODLE_MARK = "_assignsubmission_";
 
@@ -55,6 +46,13 @@ public record DownloadName(
 
     private static final Pattern AUTHOR_OF_TEXT =
             Pattern.compile("(?<name>.+?)" + ID + "(" + MOODLE_MARK + "onlinetext.*|_(text|link)\\.html)");
+
+    /** What Moodle's names say, by entry. */
+    static Map<String, DownloadName> ofMoodle(List<String> entries) {
+        Map<String, DownloadName> names = new TreeMap<>();
+        entries.forEach(entry -> ofMoodle(entry).ifPresent(name -> names.put(entry, name)));
+        return names;
+    }
 
     /** Empty unless Moodle has written the name. The end of Canvas's names is the learner's choice, and may look so. */
     static Optional<DownloadName> ofMoodle(String entry) {

@@ -1,13 +1,12 @@
 package gossipkit.grading.instructor.classroom;
 
-import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.result.Feedback;
+import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.Submission;
-import java.math.BigDecimal;
+import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The marks of a class. It never guesses whose a submission is: what is unclear gets no mark, and is listed. */
@@ -32,11 +30,11 @@ public final class Gradebook {
 
     private final Roster roster;
     private final Optional<ImportFile> importFile;
-    private final Optional<Worksheet> worksheet;
-    private final int passMark;
+    private final MarkingScheme scheme;
     private final Adjustments adjustments;
     private final Attribution attribution;
-    private final Map<Learner, Mark> marks = new ConcurrentHashMap<>();
+    private final Map<Learner, Caution> handInCautions = new HashMap<>();
+    private final Map<Map.Entry<String, Work>, Score> scores = new ConcurrentHashMap<>();
     private final Map<String, String> withheld = new ConcurrentHashMap<>();
 
     /**
@@ -58,12 +56,12 @@ public final class Gradebook {
         }
     }
 
-    /** @param passMark in points of 100 */
-    public Gradebook(Roster roster, Optional<ImportFile> importFile, List<Submission> submissions, int passMark) {
+    /** @param importFile empty if no marks are exported */
+    public Gradebook(
+            Roster roster, Optional<ImportFile> importFile, List<Submission> submissions, MarkingScheme scheme) {
         this.roster = roster;
         this.importFile = importFile;
-        this.passMark = passMark;
-        this.worksheet = importFile.flatMap(ImportFile::worksheet);
+        this.scheme = scheme;
         this.attribution = new Attribution(roster, submissions);
         this.adjustments = new Adjustments(table -> new NamedRows(roster, table, attribution::matchOf));
     }
@@ -74,21 +72,33 @@ public final class Gradebook {
     }
 
     /**
-     * Takes points off for the late days in Moodle's worksheet. Late days that were added before count instead.
+     * Counts late days from the hand-in times. Late days that were added before count instead.
      *
-     * @throws UsageError if the roster does not tell them
+     * @param deadline empty if the platform's own due date counts
+     * @throws UsageError if the roster does not tell what is needed
      */
-    public void addLateDaysOfRoster(BigDecimal pointsPerDay) {
-        if (worksheet.filter(Worksheet::hasStatus).isEmpty()) {
+    public void countLateDays(Optional<Deadline> deadline) {
+        if (deadline.isEmpty() && !roster.is(RosterFormat::hasStatus)) {
             throw new UsageError("--late-from-roster needs Moodle's grading worksheet, with its column Status, as"
                     + " --roster. With another roster, use --late");
         }
+        Lateness lateness = new Lateness(scheme.late(), deadline);
         for (Learner learner : roster.learners()) {
-            if (!attribution.submissionsOf(learner).isEmpty() && !adjustments.hasLateDays(learner)) {
-                adjustments.addLateDays(
-                        learner, BigDecimal.valueOf(statusOf(learner).daysLate()), pointsPerDay);
+            LearnerTerms terms = adjustments.of(learner);
+            if (!attribution.submissionsOf(learner).isEmpty() && terms.lateDays.isEmpty()) {
+                lateness.count(terms, () -> handInOf(learner), statusOf(learner))
+                        .ifPresent(doubt -> handInCautions.put(learner, new Caution(Caution.Kind.HAND_IN, doubt)));
             }
         }
+    }
+
+    private HandIn handInOf(Learner learner) {
+        return roster.format().map(format -> format.handInOf(learner)).orElse(HandIn.UNKNOWN);
+    }
+
+    /** How the marks are computed. */
+    public MarkingScheme scheme() {
+        return scheme;
     }
 
     /** Late days and other changes. They must all be added before the first mark is entered. */
@@ -105,29 +115,28 @@ public final class Gradebook {
                 .orElse(List.of());
     }
 
-    /** Those for its report. A team shares one report, which shows them only if they are the same for all members. */
-    public List<Feedback.Adjustment> adjustmentsOf(String submission) {
-        List<List<Feedback.Adjustment>> different =
-                authorsOf(submission).stream().map(adjustments::of).distinct().toList();
-        return different.size() == 1 ? different.get(0) : List.of();
+    /** The final mark for the report on a submission whose scores are all entered, a line each. */
+    public List<String> accountOf(String submission) {
+        List<List<String>> different = authorsOf(submission).stream()
+                .map(this::resultOf)
+                .filter(result -> isScored(submission) || result.mark().isPresent())
+                .map(LearnerResult::account)
+                .distinct()
+                .toList();
+        // A team shares one report, and one member's reasons are private.
+        return different.size() > 1
+                ? List.of("the members of your team are marked individually: your final mark is in the gradebook")
+                : different.stream().findFirst().orElse(List.of());
     }
 
-    /**
-     * Enters the mark of a submission for each of its authors, from any thread.
-     *
-     * @param mark gives the mark after an author's adjustments
-     */
-    public void enter(String submission, Function<Feedback, Mark> mark) {
-        authorsOf(submission).forEach(author -> marks.put(author, mark.apply(feedbackFor(author))));
+    /** Enters a score of a submission, from any thread. */
+    public void enter(String submission, Work work, Score score) {
+        scores.put(Map.entry(submission, work), score);
     }
 
     /** Notes why a submission has no score, from any thread. */
     public void withhold(String submission, String reason) {
         withheld.put(submission, reason);
-    }
-
-    private Feedback feedbackFor(Learner learner) {
-        return new Feedback(adjustments.of(learner), List.of());
     }
 
     /** The submissions that fit nobody, and then the learners whose mark is not written. */
@@ -153,90 +162,81 @@ public final class Gradebook {
         return roster.learners().stream().map(this::resultOf).toList();
     }
 
+    private SubmissionStatus statusOf(Learner learner) {
+        return roster.format().map(format -> format.statusOf(learner)).orElse(SubmissionStatus.UNKNOWN);
+    }
+
     private LearnerResult resultOf(Learner learner) {
-        Optional<Mark> mark = markOf(learner);
-        Optional<String> problem = mark.isEmpty()
-                ? Optional.of(whyNoMark(learner))
-                : importFile.flatMap(file -> file.conflict(learner, mark.get(), passMark));
-        boolean changesRow = problem.isEmpty()
-                && importFile
-                        .filter(file -> file.changes(learner, mark.orElseThrow()))
-                        .isPresent();
-        List<String> own = attribution.submissionsOf(learner).stream()
-                .map(Submission::name)
-                .toList();
+        LearnerTerms terms = adjustments.of(learner);
+        List<Submission> own = attribution.submissionsOf(learner);
         List<Caution> cautions = new ArrayList<>();
         if (!own.isEmpty()) {
-            cautions.addAll(Caution.of(statusOf(learner), adjustments.hasLateDays(learner)));
+            cautions.addAll(Caution.of(statusOf(learner), terms.lateDays.isPresent()));
         }
-        if (changesRow && worksheet.isPresent() && importFile.orElseThrow().hasInstructorsText(learner)) {
-            cautions.add(Caution.FLATTENED_COMMENT);
+        Optional.ofNullable(handInCautions.get(learner)).ifPresent(cautions::add);
+        Optional<RosterCell> present =
+                importFile.map(file -> file.cellOf(learner)).filter(cell -> !cell.isEmpty());
+        Optional<String> missing = whyNoScore(learner).or(() -> scheme.whyNoMark(terms));
+        if (missing.isPresent() && terms.mark.isEmpty()) {
+            String why = missing.get()
+                    + present.map(cell -> "; the roster keeps " + cell.text()).orElse("");
+            return new LearnerResult(
+                    learner, own, Optional.empty(), Optional.of(why), false, present.isPresent(), cautions);
         }
-        return new LearnerResult(learner, own, mark, problem, changesRow, cautions);
+        Mark mark = scheme.mark(work -> scoreOf(learner, work), terms);
+        Optional<String> conflict = importFile.flatMap(file -> file.conflict(learner, mark));
+        Optional<ImportFile> changed = importFile.filter(file -> conflict.isEmpty() && file.changes(learner, mark));
+        changed.ifPresent(file -> cautions.addAll(file.cautions(learner, mark)));
+
+        return new LearnerResult(
+                learner, own, Optional.of(mark), conflict, changed.isPresent(), conflict.isPresent(), cautions);
     }
 
-    private SubmissionStatus statusOf(Learner learner) {
-        return worksheet.map(sheet -> sheet.statusOf(learner)).orElse(SubmissionStatus.UNKNOWN);
+    private boolean isScored(String submission) {
+        return scores.containsKey(Map.entry(submission, scheme.work()));
     }
 
-    private Optional<Mark> markOf(Learner learner) {
-        if (attribution.hasNoFile(learner) && adjustments.givesPointsTo(learner)) {
-            String reason = attribution.whyNone(learner, statusOf(learner)).isPresent() ? NO_FILE : NOTHING;
-            return Optional.of(Mark.of(Points.ZERO, reason, feedbackFor(learner), passMark));
-        }
-        return attribution.onlySubmissionOf(learner).map(only -> marks.get(learner));
+    private Score scoreOf(Learner learner, Work work) {
+        return attribution
+                .onlySubmissionOf(learner)
+                .map(only -> scores.get(Map.entry(only.name(), work)))
+                .orElseGet(() -> Score.of(
+                        Points.ZERO,
+                        attribution.whyNone(learner, statusOf(learner)).isPresent() ? NO_FILE : NOTHING));
     }
 
-    private String whyNoMark(Learner learner) {
-        Optional<Submission> only = attribution.onlySubmissionOf(learner);
+    private Optional<String> whyNoScore(Learner learner) {
+        Optional<String> only = attribution.onlySubmissionOf(learner).map(Submission::name);
         if (only.isPresent()) {
-            return withheld.getOrDefault(only.get().name(), "the submission could not be marked");
+
+            return only.map(withheld::get)
+                    .or(() -> isScored(only.get())
+                            ? Optional.empty()
+                            : Optional.of("the submission could not be marked"));
         }
-        String nothing = NOTHING + (adjustments.of(learner).isEmpty() ? "" : ", but has late days");
-        return attribution.whyNone(learner, statusOf(learner)).orElse(nothing)
-                + (attribution.hasNoFile(learner) ? attribution.teamHint(learner) : "");
+        LearnerTerms terms = adjustments.of(learner);
+        if (attribution.hasNoFile(learner) && !terms.corrections.isEmpty()) {
+            return Optional.empty();
+        }
+        String nothing = NOTHING + (terms.isLate() ? ", but has late days" : "");
+        return Optional.of(attribution.whyNone(learner, statusOf(learner)).orElse(nothing)
+                + (attribution.hasNoFile(learner) ? attribution.teamHint(learner) : ""));
     }
 
-    /**
-     * Writes {@link #MARKS}, with a roster {@link #IMPORT}, and with Moodle's worksheet the files to upload there. It
-     * deletes those of an earlier run, which would have outdated marks.
-     *
-     * @param out has the learners' reports already, if there are any
-     */
+    /** @param out has the learners' reports already, if there are any */
     public void write(OutputFolder out) {
-        StringBuilder table =
-                new StringBuilder(CsvLine.of("learner", "submission", "score", "final", "passed", "remark"));
-        Map<Learner, Mark> written = new HashMap<>();
-        List<LearnerResult> results = results();
-        for (LearnerResult result : results) {
-            result.writtenMark().ifPresent(mark -> written.put(result.learner(), mark));
-            table.append(line(
-                    result.learner().name(), String.join("; ", result.submissions()), result.mark(), result.remark()));
-        }
-        strangers().forEach(one -> table.append(line("", one.name(), Optional.empty(), one.reason())));
-        out.write(MARKS, table.toString());
-        importFile.ifPresentOrElse(file -> out.write(IMPORT, file.text(written)), () -> out.delete(IMPORT));
-        upload(results).ifPresentOrElse(upload -> upload.write(out.path()), () -> MoodleUpload.delete(out.path()));
-    }
-
-    private Optional<MoodleUpload> upload(List<LearnerResult> results) {
-        return worksheet.map(sheet -> MoodleUpload.of(sheet, importFile.orElseThrow(), results, attribution));
-    }
-
-    private static String line(String learner, String submission, Optional<Mark> mark, String remark) {
-        return CsvLine.of(
-                CsvLine.text(learner),
-                CsvLine.text(submission),
-                mark.<Object>map(Mark::score).orElse(""),
-                mark.<Object>map(Mark::points).orElse(""),
-                mark.<Object>map(Mark::passed).orElse(""),
-                CsvLine.text(remark));
+        files().write(out);
     }
 
     /** Where the files in that folder are, what is left to do, and the totals, in lines for the screen. */
     public String summary(Path out) {
-        List<LearnerResult> results = results();
-        return new MarksSummary(roster, importFile.map(ImportFile::column), results, strangers()).text(out)
-                + upload(results).map(upload -> upload.steps(out)).orElse("");
+        MarkFiles files = files();
+        Optional<String> steps = files.upload().map(upload -> upload.steps(out));
+        return new MarksSummary(roster, importFile.map(ImportFile::column), files.results(), strangers(), steps)
+                .text(out);
+    }
+
+    private MarkFiles files() {
+        return new MarkFiles(importFile, results(), strangers(), scheme.reports());
     }
 }

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.CsvLine;
-import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.instructor.classroom.ExportRecord.Export;
 import gossipkit.grading.instructor.classroom.table.Column;
 import gossipkit.grading.instructor.classroom.table.Row;
 import gossipkit.grading.instructor.classroom.table.Table;
@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,8 +18,8 @@ import java.util.stream.Stream;
 /** The roster with marks in it, as its platform takes it back. Who has no mark keeps what the roster says. */
 public final class ImportFile {
 
-    /** How the reason begins if Moodle would ignore a mark. */
-    static final String LOCKED = "the worksheet says that this grade cannot be changed";
+    /** Is in each reason that this option would remove. */
+    static final String OVERWRITE = "add --overwrite";
 
     private static final Column COMMENTS = Column.text(
             "Feedback comments",
@@ -29,8 +28,6 @@ public final class ImportFile {
             "Commentaires de feedback",
             "Comentarios de retroalimentación");
 
-    private static final Column CANVAS_IDS = Column.text("Integration ID", "Root Account");
-
     /** These begin like a formula and are none. Moodle writes a dash where there is no date. */
     private static final Pattern NO_FORMULA = Pattern.compile("-|[-+]\\d+([.,]\\d+)?");
 
@@ -38,18 +35,23 @@ public final class ImportFile {
     private final RosterFormat format;
     private final MarkColumn column;
     private final int comments;
+    private final String kind;
+    private final ExportRecord exported;
     private final boolean overwrite;
 
     /**
-     * @param assignment the name of the column for the marks; for Canvas, some whole words of it will do
+     * @param assignment the name of the column for the marks, or some whole words of it
+     * @param kind what is graded; the kit's marks of another kind are kept like the instructor's
      * @param overwrite whether marks that somebody else has entered are replaced
      * @throws UsageError if the roster has no place for these marks
      */
-    public ImportFile(Table roster, String assignment, boolean overwrite) {
+    public ImportFile(Table roster, String assignment, String kind, ExportRecord exported, boolean overwrite) {
         this.roster = roster;
-        this.format = RosterFormat.of(roster);
-        this.column = MarkColumn.of(roster, assignment);
+        this.format = Platform.formatOf(roster);
+        this.column = format.column(assignment);
         this.comments = roster.indexOf(COMMENTS);
+        this.kind = kind;
+        this.exported = exported;
         this.overwrite = overwrite;
     }
 
@@ -57,60 +59,102 @@ public final class ImportFile {
         return column;
     }
 
-    /** Empty unless the roster is Moodle's. */
-    Optional<Worksheet> worksheet() {
-        return format == RosterFormat.MOODLE ? Optional.of(new Worksheet(roster)) : Optional.empty();
+    RosterFormat format() {
+        return format;
     }
 
-    /**
-     * Why that mark is not written: the row is locked, or has another mark, and nothing shows that this is the kit's.
-     *
-     * @param passMark in points of 100
-     */
-    Optional<String> conflict(Learner learner, Mark mark, int passMark) {
-        if (worksheet().filter(sheet -> sheet.isLocked(learner)).isPresent()) {
-            return Optional.of(LOCKED + ": unlock it, or remove its override, in Moodle's gradebook");
+    RosterCell cellOf(Learner learner) {
+        Row row = format.rowOf(learner);
+        String comment = hasComments() ? format.comment(row.cell(comments)) : "";
+        return new RosterCell(column, row.cell(column.index()), comment, exported.to(column, learner));
+    }
+
+    /** Why that mark is not written. */
+    Optional<String> conflict(Learner learner, Mark mark) {
+        return format.whyLocked(learner).or(() -> whyKept(cellOf(learner), mark));
+    }
+
+    private Optional<String> whyKept(RosterCell cell, Mark mark) {
+        String has = "the roster already has " + cell.text();
+        if (cell.isExemption()) {
+            return Optional.of(has + ", which the kit never replaces: clear it there to give " + written(mark));
         }
-        String cell = rowOf(learner).cell(column.index());
-        boolean replaceable = overwrite
-                || cell.isEmpty()
-                || cell.equals("-")
-                || column.has(cell, mark)
-                || KitComment.markIn(commentOf(rowOf(learner).cell(comments)), passMark)
-                        .filter(earlier -> column.hasRounded(cell, earlier))
-                        .isPresent();
-        return replaceable
-                ? Optional.empty()
-                : Optional.of(
-                        "the roster already has " + cell + ": add --overwrite to replace it with " + column.cell(mark));
+        if (overwrite || cell.isEmpty()) {
+            return Optional.empty();
+        }
+        String advice = OVERWRITE + " to replace it with " + written(mark);
+        if (cell.source().isEmpty()) {
+            return cell.shows(mark) ? Optional.empty() : Optional.of(has + ": " + advice);
+        }
+        Export source = cell.source().orElseThrow();
+        if (!source.kind().equals(kind)) {
+            return Optional.of(has + ", the mark for " + source.kind() + ": " + advice);
+        }
+        return cell.droppedBy(mark)
+                .filter(any -> source.migrated() && mark.account().isEmpty())
+                .map(lost -> has + ", with \"" + lost + "\": give --adjust or --late again, or " + advice);
     }
 
     /** Whether writing that mark changes the learner's mark or comment. */
     boolean changes(Learner learner, Mark mark) {
-        String cell = rowOf(learner).cell(column.index());
-        String comment = commentOf(rowOf(learner).cell(comments));
-        boolean sameComment =
-                !hasComments() || KitComment.updated(comment, mark.remark()).equals(comment);
-        boolean sameMark =
-                column.has(cell, mark) || !overwrite && KitComment.isIn(comment) && column.hasRounded(cell, mark);
-        return !sameComment || !sameMark;
+        RosterCell cell = cellOf(learner);
+        boolean hiddenByRounding = cell.source()
+                .filter(export -> !export.mark().equals(written(mark)))
+                .isPresent();
+        return !cell.shows(mark) || hiddenByRounding || hasComments() && cell.lacks(remarkOf(mark));
     }
 
-    /** Whether the learner's comment has more than the kit's text. */
-    boolean hasInstructorsText(Learner learner) {
-        return KitComment.hasOtherText(commentOf(rowOf(learner).cell(comments)));
+    /** What the instructor should know of a row that changes. */
+    List<Caution> cautions(Learner learner, Mark mark) {
+        RosterCell cell = cellOf(learner);
+        List<Caution> cautions = new ArrayList<>();
+        boolean replaces = !cell.isEmpty() && !cell.shows(mark);
+        if (replaces) {
+            cautions.add(new Caution(
+                    Caution.Kind.CHANGE,
+                    cell.text() + " -> " + written(mark)
+                            + cell.droppedBy(mark)
+                                    .map(lost -> ", now without \"" + lost + "\"")
+                                    .orElse("")));
+        }
+        if (cell.hasInstructorsText() && replaces && cell.sourceOfComment().isEmpty()) {
+            cautions.add(new Caution(Caution.Kind.COMMENT, "the comment stays, and may speak of the old mark"));
+        }
+        if (cell.hasInstructorsText() && format.isOfOneAssignment()) {
+            cautions.add(Caution.FLATTENED_COMMENT);
+        }
+        return cautions;
     }
 
-    private Row rowOf(Learner learner) {
-        return roster.rows().get(learner.row());
+    /** The record after those marks are exported. */
+    ExportRecord recordWith(Map<Learner, Mark> marks) {
+        List<Export> exports = new ArrayList<>();
+        marks.forEach((learner, mark) -> {
+            RosterCell cell = cellOf(learner);
+            // The instructor's mark stays the instructor's, even while the kit agrees with it.
+            boolean isInstructors =
+                    !overwrite && !cell.isEmpty() && cell.source().isEmpty();
+            Export now = new Export(
+                    column.key(), learner.key(), kind, isInstructors ? "" : written(mark), remarkOf(mark), false);
+            cell.current().stream()
+                    .filter(earlier -> !earlier.mark().equals(now.mark())
+                            || !earlier.remark().equals(now.remark()))
+                    .forEach(exports::add);
+            exports.add(now);
+        });
+        return exported.with(exports);
+    }
+
+    private String written(Mark mark) {
+        return column.cell(mark.points(), mark.passed());
+    }
+
+    private static String remarkOf(Mark mark) {
+        return CsvLine.text(mark.remark());
     }
 
     private boolean hasComments() {
         return comments >= 0 && comments != column.index();
-    }
-
-    private String commentOf(String cell) {
-        return format == RosterFormat.MOODLE ? CommentHtml.ofCell(cell) : cell;
     }
 
     /** The whole roster, with those marks in it. */
@@ -129,10 +173,10 @@ public final class ImportFile {
                 rowsOf(roster).map(cells -> padded(cells, width)).toList();
         rows.get(0).set(column.index(), column.name());
         if (hasComments()) {
-            rows.stream().skip(1).forEach(row -> row.set(comments, commentOf(row.get(comments))));
+            rows.stream().skip(1).forEach(row -> row.set(comments, format.comment(row.get(comments))));
         }
-        marks.forEach((learner, mark) -> fill(rows.get(learner.row() + 1), mark));
-        List<Integer> written = writtenColumns(width);
+        marks.forEach((learner, mark) -> fill(rows.get(learner.row() + 1), learner, mark));
+        List<Integer> written = format.writtenColumns(column);
         return IntStream.range(0, rows.size())
                 .filter(line -> line == 0 || isWritten.test(line - 1))
                 .mapToObj(rows::get)
@@ -161,46 +205,19 @@ public final class ImportFile {
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    private void fill(List<String> row, Mark mark) {
-        row.set(column.index(), column.cell(mark));
+    private void fill(List<String> row, Learner learner, Mark mark) {
+        row.set(column.index(), written(mark));
         if (hasComments()) {
-            row.set(comments, KitComment.updated(row.get(comments), mark.remark()));
+            row.set(comments, cellOf(learner).commentWith(remarkOf(mark)));
         }
     }
 
-    /** Canvas would also import the other assignments, as they were on the day of the export. */
-    private List<Integer> writtenColumns(int width) {
-        if (format == RosterFormat.PLAIN) {
-            return IntStream.range(0, width).boxed().toList();
-        }
-        List<String> header = padded(roster.header(), width);
-        Stream<Integer> named = IntStream.range(0, width)
-                .filter(index -> !header.get(index).isEmpty())
-                .boxed();
-        if (format == RosterFormat.MOODLE) {
-            return named.toList();
-        }
-        Set<Integer> known = Stream.concat(PersonColumns.ALL.stream(), Stream.of(RosterFormat.SECTION, CANVAS_IDS))
-                .flatMap(one -> roster.indexesOf(one).stream())
-                .collect(Collectors.toSet());
-        Stream<Integer> ofLearner = named.filter(known::contains);
-        return Stream.concat(ofLearner, Stream.of(column.index())).toList();
-    }
-
-    /**
-     * A cell that no spreadsheet takes for a formula. The platforms find a learner by a number, so an apostrophe before
-     * a name does no harm. Moodle does import the comments, as HTML: there a character reference looks the same.
-     */
+    /** A cell that no spreadsheet takes for a formula. Platforms find a learner by a number, so a name may change. */
     private String guarded(String text, int index) {
-        String cell = format == RosterFormat.MOODLE ? CommentHtml.withoutBackslashes(text) : text;
-        // Moodle finds the item of a scale by its exact text.
+        String cell = format.escape(text, index == comments);
+        // A platform finds the item of a scale by its exact text.
         boolean isItem = index == column.index()
                 && column.scale().filter(scale -> scale.has(cell)).isPresent();
-        if (isItem || !CsvLine.isFormula(cell) || NO_FORMULA.matcher(cell).matches()) {
-            return cell;
-        }
-        return format == RosterFormat.MOODLE && index == comments
-                ? "&#" + (int) cell.charAt(0) + ";" + cell.substring(1)
-                : "'" + cell;
+        return isItem || !CsvLine.isFormula(cell) || NO_FORMULA.matcher(cell).matches() ? cell : "'" + cell;
     }
 }

@@ -38,6 +38,11 @@ public record Learner(String name, boolean named, String id, List<String> ids, i
         return orders;
     }
 
+    /** Identifies the learner in later rosters of the same kind. */
+    String key() {
+        return id.isEmpty() ? ids.stream().findFirst().orElse(name) : id;
+    }
+
     /** The words of the name; none if the roster has no name. */
     List<String> nameWords() {
         return named ? Words.of(name) : List.of();

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
+import gossipkit.grading.core.submission.Submission;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -7,16 +8,18 @@ import java.util.stream.Collectors;
 /**
  * What the gradebook has for one learner.
  *
- * @param submissions the names of those that are clearly this learner's
+ * @param submissions those that are clearly this learner's
  * @param problem why no mark goes to the platform; there may be a mark all the same, if the roster has another one
  * @param changesRow whether a mark is written that the roster does not have yet, or has with another comment
+ * @param keepsOtherMark whether the roster keeps a mark that this batch does not give
  */
 record LearnerResult(
         Learner learner,
-        List<String> submissions,
+        List<Submission> submissions,
         Optional<Mark> mark,
         Optional<String> problem,
         boolean changesRow,
+        boolean keepsOtherMark,
         List<Caution> cautions) {
 
     boolean isWritten() {
@@ -38,5 +41,13 @@ record LearnerResult(
                                 + problem.map(why -> "; not written: " + why).orElse(""))
                         .orElseGet(problem::orElseThrow)
                 + cautions.stream().map(caution -> "; check: " + caution.text()).collect(Collectors.joining());
+    }
+
+    /** What the learner's report says of the final mark, a line each. */
+    List<String> account() {
+        if (keepsOtherMark) {
+            return List.of("your mark is in the gradebook: it does not come from this report");
+        }
+        return mark.map(Mark::account).orElseGet(() -> List.of("no final mark: " + problem.orElseThrow()));
     }
 }

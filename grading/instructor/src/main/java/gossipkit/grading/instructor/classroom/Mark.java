@@ -1,47 +1,21 @@
 package gossipkit.grading.instructor.classroom;
 
-import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.result.Feedback;
-import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.report.text.NotGraded;
-import gossipkit.grading.report.text.Result;
-import java.util.stream.Collectors;
+import java.util.List;
 
 /**
- * What a submission is worth in the end.
+ * A learner's final mark, as {@link MarkingScheme} computes it.
  *
- * @param score what the kit gave it, of 100
- * @param points the same after the instructor's adjustments
+ * @param score what the kit gave the submission, of 100; with parts, its code
+ * @param points the final mark, of 100
  * @param passed whether that passes
  * @param remark why, in a line
+ * @param account the sum for the learner's report, a line each; empty if the mark is just the score
  */
-public record Mark(Points score, Points points, boolean passed, String remark) {
+public record Mark(Points score, Points points, boolean passed, String remark, List<String> account) {
 
-    /** The mark for a report with that feedback. */
-    public static Mark of(GradeReport report, Feedback feedback) {
-        String result = report.verdict() == Verdict.GRADED ? Result.of(report) : NotGraded.text(report);
-        String remark = feedback.adjustments().isEmpty() ? result : String.join("; ", feedback.account(report));
-        return new Mark(
-                report.score(),
-                feedback.points(report.score()),
-                feedback.passes(report),
-                remark.replaceAll("\\s+", " "));
-    }
-
-    /**
-     * The mark for a score that no report tells of.
-     *
-     * @param passMark in points of 100
-     */
-    public static Mark of(Points score, String reason, Feedback feedback, int passMark) {
-        Points points = feedback.points(score);
-        String adjusted = feedback.adjustments().stream().map(one -> "; " + one).collect(Collectors.joining());
-        return new Mark(
-                score,
-                points,
-                points.value() >= passMark,
-                Harmless.line((reason + adjusted).replaceAll("\\s+", " "), Harmless.CHARS_MAX));
+    /** Makes one line of the remark. */
+    public Mark {
+        remark = remark.replaceAll("\\s+", " ").strip();
     }
 }

@@ -1,29 +1,34 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.instructor.classroom.Gradebook.Problem;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What the class report shows of a gradebook. All text in it is safe to print.
  *
  * @param problems the submissions that fit nobody, and then the learners whose mark is not written
  * @param zeros the learners whose written mark is 0, and why
- * @param authors the learners on the roster, by the name of their submission; empty without a roster
+ * @param authors the learners, by the name of their submission
+ * @param passes how many pass by their written marks, in words; empty if each mark is just the score
  */
-public record MarkSheet(List<Problem> problems, List<Problem> zeros, Map<String, List<Author>> authors) {
+public record MarkSheet(
+        List<Problem> problems, List<Problem> zeros, Map<String, List<Author>> authors, Optional<String> passes) {
 
     /**
      * One author of a submission.
      *
-     * @param name as on the roster
-     * @param mark of 100, after all adjustments; empty if none is written
+     * @param name as on the roster, or else the submission's
+     * @param mark empty if there is none
+     * @param written whether the mark goes to the platform
      */
-    public record Author(String name, Optional<Points> mark) {}
+    public record Author(String name, Optional<Mark> mark, boolean written) {}
 
     static MarkSheet of(Roster roster, List<LearnerResult> results, List<Problem> problems) {
         List<Problem> zeros = new ArrayList<>();
@@ -34,12 +39,52 @@ public record MarkSheet(List<Problem> problems, List<Problem> zeros, Map<String,
             if (points.equals(Optional.of(Points.ZERO))) {
                 zeros.add(new Problem(name, result.remark()));
             }
-            for (String submission : result.submissions()) {
-                authors.computeIfAbsent(Entry.printable(submission), first -> new ArrayList<>())
-                        .add(new Author(name, points));
+            for (Submission submission : result.submissions()) {
+                String own = Entry.printable(submission.name());
+                authors.computeIfAbsent(own, first -> new ArrayList<>())
+                        .add(new Author(roster.format().isPresent() ? name : own, result.mark(), result.isWritten()));
             }
         }
-        return new MarkSheet(problems, zeros, roster.format().isPresent() ? authors : Map.of());
+        return new MarkSheet(problems, zeros, authors, passes(results));
+    }
+
+    static Optional<String> passes(List<LearnerResult> results) {
+        List<Mark> marks = results.stream()
+                .flatMap(result -> result.writtenMark().stream())
+                .toList();
+        return marks.stream().allMatch(mark -> mark.account().isEmpty())
+                ? Optional.empty()
+                : Optional.of(marks.stream().filter(Mark::passed).count() + " of " + marks.size() + " passed");
+    }
+
+    /** This sheet without names. Both lists have the same submissions in the same order. */
+    MarkSheet anonymous(List<Entry> named, List<Entry> numbered) {
+        Map<String, List<Author>> hidden = new HashMap<>();
+        for (int index = 0; index < named.size(); index++) {
+            String number = numbered.get(index).name();
+            hidden.put(
+                    number,
+                    authorsOf(named.get(index).name()).stream()
+                            .map(author -> new Author(number, author.mark, author.written))
+                            .toList());
+        }
+        MarkSheet ofGrades = of(numbered);
+        return new MarkSheet(ofGrades.problems, ofGrades.zeros, hidden, passes);
+    }
+
+    /** The final marks of a submission's authors, in words; empty if they are just its score. */
+    public String marksOf(String submission) {
+        List<Author> all = authorsOf(Entry.printable(submission));
+        if (all.stream()
+                .allMatch(author ->
+                        author.written && author.mark.orElseThrow().account().isEmpty())) {
+            return "";
+        }
+        return all.stream()
+                .map(author -> author.mark
+                        .map(mark -> "final mark " + mark.points() + (author.written ? "" : " (not written)"))
+                        .orElse("no mark"))
+                .collect(Collectors.joining(", "));
     }
 
     /** The sheet that follows from the grades alone, for a report that must not name learners. */
@@ -53,7 +98,8 @@ public record MarkSheet(List<Problem> problems, List<Problem> zeros, Map<String,
                         .filter(entry -> entry.counts() && entry.score().equals(Points.ZERO))
                         .map(MarkSheet::problem)
                         .toList(),
-                Map.of());
+                Map.of(),
+                Optional.empty());
     }
 
     private static Problem problem(Entry entry) {

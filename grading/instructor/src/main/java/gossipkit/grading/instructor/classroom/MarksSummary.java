@@ -16,8 +16,14 @@ import java.util.stream.Collectors;
  *
  * @param column where the marks go; empty without a roster
  * @param strangers the submissions whose authors are not clear
+ * @param steps how to upload, if the platform takes files of its own
  */
-record MarksSummary(Roster roster, Optional<MarkColumn> column, List<LearnerResult> results, List<Problem> strangers) {
+record MarksSummary(
+        Roster roster,
+        Optional<MarkColumn> column,
+        List<LearnerResult> results,
+        List<Problem> strangers,
+        Optional<String> steps) {
 
     private static final int LIST_LINES_MAX = 10;
     private static final int LINE_CHARS_MAX = 400;
@@ -25,7 +31,7 @@ record MarksSummary(Roster roster, Optional<MarkColumn> column, List<LearnerResu
     String text(Path out) {
         List<String> lines = new ArrayList<>();
         lines.add("marks: " + out.resolve(Gradebook.MARKS));
-        if (column.isPresent() && !roster.is(RosterFormat.MOODLE)) {
+        if (column.isPresent() && steps.isEmpty()) {
             lines.add("to import into the platform: " + out.resolve(Gradebook.IMPORT));
         }
         List<Problem> unmarked = problems(result -> result.mark().isEmpty());
@@ -34,30 +40,35 @@ record MarksSummary(Roster roster, Optional<MarkColumn> column, List<LearnerResu
         list("no mark for ", unmarked, lines);
         list("not written for ", kept, lines);
         for (Caution.Kind kind : Caution.Kind.values()) {
-            list("check ", cautions(kind), lines);
+            if (kind == Caution.Kind.CHANGE) {
+                cautions(kind).forEach(change -> lines.add("the upload changes " + change));
+            } else {
+                list("check ", cautions(kind), lines);
+            }
         }
         if (!strangers.isEmpty()
-                && roster.is(RosterFormat.PLAIN)
+                && roster.isPlain()
                 && results.stream().allMatch(result -> result.submissions().isEmpty())) {
             lines.add("no submission fits anybody. Check the header: " + Roster.LAYOUT.advice());
         }
         lines.add("");
+        MarkSheet.passes(results).ifPresent(passes -> lines.add("by the final marks, " + passes));
         lines.add(written());
         long locked = kept.stream()
-                .filter(problem -> problem.reason().startsWith(ImportFile.LOCKED))
+                .filter(problem -> !problem.reason().contains(ImportFile.OVERWRITE))
                 .count();
         if (locked > 0) {
-            lines.add(counted(locked, "mark is", "marks are") + " not written, because Moodle allows no change");
+            lines.add(counted(locked, "mark is", "marks are") + " not written, because the roster allows no change");
         }
         if (kept.size() > locked) {
             lines.add(counted(kept.size() - locked, "mark is", "marks are")
-                    + " not written, because the column has other marks: check that it is the right one, then add"
-                    + " --overwrite");
+                    + " not written, because the column has other marks. --overwrite replaces them all, also those"
+                    + " set by hand");
         }
         lines.add(counted(unmarked.size(), "learner has", "learners have") + " no mark");
         column.ifPresent(
                 present -> lines.add(counted(strangers.size(), "submission fits", "submissions fit") + " nobody"));
-        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+        return lines.stream().map(line -> line + "\n").collect(Collectors.joining()) + steps.orElse("");
     }
 
     /** Those who only handed in nothing come last, so that a cut list still shows what needs work. */
@@ -97,13 +108,13 @@ record MarksSummary(Roster roster, Optional<MarkColumn> column, List<LearnerResu
         long withoutSubmission = written.stream()
                 .filter(result -> result.submissions().isEmpty())
                 .count();
-        long unchanged = roster.is(RosterFormat.MOODLE)
+        long unchanged = steps.isPresent()
                 ? written.stream().filter(result -> !result.changesRow()).count()
                 : 0;
         String place = column.map(MarkColumn::toString).orElse(Gradebook.MARKS + ", out of 100");
         return counted(written.size(), "mark", "marks") + " written to " + Harmless.part(place, LINE_CHARS_MAX)
                 + (zeros == 0 ? "" : "; " + counted(zeros, "is", "are") + " 0")
-                + (unchanged == 0 ? "" : "; " + counted(unchanged, "is", "are") + " in Moodle already")
+                + (unchanged == 0 ? "" : "; " + counted(unchanged, "is", "are") + " on the platform already")
                 + (withoutSubmission == 0
                         ? ""
                         : "; " + counted(withoutSubmission, "is", "are") + " from --adjust, without a submission");

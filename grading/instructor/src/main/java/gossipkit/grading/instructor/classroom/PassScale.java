@@ -15,7 +15,8 @@ record PassScale(String failed, String passed) {
 
     /** @throws UsageError if the scale in that cell does not have two items */
     static PassScale of(Row row, int column) {
-        List<String> items = BETWEEN_ITEMS.splitAsStream(row.cell(column)).toList();
+        List<String> items =
+                BETWEEN_ITEMS.splitAsStream(row.cell(column)).map(String::strip).toList();
         if (items.size() != 2) {
             throw row.wrong(
                     column,

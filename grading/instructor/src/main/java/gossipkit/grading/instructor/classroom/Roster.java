@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ public final class Roster {
     /** What {@link #of(Table)} reads. */
     public static final Layout LAYOUT = new Layout(
             PersonColumns.ALL,
+            List.of(),
             List.of(),
             "a roster needs a column such as Name, First name and Last name, ID, Student ID, Username or Email."
                     + " Download Moodle's worksheet in English, German, French or Spanish, and Canvas's export in"
@@ -51,7 +53,7 @@ public final class Roster {
 
     /** @throws UsageError if the table names nobody */
     public static Roster of(Table table) {
-        RosterFormat format = RosterFormat.of(table);
+        RosterFormat format = Platform.formatOf(table);
         PersonColumns columns = new PersonColumns(table);
         List<Learner> learners = IntStream.range(0, table.rows().size())
                 .boxed()
@@ -128,7 +130,7 @@ public final class Roster {
         Authorship authorship = new Authorship(this, submissions);
         List<Submission> downloads =
                 submissions.stream().filter(one -> one.learnerId().isPresent()).toList();
-        if (is(RosterFormat.MOODLE)
+        if (is(RosterFormat::isOfOneAssignment)
                 && downloads.stream()
                         .anyMatch(one -> withId(one.learnerId().orElseThrow()).isEmpty())
                 && downloads.stream().map(authorship::of).noneMatch(Match::isSure)) {
@@ -148,8 +150,12 @@ public final class Roster {
         return format;
     }
 
-    boolean is(RosterFormat kind) {
-        return format.equals(Optional.of(kind));
+    boolean is(Predicate<RosterFormat> kind) {
+        return format.filter(kind).isPresent();
+    }
+
+    boolean isPlain() {
+        return is(table -> !table.hasPlatformIds());
     }
 
     Teams teams() {

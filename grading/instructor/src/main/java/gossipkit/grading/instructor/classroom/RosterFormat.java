@@ -3,72 +3,107 @@ package gossipkit.grading.instructor.classroom;
 import gossipkit.grading.instructor.classroom.table.Column;
 import gossipkit.grading.instructor.classroom.table.Row;
 import gossipkit.grading.instructor.classroom.table.Table;
-import gossipkit.grading.instructor.classroom.table.Words;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** Whose columns a roster has. */
-enum RosterFormat {
-    /** The grading worksheet of an assignment. */
-    MOODLE,
-    /** The export of the gradebook. */
-    CANVAS,
-    /** Any other table with names, ids or e-mail addresses. */
-    PLAIN;
+/** How the gradebook file of a {@link Platform} is read and written. The defaults suit a file with only names and marks. */
+interface RosterFormat {
 
-    static final Column GRADE = Column.text("Grade", "Bewertung", "Note", "Calificación");
-    static final Column SECTION = Column.text("Section");
+    /** Begins the row that says what each assignment is worth. */
+    Pattern POINTS_POSSIBLE = Pattern.compile("(?i)Points\\hPossible");
 
-    /** Canvas calls the column of an assignment {@code SWIM (1234)}. */
-    static final Pattern ASSIGNMENT = Pattern.compile("(.*) \\(\\d+\\)");
+    /** The files that a platform takes in place of {@link Gradebook#IMPORT}. */
+    interface Upload {
+        /** @param out has the learners' reports already */
+        void write(Path out);
 
-    private static final Pattern POINTS_POSSIBLE = Pattern.compile("(?i)Points\\hPossible");
-    private static final Column IDENTIFIER = Column.text("Identifier");
-    private static final Column STUDENT = Column.text("Student", "LastName");
-
-    /** The key of Moodle's word for a learner whose name it hides. */
-    private static final String PARTICIPANT = "(participante?|teilnehmer(in)?)";
-
-    static RosterFormat of(Table table) {
-        int id = new PersonColumns(table).platformIdColumn();
-        boolean hasParticipants = table.rows().stream()
-                .limit(1)
-                .anyMatch(row -> Words.key(row.cell(id)).matches(PARTICIPANT + "\\d+"));
-        if (has(table, GRADE) && (hasParticipants || has(table, IDENTIFIER))) {
-            return MOODLE;
-        }
-        // A plain table may have any one of these.
-        long signsOfCanvas = Stream.of(
-                        has(table, SECTION),
-                        table.header().stream().anyMatch(ASSIGNMENT.asMatchPredicate()),
-                        table.rows().stream().anyMatch(RosterFormat::isPointsPossible))
-                .filter(Boolean::booleanValue)
-                .count();
-        return id >= 0 && has(table, STUDENT) && signsOfCanvas > 1 ? CANVAS : PLAIN;
+        /** What to do on the platform, in lines for the screen. */
+        String steps(Path out);
     }
 
-    private static boolean has(Table table, Column column) {
-        return !table.indexesOf(column).isEmpty();
+    Table table();
+
+    /**
+     * @param assignment the name of the column, or some whole words of it
+     * @throws UsageError if the table has no place for the marks, or no usable maximum
+     */
+    MarkColumn column(String assignment);
+
+    /** The columns that go back to the platform, in their order. */
+    List<Integer> writtenColumns(MarkColumn marks);
+
+    /** Whether the table has the numbers by which the platform names downloads. */
+    default boolean hasPlatformIds() {
+        return true;
     }
 
-    /** Whether Moodle has written that in place of a name. */
-    static boolean isHiddenName(String name) {
-        return Words.key(name).matches(PARTICIPANT);
+    /** Whether learners' numbers hold for one assignment only, and so may stand in for hidden names. */
+    default boolean isOfOneAssignment() {
+        return false;
     }
 
-    /** Whether that is the row in which Canvas says what each assignment is worth. */
-    static boolean isPointsPossible(Row row) {
+    /** Whether the download of a team has the number of a member, and not one of its own. */
+    default boolean numbersTeamsByMember() {
+        return false;
+    }
+
+    default boolean hasStatus() {
+        return false;
+    }
+
+    default SubmissionStatus statusOf(Learner learner) {
+        return SubmissionStatus.UNKNOWN;
+    }
+
+    /** @throws UsageError if a time cannot be read */
+    default HandIn handInOf(Learner learner) {
+        return HandIn.UNKNOWN;
+    }
+
+    /** Why the platform would ignore a new mark, and what to do. */
+    default Optional<String> whyLocked(Learner learner) {
+        return Optional.empty();
+    }
+
+    /** An exported comment, in the form that the platform imports. */
+    default String comment(String cell) {
+        return cell;
+    }
+
+    /** The cell from which the platform reads that text. */
+    default String escape(String text, boolean isComment) {
+        return text;
+    }
+
+    /** @param reports the names of the files that a learner is to get */
+    default Optional<Upload> upload(ImportFile file, List<LearnerResult> results, List<String> reports) {
+        return Optional.empty();
+    }
+
+    default boolean has(Column column) {
+        return !table().indexesOf(column).isEmpty();
+    }
+
+    default Row rowOf(Learner learner) {
+        return table().rows().get(learner.row());
+    }
+
+    default Optional<Row> pointsPossible() {
+        return table().rows().stream().filter(RosterFormat::isPointsPossible).findFirst();
+    }
+
+    private static boolean isPointsPossible(Row row) {
         return row.cells().stream().anyMatch(POINTS_POSSIBLE.asMatchPredicate());
     }
 
-    /** Who stands in that row; nobody in those where Canvas describes its assignments. */
-    Optional<Learner> learner(PersonColumns columns, Row row, int number) {
-        String id = this == PLAIN
+    /** Who stands in that row; nobody in those that describe the assignments. */
+    default Optional<Learner> learner(PersonColumns columns, Row row, int number) {
+        String id = !hasPlatformIds()
                 ? ""
                 : PersonColumns.id(row, columns.platformIdColumn()).replaceAll("\\D", "");
-        if (isPointsPossible(row) || this != PLAIN && id.isEmpty()) {
+        if (isPointsPossible(row) || hasPlatformIds() && id.isEmpty()) {
             return Optional.empty();
         }
         List<String> ids = columns.idColumns().stream()
@@ -82,7 +117,7 @@ enum RosterFormat {
             return Optional.of(new Learner(name, true, id, ids, number));
         }
         Optional<String> instead =
-                this == MOODLE ? Optional.of("Participant") : ids.stream().findFirst();
+                isOfOneAssignment() ? Optional.of("Participant") : ids.stream().findFirst();
         return instead.map(label -> new Learner(label, false, id, ids, number));
     }
 }

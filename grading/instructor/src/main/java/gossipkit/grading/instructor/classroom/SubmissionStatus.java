@@ -2,9 +2,9 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.instructor.classroom.table.Words;
 import java.text.Normalizer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,9 +23,10 @@ record SubmissionStatus(State state, Optional<String> lateness) {
     private static final Pattern LATE = Pattern.compile(
             "(?iu)\\d.*\\h(late|zu spät|später|verspätet|de retard|después|tarde|de retraso)|en retard de\\h\\d.*");
 
-    private static final Pattern AMOUNT = Pattern.compile("(?<count>\\d{1,4})\\h*(?<unit>\\p{L}+)");
+    private static final Pattern AMOUNT = Pattern.compile("(\\d{1,4})\\h*(\\p{L}+)");
     private static final Pattern YEARS = Pattern.compile("years?|jahre?|ans?|annees?|anos?");
     private static final Pattern DAYS = Pattern.compile("days?|tage?|jours?|dias?");
+    private static final Pattern HOURS = Pattern.compile("h|hours?|stunden?|heures?|horas?");
     private static final int DAYS_OF_YEAR = 365;
 
     /** How the status begins, in English, German, French and Spanish. */
@@ -62,22 +63,27 @@ record SubmissionStatus(State state, Optional<String> lateness) {
         return new SubmissionStatus(state, lateness);
     }
 
-    /** A day that has begun counts as a whole one. */
-    int daysLate() {
-        int whole = 0;
-        int begun = 0;
-        Matcher amount = AMOUNT.matcher(lateness.orElse(""));
-        while (amount.find()) {
-            int count = Integer.parseInt(amount.group("count"));
-            String unit = Words.key(amount.group("unit"));
-            if (YEARS.matcher(unit).matches()) {
-                whole += DAYS_OF_YEAR * count;
-            } else if (DAYS.matcher(unit).matches()) {
-                whole += count;
-            } else {
-                begun = 1;
-            }
+    /** How late the submission is by Moodle's own due date; empty if the status does not say. */
+    Optional<Duration> delay() {
+        if (lateness.isEmpty() && state != State.SUBMITTED) {
+            return Optional.empty();
         }
-        return whole + begun;
+        return Optional.of(AMOUNT.matcher(lateness.orElse(""))
+                .results()
+                .map(amount -> unit(Words.key(amount.group(2))).multipliedBy(Integer.parseInt(amount.group(1))))
+                .reduce(Duration.ZERO, Duration::plus));
+    }
+
+    private static Duration unit(String word) {
+        if (YEARS.matcher(word).matches()) {
+            return Duration.ofDays(DAYS_OF_YEAR);
+        }
+        if (DAYS.matcher(word).matches()) {
+            return Duration.ofDays(1);
+        }
+        if (HOURS.matcher(word).matches()) {
+            return Duration.ofHours(1);
+        }
+        return word.startsWith("min") ? Duration.ofMinutes(1) : Duration.ofSeconds(1);
     }
 }

@@ -70,7 +70,7 @@ final class Teams {
 
     /** @param header of the column that names the team: "1" under "Group" is also called "Group 1" */
     void add(Learner member, String name, String header) {
-        if (NO_TEAM.contains(Words.key(name))) {
+        if (isNoTeam(name)) {
             return;
         }
         Team team = byName.computeIfAbsent(name.toLowerCase(Locale.ROOT), first -> new Team(name));
@@ -79,6 +79,10 @@ final class Teams {
         index.add(name, team);
         index.add(header + " " + name, team);
         index.add(inMoodlesDownload(name), team);
+    }
+
+    static boolean isNoTeam(String name) {
+        return NO_TEAM.contains(Words.key(name));
     }
 
     /** Moodle escapes the name for HTML, and then drops what a file name cannot have: "R&D" becomes "Ramp;D". */

@@ -1,12 +1,38 @@
 package gossipkit.grading.instructor.classroom;
 
+import gossipkit.grading.core.base.CsvLine;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.instructor.classroom.table.Column;
+import gossipkit.grading.instructor.classroom.table.Row;
 import gossipkit.grading.instructor.classroom.table.Table;
 import gossipkit.grading.instructor.classroom.table.Words;
+import java.math.BigDecimal;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
-/** What Moodle's grading worksheet knows besides names and marks. Each of these columns may be missing. */
-record Worksheet(Table table) {
+/** Moodle's grading worksheet of one assignment. Most of its columns may be missing. */
+record Worksheet(Table table) implements RosterFormat {
+
+    /** Participants have other numbers in each assignment, so one key serves all worksheets in all languages. */
+    private static final String KEY = "Moodle";
+
+    /** The key of Moodle's word for a learner whose name it hides. */
+    private static final String PARTICIPANT = "(participante?|teilnehmer(in)?)";
+
+    private static final Column GRADE = Column.text("Grade", "Bewertung", "Note", "Calificación");
+    private static final Column IDENTIFIER = Column.text("Identifier");
+    private static final Column MAXIMUM =
+            Column.text("Maximum grade", "Bestwertung", "Maximale Bewertung", "Note maximale", "Calificación máxima");
+    private static final Column SCALE = Column.text("Scale", "Skala", "Bewertungsskala", "Barème", "Escala");
+    private static final Column SUBMITTED_AT = Column.text(
+            "Last modified (submission)",
+            "Zuletzt geändert (Abgabe)",
+            "Dernière modification (travail remis)",
+            "Última modificación (entrega)");
+    private static final Column DUE = Column.text("Due date", "Fälligkeitsdatum", "Date de remise", "Fecha de entrega");
 
     private static final Column STATUS = Column.text("Status", "Statut", "Estado", "Estatus");
     private static final Column CHANGEABLE = Column.text(
@@ -23,31 +49,136 @@ record Worksheet(Table table) {
     private static final Column WORKFLOW = Column.text("Marking workflow state");
     private static final Set<String> NO = Set.of("no", "nein", "non");
 
-    boolean hasStatus() {
-        return table.indexOf(STATUS) >= 0;
+    static Optional<RosterFormat> recognise(Table table) {
+        Worksheet sheet = new Worksheet(table);
+        int id = new PersonColumns(table).platformIdColumn();
+        boolean hasParticipants = table.rows().stream()
+                .limit(1)
+                .anyMatch(row -> Words.key(row.cell(id)).matches(PARTICIPANT + "\\d+"));
+        return sheet.has(GRADE) && (hasParticipants || sheet.has(IDENTIFIER)) ? Optional.of(sheet) : Optional.empty();
     }
 
-    SubmissionStatus statusOf(Learner learner) {
+    /** Whether Moodle has written that in place of a name. */
+    static boolean isHiddenName(String name) {
+        return Words.key(name).matches(PARTICIPANT);
+    }
+
+    @Override
+    public boolean isOfOneAssignment() {
+        return true;
+    }
+
+    @Override
+    public MarkColumn column(String assignment) {
+        int grade = table.indexOf(GRADE);
+        int column = table.indexOf(MAXIMUM);
+        if (column < 0 && table.indexOf(SCALE) >= 0) {
+            PassScale scale = PassScale.of(table.rows().get(0), table.indexOf(SCALE));
+            return new MarkColumn(grade, table.header().get(grade), KEY, Optional.empty(), 0, Optional.of(scale));
+        }
+        if (column < 0) {
+            throw new UsageError(table.source() + " has no column Maximum grade or Scale: grade this assignment in"
+                    + " points, or with a scale of two items");
+        }
+        List<Row> rows =
+                table.rows().stream().filter(row -> !row.cell(column).isEmpty()).toList();
+        Row first = rows.isEmpty() ? table.rows().get(0) : rows.get(0);
+        BigDecimal maximum = MarkColumn.maximumIn(first, column);
+        for (Row row : rows) {
+            if (row.number(column).compareTo(maximum) != 0) {
+                throw row.wrong(column, "differs from " + first.cell(column) + " above: download the worksheet again");
+            }
+        }
+        return new MarkColumn(
+                grade,
+                table.header().get(grade),
+                KEY,
+                Optional.of(maximum),
+                first.number(column).scale(),
+                Optional.empty());
+    }
+
+    @Override
+    public List<Integer> writtenColumns(MarkColumn marks) {
+        return IntStream.range(0, table.header().size())
+                .filter(index -> !table.header().get(index).isEmpty())
+                .boxed()
+                .toList();
+    }
+
+    @Override
+    public String comment(String cell) {
+        return CommentHtml.ofCell(cell);
+    }
+
+    /** Moodle imports comments as HTML, where a character reference looks like its character and begins no formula. */
+    @Override
+    public String escape(String text, boolean isComment) {
+        String cell = CommentHtml.withoutBackslashes(text);
+        return isComment && CsvLine.isFormula(cell) ? "&#" + (int) cell.charAt(0) + ";" + cell.substring(1) : cell;
+    }
+
+    @Override
+    public Optional<Upload> upload(ImportFile file, List<LearnerResult> results, List<String> reports) {
+        return Optional.of(new MoodleUpload(this, file, results, reports));
+    }
+
+    @Override
+    public Optional<String> whyLocked(Learner learner) {
+        return NO.contains(Words.key(cell(learner, CHANGEABLE)))
+                ? Optional.of(
+                        "the worksheet says that this grade cannot be changed: unlock it, or remove its override, in Moodle's gradebook")
+                : Optional.empty();
+    }
+
+    /** A date in the status is an extension. The column Due date exists if somebody has an override. */
+    @Override
+    public HandIn handInOf(Learner learner) {
+        // The time of a reopened attempt is when the instructor reopened it.
+        if (statusOf(learner).state() == SubmissionStatus.State.REOPENED) {
+            return HandIn.UNKNOWN;
+        }
+        return new HandIn(
+                time(learner, SUBMITTED_AT),
+                MoodleDate.in(cell(learner, STATUS)).or(() -> time(learner, DUE)));
+    }
+
+    private Optional<LocalDateTime> time(Learner learner, Column column) {
+        String cell = cell(learner, column);
+        Optional<LocalDateTime> time = MoodleDate.in(cell);
+        if (time.isEmpty() && !Words.key(cell).isEmpty()) {
+            throw rowOf(learner)
+                    .wrong(table.indexOf(column), "is no time as Moodle writes it: download the worksheet again");
+        }
+        return time;
+    }
+
+    /** Whether marks must be released. In each language, only that column stands between these two. */
+    boolean hasWorkflow() {
+        int maximum = Math.max(table.indexOf(MAXIMUM), table.indexOf(SCALE));
+        return has(WORKFLOW) || table.indexOf(CHANGEABLE) == maximum + 2;
+    }
+
+    boolean isInDefaultGroup(Learner learner) {
+        return has(PersonColumns.GROUP) && Teams.isNoTeam(cell(learner, PersonColumns.GROUP));
+    }
+
+    @Override
+    public boolean hasStatus() {
+        return has(STATUS);
+    }
+
+    @Override
+    public SubmissionStatus statusOf(Learner learner) {
         return SubmissionStatus.of(cell(learner, STATUS));
-    }
-
-    /** Whether Moodle ignores a new mark for this learner. */
-    boolean isLocked(Learner learner) {
-        return NO.contains(Words.key(cell(learner, CHANGEABLE)));
     }
 
     /** Whether somebody has entered a mark or a comment for this learner before. */
     boolean wasGraded(Learner learner) {
-        return !Words.key(cell(learner, GRADED_AT) + cell(learner, RosterFormat.GRADE))
-                .isEmpty();
-    }
-
-    /** Whether marks have to be released before learners see them. */
-    boolean hasWorkflow() {
-        return table.indexOf(WORKFLOW) >= 0;
+        return !Words.key(cell(learner, GRADED_AT) + cell(learner, GRADE)).isEmpty();
     }
 
     private String cell(Learner learner, Column column) {
-        return table.rows().get(learner.row()).cell(table.indexOf(column));
+        return rowOf(learner).cell(table.indexOf(column));
     }
 }

@@ -25,6 +25,7 @@ import gossipkit.grading.instructor.batch.QueuedGraders;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.batch.WorkerPool;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
+import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.SubmittedLab;
 import gossipkit.grading.instructor.compat.ClassSchema;
 import gossipkit.grading.instructor.compat.EarlierQueue;
@@ -126,17 +127,21 @@ final class BatchCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         BatchOfTests.requireOwnFolder(out(), tests);
-        BatchOfTests.requireOwnOptions(spec.commandLine(), tests, isolation);
         Optional<QueueAddress> address = workers.queue();
         if (address.isPresent() && (workers.isCountGiven() || isolation.insideGrader())) {
             throw new UsageError("with --queue, kit worker does the grading: give --jobs to kit worker, and"
                     + " leave out --isolation none");
         }
-        BatchOrder order = order();
+        KeptTerms kept = new KeptTerms(out(), this::notice);
+        BatchOrder order = order(kept.seed(seedOption));
         // A wrong file is reported before anything slow begins.
-        ToIntFunction<Graders> batch = tests
-                ? new BatchOfTests(spec.commandLine(), equipment.kit(), order, course, hideMutants.isGiven())::run
-                : ofClasses(order);
+        GradebookOptions.Opened opened =
+                course.open(order, tests ? MarkingScheme.Work.TESTS : MarkingScheme.Work.CODE, kept);
+        ToIntFunction<Graders> checked = batch(order, opened);
+        ToIntFunction<Graders> batch = graders -> {
+            opened.keep();
+            return checked.applyAsInt(graders);
+        };
         try {
             if (address.isPresent()) {
                 return leaveToOthers(address.get(), order, batch);
@@ -151,18 +156,32 @@ final class BatchCommand implements Callable<Integer> {
         }
     }
 
-    private ToIntFunction<Graders> ofClasses(BatchOrder order) {
-        Course known = course(order);
-        return graders -> run(graders, order, known);
+    private ToIntFunction<Graders> batch(BatchOrder order, GradebookOptions.Opened opened) {
+        boolean testsPart = opened.gradebook().scheme().hasTestsPart();
+        BatchOfTests.requireOwnOptions(spec.commandLine(), tests, testsPart, isolation);
+        if (tests) {
+            return ofTests(order, opened)::run;
+        }
+        Course known = course(order, opened);
+        ToIntFunction<Graders> code = graders -> run(graders, order, known);
+        if (!testsPart) {
+            return code;
+        }
+        BatchOfTests first = ofTests(order, opened);
+        return graders -> first.runBefore(code, graders);
     }
 
-    private BatchOrder order() {
+    private BatchOfTests ofTests(BatchOrder order, GradebookOptions.Opened opened) {
+        return new BatchOfTests(spec.commandLine(), equipment.kit(), order, opened, hideMutants.isGiven());
+    }
+
+    private BatchOrder order(Seed seed) {
         Lab graded = lab();
         return new BatchOrder(
                 graded,
                 folder,
                 out(),
-                seedOption.seed(),
+                seed,
                 BatchWorkerCommand.mode(isolation),
                 hint.steps(graded),
                 hidden.shown(),
@@ -220,13 +239,13 @@ final class BatchCommand implements Callable<Integer> {
         }
     }
 
-    private Course course(BatchOrder order) {
+    private Course course(BatchOrder order, GradebookOptions.Opened opened) {
         CheckCatalogue checks = equipment.checks().apply(order.lab());
         Map<String, String> names = new LearnersView(hidden.shown(), true).names(checks);
         List<String> ids = checks.base().stream()
                 .map(check -> names.getOrDefault(check.id(), check.id()))
                 .toList();
-        return course.course(equipment.kit(), order, ids, this::notice);
+        return course.course(equipment.kit(), order, ids, opened);
     }
 
     private Function<List<List<String>>, KnownMistakes> mistakes(BatchOrder order, Progress progress) {

@@ -16,6 +16,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -31,11 +32,12 @@ final class BatchOfTests {
     private final GradebookOptions.Opened opened;
     private final TestsReports reports;
 
-    /** @throws UsageError if a file is wrong, or the lab has no mutants */
-    BatchOfTests(CommandLine command, KitFolder kit, BatchOrder order, CourseOptions course, boolean hideMutants) {
+    /** @throws UsageError if  the lab has no mutants */
+    BatchOfTests(
+            CommandLine command, KitFolder kit, BatchOrder order, GradebookOptions.Opened opened, boolean hideMutants) {
         this.command = command;
         this.order = order;
-        this.opened = course.open(order, order.lab() + "-tests", this::warn);
+        this.opened = opened;
         this.reports = new TestsReports(order, new OwnTestsGrader(kit, order.lab()), opened.gradebook(), hideMutants);
     }
 
@@ -49,16 +51,33 @@ final class BatchOfTests {
     }
 
     /** @throws UsageError if an option is for the other kind of batch */
-    static void requireOwnOptions(CommandLine command, boolean tests, IsolationOption isolation) {
-        for (String option : tests ? FOR_CLASSES_ONLY : List.of(InstructorOptions.HideMutants.NAME)) {
+    static void requireOwnOptions(CommandLine command, boolean tests, boolean testsPart, IsolationOption isolation) {
+        List<String> forTests = testsPart ? List.of() : List.of(InstructorOptions.HideMutants.NAME);
+        for (String option : tests ? FOR_CLASSES_ONLY : forTests) {
             if (command.getParseResult().hasMatchedOption(option)) {
                 throw new UsageError(
                         option + (tests ? " does not work with" : " works only with") + " --tests: leave it out");
             }
         }
-        if (tests && isolation.insideGrader()) {
+        if ((tests || testsPart) && isolation.insideGrader()) {
             throw new UsageError("tests always run in a separate process: leave out --isolation none");
         }
+    }
+
+    /** Grades the tests as a part of the mark, and then runs the batch of the code. Returns the exit code. */
+    int runBefore(ToIntFunction<Graders> code, Graders graders) {
+        int gradedNow;
+        try (ProgressLine line = new ProgressLine(command.getErr(), "submissions' tests");
+                Pipeline pipeline = pipeline(line)) {
+            gradedNow = pipeline.run(reports.kind(), opened.submissions().all(), graders);
+        }
+        command.getOut().println("tests graded now: " + gradedNow);
+        int status = code.applyAsInt(graders);
+        if (reports.faults() == 0) {
+            return status;
+        }
+        warn("the grader itself failed on the tests of " + reports.faults() + " submissions: run the command again");
+        return ExitStatus.FAULT.code();
     }
 
     /** Returns the exit status. */
@@ -66,8 +85,7 @@ final class BatchOfTests {
         TestsClassReport report;
         int gradedNow;
         try (ProgressLine line = new ProgressLine(command.getErr(), "submissions");
-                Pipeline pipeline = new Pipeline(
-                        order, reports, progress -> line.show(progress.text(line.elapsed())), this::warn)) {
+                Pipeline pipeline = pipeline(line)) {
             gradedNow = pipeline.run(reports.kind(), opened.submissions().all(), graders);
             report = reports.finish(pipeline.out());
             pipeline.setAsideAllBut(
@@ -80,6 +98,10 @@ final class BatchOfTests {
                     + " submissions: see GRADER_ERROR in grades.csv, and run the command again");
         }
         return (faults == 0 ? ExitStatus.OK : ExitStatus.FAULT).code();
+    }
+
+    private Pipeline pipeline(ProgressLine line) {
+        return new Pipeline(order, reports, progress -> line.show(progress.text(line.elapsed())), this::warn);
     }
 
     private void show(TestsClassReport report, int gradedNow) {

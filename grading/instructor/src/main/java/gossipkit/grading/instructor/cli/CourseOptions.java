@@ -10,12 +10,13 @@ import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.Course;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.classroom.Comments;
-import gossipkit.grading.instructor.classroom.table.Table;
+import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.mutation.Samples;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +31,7 @@ final class CourseOptions {
             names = "--comments",
             paramLabel = "FILE",
             description = "Your comments on shared mistakes, as class.html saves them. They appear in the reports.")
-    private Path comments;
+    private Optional<Path> comments = Optional.empty();
 
     @Option(
             names = "--earlier",
@@ -40,22 +41,21 @@ final class CourseOptions {
 
     /**
      * @param checks the ids that reports use
-     * @param warnings is told what cannot be compared, and what is doubtful about a file
      * @throws UsageError if one of the files is wrong
      */
-    Course course(KitFolder kit, BatchOrder order, Collection<String> checks, Consumer<String> warnings) {
+    Course course(KitFolder kit, BatchOrder order, Collection<String> checks, GradebookOptions.Opened opened) {
         Lab lab = order.lab();
-        GradebookOptions.Opened opened = open(order, lab.id(), warnings);
-        Comments said =
-                comments == null ? Comments.NONE : Comments.of(Table.read(comments, Comments.LAYOUT, warnings), checks);
+        Comments said = opened.terms()
+                .table("comments", comments, Comments.LAYOUT)
+                .map(table -> Comments.of(table, checks))
+                .orElse(Comments.NONE);
         List<SubjectSources> known = new ArrayList<>(Samples.right(lab, kit));
-        earlier.forEach(folder -> addEarlier(folder, order, known, warnings));
+        earlier.forEach(folder -> addEarlier(folder, order, known, opened.terms()::tell));
         return new Course(opened.submissions(), opened.gradebook(), said, known);
     }
 
-    /** @param assignment the column for the marks, unless the user names another one */
-    GradebookOptions.Opened open(BatchOrder order, String assignment, Consumer<String> warnings) {
-        return gradebook.open(order.lab(), assignment, order.folder(), order.out(), warnings);
+    GradebookOptions.Opened open(BatchOrder order, MarkingScheme.Work work, KeptTerms kept) {
+        return gradebook.open(order.lab(), work, order.folder(), kept);
     }
 
     private static void addEarlier(

@@ -10,7 +10,6 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.result.Feedback;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.KitFolder;
@@ -24,6 +23,7 @@ import gossipkit.grading.instructor.exam.OwnTestsReport;
 import gossipkit.grading.instructor.exam.OwnTestsText;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -95,7 +95,7 @@ final class GradeTestsCommand implements Callable<Integer> {
     public Integer call() {
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
         OwnTestsReport report = hideMutants.isGiven() ? report().withoutMutantNames() : report();
-        folder.ifPresent(files -> OwnTestsFiles.write(report, Feedback.NONE, files));
+        folder.ifPresent(files -> OwnTestsFiles.write(report, List.of(), files));
         show(report);
         return ExitStatus.of(report.verdict(), report.score().compareTo(Points.ZERO) > 0)
                 .code();

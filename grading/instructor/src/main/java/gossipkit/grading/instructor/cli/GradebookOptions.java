@@ -1,17 +1,29 @@
 package gossipkit.grading.instructor.cli;
 
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.classroom.Adjustments;
+import gossipkit.grading.instructor.classroom.ExportRecord;
 import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.ImportFile;
+import gossipkit.grading.instructor.classroom.MarkingScheme;
+import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
 import gossipkit.grading.instructor.classroom.Roster;
 import gossipkit.grading.instructor.classroom.table.Table;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /** The options that lead from scores to a platform's gradebook. */
@@ -24,25 +36,25 @@ final class GradebookOptions {
                     "The class, as CSV or .xlsx: Moodle's grading worksheet, Canvas's gradebook export, or a table"
                             + " with Name, ID or Email. Writes " + Gradebook.IMPORT
                             + ", and for Moodle the two files in moodle/ to upload there.")
-    private Path roster;
+    private Optional<Path> roster = Optional.empty();
 
     @Option(
             names = "--column",
             paramLabel = "NAME",
             description = "The roster's column for the marks. For Canvas, some whole words of its name are enough.")
-    private String column;
+    private Optional<String> column = Optional.empty();
 
-    @Option(names = "--overwrite", description = "Replace marks that this column of the roster already has.")
+    @Option(names = "--overwrite", description = "Also replace marks that the kit has not exported, but never EX.")
     private boolean overwrite;
 
     @Option(
             names = "--groups",
             paramLabel = "FILE",
             description = "The teams, if the roster has no column Group: a table with name, group.")
-    private Path groups;
+    private Optional<Path> groups = Optional.empty();
 
     @Option(names = "--late", paramLabel = "FILE", description = "Late submissions: a table with name, days.")
-    private Path late;
+    private Optional<Path> late = Optional.empty();
 
     @Option(
             names = "--late-from-roster",
@@ -53,71 +65,123 @@ final class GradebookOptions {
     @Option(
             names = "--late-cost",
             paramLabel = "POINTS",
-            defaultValue = "10",
-            description = "Points that each late day costs (default 10).")
-    private double lateCost;
+            description = "Points that each late day costs (default: as in course.yaml, or else 10).")
+    private Optional<Double> lateCost = Optional.empty();
 
     @Option(
             names = "--adjust",
             paramLabel = "FILE",
-            description = "Points to add or take off: a table with name, points, reason. Learners see the reason.")
-    private Path adjust;
+            description = "What holds for single learners: a table with name, reason, and any of points, mark, days,"
+                    + " until, and the course's parts. Learners see the reason. Later runs use a kept copy.")
+    private Optional<Path> adjust = Optional.empty();
 
     /**
      * The submissions of a folder, and a gradebook for them.
      *
      * @param gradebook has the adjustments, and no marks yet
      */
-    record Opened(Submissions submissions, Gradebook gradebook) {}
+    record Opened(Submissions submissions, Gradebook gradebook, KeptTerms terms, ExportRecord exported) {
+
+        /** Saves the options and a migrated record before grading begins, so that an interrupted run loses neither. */
+        void keep() {
+            OutputFolder out = new OutputFolder(terms.out());
+            BatchLock lock = new BatchLock(out.path());
+            try (lock) {
+                exported.write(out);
+                terms.save();
+            }
+        }
+    }
 
     /**
-     * @param assignment the column for the marks, unless the user names another one
-     * @param out where the results go
-     * @param warnings is told what is doubtful about a file
+     * Reads and checks all files, and writes nothing.
+     *
      * @throws UsageError if the folder or one of the files is wrong
      */
-    Opened open(Lab lab, String assignment, Path folder, Path out, Consumer<String> warnings) {
-        if (!(lateCost >= 0 && lateCost <= 100)) {
-            throw new UsageError("--late-cost must be from 0 to 100: " + lateCost);
-        }
-        if (groups != null && roster == null) {
-            throw new UsageError("--groups needs --roster: the marks of a team go to its members there");
-        }
-        Optional<Table> table = Optional.ofNullable(roster).map(file -> Table.read(file, Roster.LAYOUT, warnings));
+    Opened open(Lab lab, Work work, Path folder, KeptTerms kept) {
+        requireCourse(kept);
+        // A hunt is an exam, with a date of its own.
+        CourseTerms course = work == Work.HUNT ? CourseTerms.NONE : lab.terms();
+        MarkingScheme scheme = new MarkingScheme(
+                work, lab.passMark(), work == Work.CODE ? course.parts() : Map.of(), latePolicy(course, kept));
+        Optional<Table> table = kept.table("roster", roster, Roster.LAYOUT);
         Optional<Roster> learners = table.map(Roster::of);
-        if (groups != null) {
-            learners.orElseThrow().addTeams(Table.read(groups, Roster.TEAMS, warnings));
+        kept.table("groups", groups, Roster.TEAMS)
+                .ifPresent(teams -> learners.orElseThrow(() ->
+                                new UsageError("--groups needs --roster: the marks of a team go to its members there"))
+                        .addTeams(teams));
+        String kind = work.kindIn(lab);
+        String assignment = kept.value("column", column, Function.identity()).orElse(kind);
+        ExportRecord exported = ExportRecord.of(kept.out(), assignment, kind, kept::tell);
+        if (table.isPresent() && roster.isEmpty()) {
+            kept.tell(
+                    "the kept roster lacks what was entered since. For files to upload, give a fresh one with --roster");
         }
-        Optional<ImportFile> importFile =
-                table.map(rows -> new ImportFile(rows, column == null ? assignment : column, overwrite));
-        Submissions submissions = Submissions.in(folder, out, learners);
+        Optional<ImportFile> importFile = table.filter(any -> roster.isPresent())
+                .map(rows -> new ImportFile(rows, assignment, kind, exported, overwrite));
+        Submissions submissions = Submissions.in(folder, kept.out(), learners);
         Gradebook gradebook = new Gradebook(
-                learners.orElseGet(() -> Roster.of(submissions.all())), importFile, submissions.all(), lab.passMark());
-        learners.ifPresent(known -> known.requireSameAssignment(roster.toString(), submissions.all()));
+                learners.orElseGet(() -> Roster.of(submissions.all())), importFile, submissions.all(), scheme);
+        learners.ifPresent(
+                known -> known.requireSameAssignment(table.orElseThrow().source(), submissions.all()));
         gradebook.addOnlineTexts(submissions.leftOut());
-        if (late != null) {
-            gradebook
-                    .adjustments()
-                    .addLateDays(Table.read(late, Adjustments.LATE, warnings), BigDecimal.valueOf(lateCost));
+        addAdjustments(gradebook, course, kept);
+        return new Opened(submissions, gradebook, kept, exported);
+    }
+
+    /** A course holds code, so the kit loads only one that the user names. */
+    private static void requireCourse(KeptTerms kept) {
+        Optional<String> before = kept.omitted("course", ActiveCourse.folder().map(CourseFolder::root));
+        if (before.isPresent()) {
+            throw new UsageError("the marks in " + kept.out() + " follow a course: add --course " + before.get()
+                    + ". To mark without it, delete " + kept.fileOf("course"));
         }
-        if (lateFromRoster) {
-            gradebook.addLateDaysOfRoster(BigDecimal.valueOf(lateCost));
+    }
+
+    private LatePolicy latePolicy(CourseTerms course, KeptTerms kept) {
+        Optional<Double> cost = kept.value("late-cost", lateCost, Double::valueOf);
+        if (cost.isPresent() && !(cost.get() >= 0 && cost.get() <= 100)) {
+            throw new UsageError("--late-cost must be from 0 to 100: " + cost.get());
         }
-        if (adjust != null) {
-            gradebook.adjustments().addPoints(Table.read(adjust, Adjustments.CHANGES, warnings));
+        LatePolicy policy = course.late().orElse(LatePolicy.DEFAULT);
+        return cost.map(BigDecimal::valueOf).map(policy::costing).orElse(policy);
+    }
+
+    private void addAdjustments(Gradebook gradebook, CourseTerms course, KeptTerms kept) {
+        Optional<Table> days = kept.table("late", late, Adjustments.LATE);
+        Optional<Table> changes = kept.table("adjust", adjust, Adjustments.layout(course));
+        days.ifPresent(gradebook.adjustments()::addLateDays);
+        changes.ifPresent(rows -> gradebook.adjustments().add(rows, course, kept::tell));
+        Optional<Boolean> flag = Optional.of(lateFromRoster).filter(Boolean::booleanValue);
+        if (kept.value("late-from-roster", flag, Boolean::valueOf).orElse(false)) {
+            gradebook.countLateDays(Optional.empty());
+        } else if (course.late().isPresent()) {
+            gradebook.countLateDays(course.due());
+        } else if (days.isEmpty() && changes.isEmpty() && course.parts().isEmpty()) {
+            tellOfDroppedAdjustments(kept);
         }
-        return new Opened(submissions, gradebook);
+    }
+
+    /** Earlier releases kept no tables, so their final.csv may be the only trace of a correction. */
+    private static void tellOfDroppedAdjustments(KeptTerms kept) {
+        Path marks = kept.out().resolve(Gradebook.MARKS);
+        if (Files.exists(marks)) {
+            Table.cellsOf(marks, "learner", "score", "final", "remark").stream()
+                    .filter(row -> !row.get(1).equals(row.get(2)))
+                    .forEach(row ->
+                            kept.tell("no table adjusts the mark of " + row.get(0) + " now. It was: " + row.get(3)));
+        }
     }
 
     /** @throws UsageError if there is none */
     void requireRoster() {
-        if (roster == null) {
+        if (roster.isEmpty()) {
             throw new UsageError("name the learners with --roster FILE: a first line \"Name\", and a line for each");
         }
     }
 
     /** @throws UsageError if the roster is wrong */
     Roster roster(Consumer<String> warnings) {
-        return Roster.of(Table.read(roster, Roster.LAYOUT, warnings));
+        return Roster.of(Table.read(roster.orElseThrow(), Roster.LAYOUT, warnings));
     }
 }

@@ -12,7 +12,6 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.result.Feedback;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.Submission;
@@ -20,8 +19,9 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.Learner;
-import gossipkit.grading.instructor.classroom.Mark;
+import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.Roster;
+import gossipkit.grading.instructor.classroom.Score;
 import gossipkit.grading.instructor.exam.Bug;
 import gossipkit.grading.instructor.exam.Hunt;
 import gossipkit.grading.instructor.exam.HuntMarker;
@@ -113,7 +113,9 @@ final class HuntCommand implements Callable<Integer> {
             throw new UsageError("there is no hunt in " + folder + ": run this command without --mark first");
         }
         Lab lab = hunt.task().lab();
-        GradebookOptions.Opened opened = gradebook.open(lab, "hunt", submissions, folder, this::warn);
+        GradebookOptions.Opened opened =
+                gradebook.open(lab, MarkingScheme.Work.HUNT, submissions, new KeptTerms(folder, this::warn));
+        opened.keep();
         Submissions handedIn = opened.submissions();
         Gradebook marks = opened.gradebook();
         lab.terms().course().ifPresent(this::say);
@@ -157,9 +159,9 @@ final class HuntCommand implements Callable<Integer> {
             marks.withhold(name, "got no bug in this hunt: use the same roster as at its beginning");
         } else {
             try {
-                Mark mark = marker.mark(submission, bug.get(), new Feedback(marks.adjustmentsOf(name), List.of()));
-                marks.enter(name, adjustments -> mark);
-                say(name + ": " + mark.points() + ", " + mark.remark());
+                Score score = marker.mark(submission, bug.get());
+                marks.enter(name, MarkingScheme.Work.HUNT, score);
+                say(name + ": " + score.points() + ", " + score.result().replaceAll("\\s+", " "));
             } catch (Ungradable why) {
                 marks.withhold(name, "no score: " + why.reason());
             }

@@ -6,7 +6,6 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.owntests.TestResults;
-import gossipkit.grading.core.result.Feedback;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Points;
@@ -19,7 +18,7 @@ import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.classroom.AlikeSources;
 import gossipkit.grading.instructor.classroom.Fingerprinting;
-import gossipkit.grading.instructor.classroom.Mark;
+import gossipkit.grading.instructor.classroom.Score;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,7 +43,7 @@ public record HuntMarker(
      * @throws Ungradable if there is no mark, since the submission cannot be opened or is ambiguous
      * @throws GraderFault if the grader itself fails
      */
-    public Mark mark(Submission submission, Bug bug, Feedback feedback) throws Ungradable {
+    public Score mark(Submission submission, Bug bug) throws Ungradable {
         Optional<String> notShown = whyNotShown(submission, bug);
         Optional<String> notMended;
         String graded = "";
@@ -63,7 +62,7 @@ public record HuntMarker(
         Points score = (notShown.isEmpty() ? HALF : Points.ZERO).plus(notMended.isEmpty() ? HALF : Points.ZERO);
         String reason = notShown.map("not shown: "::concat).orElse("shown") + "; "
                 + notMended.map("not mended: "::concat).orElse("mended") + graded;
-        return Mark.of(score, reason, feedback, grader.lab().passMark());
+        return Score.of(score, reason);
     }
 
     private Optional<String> whyNotShown(Submission submission, Bug bug) throws Ungradable {

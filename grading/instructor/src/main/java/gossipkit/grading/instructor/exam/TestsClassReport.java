@@ -7,7 +7,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.instructor.batch.BatchOrder;
-import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.MarkSheet;
 import gossipkit.grading.report.html.Asset;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
  * The own tests of a whole class: each submission's score, and how many found each mutant.
  *
  * @param rows sorted by name
- * @param problems what keeps a mark out of the gradebook
+ * @param marks what the gradebook has
  */
-public record TestsClassReport(BatchOrder order, List<Row> rows, List<Gradebook.Problem> problems) {
+public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks) {
 
     /** The table of mutants. A batch of classes writes no file of this name. */
     public static final String FOUND = "found.csv";

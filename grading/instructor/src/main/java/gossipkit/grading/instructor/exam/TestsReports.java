@@ -3,7 +3,6 @@ package gossipkit.grading.instructor.exam;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.result.Feedback;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.BatchOrder;
@@ -12,7 +11,8 @@ import gossipkit.grading.instructor.batch.JobResult;
 import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.TestsGrade;
 import gossipkit.grading.instructor.classroom.Gradebook;
-import gossipkit.grading.instructor.classroom.Mark;
+import gossipkit.grading.instructor.classroom.MarkingScheme;
+import gossipkit.grading.instructor.classroom.Score;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,26 +69,32 @@ public final class TestsReports implements Pipeline.Reports {
 
     private synchronized void write(Submission submission, OwnTestsReport report) {
         String name = submission.name();
+        // As a part, tests are graded first, and the report on the code has the final mark.
+        boolean isPart = gradebook.scheme().hasTestsPart();
         String result = OwnTestsText.result(report);
         if (report.verdict().hasScore()) {
-            gradebook.enter(
-                    name,
-                    feedback -> Mark.of(
-                            report.score(), result, feedback, order.lab().passMark()));
+            gradebook.enter(name, MarkingScheme.Work.TESTS, Score.of(report.score(), result));
         } else {
-            gradebook.withhold(name, result);
+            gradebook.withhold(name, isPart ? "tests: " + result : result);
         }
         OwnTestsFiles.write(
                 hideMutants ? report.withoutMutantNames() : report,
-                new Feedback(gradebook.adjustmentsOf(name), List.of()),
+                isPart ? List.of() : gradebook.accountOf(name),
                 new OutputFolder(order.out().resolve("reports").resolve(submission.folder())));
         rows.add(new TestsClassReport.Row(name, submission.folder(), report));
+    }
+
+    /** On how many submissions the grader itself has failed. */
+    public synchronized long faults() {
+        return rows.stream()
+                .filter(row -> row.report().verdict() == Verdict.GRADER_ERROR)
+                .count();
     }
 
     /** Writes the files on the whole class, once each submission has its report. */
     public synchronized TestsClassReport finish(OutputFolder out) {
         rows.sort(Comparator.comparing(TestsClassReport.Row::name));
-        TestsClassReport all = new TestsClassReport(order, List.copyOf(rows), gradebook.problems());
+        TestsClassReport all = new TestsClassReport(order, List.copyOf(rows), gradebook.sheet());
         all.write(out);
         gradebook.write(out);
         return all;

@@ -14,7 +14,9 @@ import gossipkit.grading.instructor.classroom.ClassFiles;
 import gossipkit.grading.instructor.classroom.Comments;
 import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
+import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.Roster;
+import gossipkit.grading.instructor.classroom.Schemes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -90,7 +92,8 @@ public final class FakeBatch {
     /** The same, with a listener for its notices. */
     public static BatchResult run(BatchOrder order, Graders graders, Consumer<String> notices) {
         Submissions found = Submissions.in(order.folder(), order.out());
-        Gradebook gradebook = new Gradebook(Roster.of(found.all()), Optional.empty(), found.all(), 70);
+        Gradebook gradebook = new Gradebook(
+                Roster.of(found.all()), Optional.empty(), found.all(), Schemes.plain(MarkingScheme.Work.CODE));
         Course course = new Course(found, gradebook, Comments.NONE, List.of());
         return new Batch(
                         order,

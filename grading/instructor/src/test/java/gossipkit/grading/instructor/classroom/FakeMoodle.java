@@ -51,8 +51,9 @@ final class FakeMoodle {
         return comments.getOrDefault(person.id(), "");
     }
 
-    String report(Person person) {
-        return reports.getOrDefault(person.id(), "");
+    /** @param number of a participant or a group */
+    String report(int number) {
+        return reports.getOrDefault(number, "");
     }
 
     /** As in the editor, which puts bare text into a paragraph. */
@@ -64,11 +65,22 @@ final class FakeMoodle {
 
     /** What the learner reads. */
     List<String> paragraphs(Person person) {
-        return List.of(plain(comment(person)).split(" {3}"));
+        return List.of(plain(comment(person)).split(" {3,}"));
+    }
+
+    boolean hasTeams() {
+        return people.stream().anyMatch(one -> !one.team().isEmpty());
+    }
+
+    /** Only a team assignment has the column Group. */
+    private List<String> header() {
+        return HEADER.stream()
+                .map(name -> name.equals("Group") && !hasTeams() ? "Department" : name)
+                .toList();
     }
 
     String worksheet() {
-        StringBuilder text = new StringBuilder("\ufeff" + CsvLine.of(HEADER));
+        StringBuilder text = new StringBuilder("\ufeff" + CsvLine.of(header()));
         for (Person one : people) {
             text.append(CsvLine.of(
                     "Participant " + one.id(),
@@ -96,7 +108,7 @@ final class FakeMoodle {
     /** @param ticked whether rows that were graded before may be changed; Moodle cannot read their dates */
     void uploadWorksheet(Path file, boolean ticked) throws IOException {
         List<List<String>> rows = read(Files.readString(file));
-        assertThat(rows.get(0)).isEqualTo(HEADER);
+        assertThat(rows.get(0)).isEqualTo(header());
         assertThat(rows).as("one other width refuses the file").allMatch(row -> row.size() == HEADER.size());
         for (List<String> row : rows.subList(1, rows.size())) {
             int id = Integer.parseInt(row.get(0).substring("Participant ".length()));
@@ -136,7 +148,7 @@ final class FakeMoodle {
         return rows;
     }
 
-    /** The participant's number is the second part of a folder's name. */
+    /** The second part of a folder's name is the number of a participant, or of a group in a team assignment. */
     void uploadFeedback(Path file) throws IOException {
         try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {

@@ -45,7 +45,7 @@ class GradebookTest {
 
     @Test
     void anAdjustmentGivesAMarkToWhoHandedInNothing() throws IOException {
-        TestCourse course = course(CANVAS).overwriting().handIn("ada").adjust("grace,0,no excuse");
+        TestCourse course = course(CANVAS.replace("EX", "")).handIn("ada").adjust("grace,0,no excuse");
 
         assertThat(course.imported()).endsWith("\"Hopper, Grace\",22,grace,A,0.00");
         assertThat(course.book().problems()).isEmpty();
@@ -84,12 +84,12 @@ class GradebookTest {
     @Test
     void eachMemberOfATeamHasTheirOwnAdjustments() throws IOException {
         TestCourse course = course(TEAMS).handIn("owls.zip", "larks.zip").late("Team,Days late\nOwls,1\n");
-        assertThat(course.book().adjustmentsOf("owls.zip")).hasSize(1);
+        assertThat(course.account("owls.zip")).contains("1 day late: -10.0");
 
         course.adjust("Kurt,-20,was absent");
 
         assertThat(course.imported()).endsWith("Emmy,Owls,77.5", "Kurt,Owls,57.5", "Max,Larks,87.5");
-        assertThat(course.book().adjustmentsOf("owls.zip")).isEmpty();
+        assertThat(course.account("owls.zip")).singleElement().asString().contains("marked individually");
     }
 
     @Test
@@ -112,9 +112,8 @@ class GradebookTest {
                 "Week,3\nada,1.5\nname,days\ngrace,-"
             })
     void lateDaysAreReadAsSpreadsheetsSaveThem(String late) throws IOException {
-        Gradebook book = course(CANVAS).handIn("byronada_21").late(late).book();
-
-        assertThat(book.adjustmentsOf("byronada_21")).singleElement().hasToString("1.5 days late: -15.0");
+        assertThat(course(CANVAS).handIn("byronada_21").late(late).account("byronada_21"))
+                .endsWith("1.5 days late: -15.0");
     }
 
     @ParameterizedTest

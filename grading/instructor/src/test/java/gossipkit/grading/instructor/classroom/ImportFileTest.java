@@ -6,12 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.result.Points;
-import gossipkit.grading.report.text.NotGraded;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,7 +58,7 @@ class ImportFileTest {
                         "\"Hopper, Grace\",22,grace,A,EX");
         assertThat(course.graded().resolve(Gradebook.MARKS))
                 .content()
-                .contains("\"Hopper, Grace\",,,,,handed in nothing");
+                .contains("\"Hopper, Grace\",,,,,\"handed in nothing; the roster keeps EX");
         assertThat(course.summary()).contains("1 mark written to column \"Lab 2: SWIM (8)\", out of 50");
     }
 
@@ -141,34 +137,24 @@ class ImportFileTest {
             delimiter = '|',
             value = {
                 "2,00|not passed: 10.0 of 100|17.50|#",
-                "19|not passed: 95.5 of 100, but it makes a classic mistake: no bound (E)|17.50|#",
-                "8.00|final mark: 40.0 of 100, not passed; score of the checks: 50.0; late: -10.0 Sorry|17.50|# Sorry",
-                "0.00|<p>not graded: it does not compile: A.java:1: x</p><p>See me</p>|17.50|<p>#</p><p>See me</p>",
-                "1.00|handed in nothing; helped: +5.0|17.50|#",
-                "9.00|shown; not mended: it gets 90.0, and fails a.b; 0.5 days late: -5.0|17.50|#",
+                "2.00|not passed: 10.0 of 100 Sorry|17.50|# Sorry",
+                "2.00|<p>not passed: 10.0 of 100</p><p>See me</p>|17.50|<p>#</p><p>See me</p>",
                 "17.5|Well done|17.50|Well done",
                 "''|You have not passed: 10.0 of 100 is too few|17.50|You have not passed: 10.0 of 100 is too few",
                 "12.00|not passed: 10.0 of 100|12.00|not passed: 10.0 of 100",
+                "4.00|not passed: 20.0 of 100|4.00|not passed: 20.0 of 100",
                 "12.00|Marked on paper|12.00|Marked on paper"
             })
     void aRegradeReplacesOnlyWhatTheKitHasWritten(String grade, String comment, String newGrade, String newComment)
             throws IOException {
         String row = course(WORKSHEET + "Participant 7\tEmmy\t" + grade + "\t20\t" + comment)
+                .exported(0, "2.00", "not passed: 10.0 of 100")
                 .handIn("emmy")
                 .imported()
                 .get(1);
 
         assertThat(row.replace("\"", ""))
                 .isEqualTo("Participant 7,Emmy," + newGrade + ",20," + newComment.replace("#", "a &lt;remark>"));
-    }
-
-    @Test
-    void eachReasonForAZeroIsKnownAsTheKitsComment() {
-        assertThat(Stream.of(Verdict.values()).filter(verdict -> verdict.hasScore() && verdict != Verdict.GRADED))
-                .isNotEmpty()
-                .allSatisfy(verdict -> assertThat(KitComment.markIn(NotGraded.title(verdict) + ": why", 70))
-                        .map(Mark::points)
-                        .contains(Points.ZERO));
     }
 
     @Test

@@ -7,12 +7,16 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.diagram.Diagrams;
 import gossipkit.grading.core.fixtures.Messages;
+import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.Outcome;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -38,10 +42,13 @@ class MoodleUploadTest {
                         + "Participant 7|Emmy Noether|Submitted|17.5|20|Yes|3 May|" + PASSED + "   Read my link\n"
                         + "Participant 8|Kurt Godel|Submitted|4.00|20|Yes|3 May|not passed: 20.0 of 100\n"
                         + "Participant 9|Max Born|No submission||20|Yes|3 May|Where is it?\n")
+                .exported(0, "17.50", PASSED)
+                .exported(1, "4.00", "not passed: 20.0 of 100")
                 .handIn(EMMY, KURT);
 
         assertThat(uploaded(course)).containsExactly("Participant 8,Kurt Godel,Submitted,17.50,20,Yes,3 May," + PASSED);
-        assertThat(course.summary()).contains("2 marks written", "1 is in Moodle already", "(1 changed row)", BOX);
+        assertThat(course.summary())
+                .contains("2 marks written", "1 is on the platform already", "(1 changed row)", BOX);
     }
 
     @Test
@@ -56,20 +63,33 @@ class MoodleUploadTest {
             delimiter = '|',
             value = {
                 "not graded: it does not compile: A.java:3: Set<Dot> is no Map<A,B> ^|#",
-                "not graded: it does not compile: x<y ^   Use Set<Dot> & retry   |<p>#</p><p>Use Set&lt;Dot> &amp; retry</p>",
+                "not graded: it does not compile: x<y ^   Use Set<Dot> & retry   |<p>#</p>   <p>Use Set&lt;Dot> &amp; retry</p>",
                 "not passed: 0.0 of 100, and it makes a classic mistake: no bound (E)|#",
-                "not passed: 0.0 of 100, but it breaks the guarantee \"all, or none\" and 2 more   Hm|<p>#</p><p>Hm</p>",
+                "not passed: 0.0 of 100, but it breaks the guarantee \"all, or none\" and 2 more   Hm|<p>#</p>   <p>Hm</p>",
                 "not passed: 0.0 of 100, but it has not shown the guarantee \"all agree\"|#",
-                "Hello   not graded: the tests do not compile: a<b|<p>Hello</p><p>#</p>",
+                "Hello   not graded: the tests do not compile: a<b|<p>Hello</p>   <p>#</p>",
                 "score 0.0 of 100: 0 of 9 mutants killed by 2 tests, 2 of them wrong|#",
-                "score 10.0 of 100: 1 of 9 mutants killed by 1 test; 1 day late: -10.0   Oh|<p>#</p><p>Oh</p>",
+                "score 10.0 of 100: 1 of 9 mutants killed by 1 test; 1 day late: -10.0   Oh|<p>#</p>   <p>Oh</p>",
                 "not graded: no tests of the lab rumour in x|#"
             })
     void theKitsOldCommentGoesAndTheInstructorsParagraphsStay(String before, String after) throws IOException {
-        assertThat(uploaded(emmy("Submitted", "0.00", "Yes", before).handIn(EMMY))
+        String remark = before.replace("Hello   ", "").split(" {3}")[0];
+
+        assertThat(uploaded(emmy("Submitted", "0.00", "Yes", before)
+                                .exported(0, "0.00", remark)
+                                .handIn(EMMY))
                         .get(0)
                         .replace("\"", ""))
                 .endsWith(",17.50,20,Yes,-," + after.replace("#", PASSED));
+    }
+
+    @Test
+    void theKitKnowsItsCommentAfterMoodle5HasRemovedWhatLooksLikeATag() throws IOException {
+        String remark = "not graded: Set<Dot> is no List<Dot>";
+        TestCourse course =
+                emmy("Submitted", "0.00", "Yes", "not graded: Set is no List").exported(0, "0.00", remark);
+
+        assertThat(uploaded(course.handIn(EMMY)).get(0)).endsWith(",-," + PASSED);
     }
 
     @Test
@@ -106,7 +126,8 @@ class MoodleUploadTest {
                 "Reopened - 6 days late - Graded -  - |0"
             })
     void eachDayThatHasBegunIsLate(String status, int days) {
-        assertThat(SubmissionStatus.of(status).daysLate()).isEqualTo(days);
+        assertThat(LatePolicy.DEFAULT.daysOf(SubmissionStatus.of(status).delay().orElse(Duration.ZERO)))
+                .isEqualTo(days);
     }
 
     @Test
@@ -114,13 +135,13 @@ class MoodleUploadTest {
         String late = "Submitted for grading - 1 day 2 hours late -  - ";
         TestCourse asked = emmy(late, "", "Yes", "").handIn(EMMY);
         TestCourse excused = emmy(late, "", "Yes", "").handIn(EMMY).late("Emmy Noether,0");
-        List.of(asked, excused).forEach(course -> course.book().addLateDaysOfRoster(BigDecimal.TEN));
+        List.of(asked, excused).forEach(course -> course.book().countLateDays(Optional.empty()));
 
         assertThat(emmy(late, "", "Yes", "").handIn(EMMY).summary())
                 .contains("check Emmy Noether: 1 day 2 hours late, which costs nothing without --late-from-roster");
         assertThat(uploaded(asked).get(0)).contains(",13.50,", "2 days late: -20.0");
         assertThat(uploaded(excused).get(0)).contains(",17.50,");
-        assertThatThrownBy(() -> course(TestCourse.PLAIN).handIn("307").book().addLateDaysOfRoster(BigDecimal.TEN))
+        assertThatThrownBy(() -> course(TestCourse.PLAIN).handIn("307").book().countLateDays(Optional.empty()))
                 .isInstanceOf(UsageError.class);
     }
 
@@ -139,7 +160,7 @@ class MoodleUploadTest {
 
         assertThat(uploaded(course)).isEmpty();
         assertThat(course.summary())
-                .contains("0 marks written", "1 mark is not written, because Moodle allows no change")
+                .contains("0 marks written", "1 mark is not written, because the roster allows no change")
                 .doesNotContain("--overwrite");
     }
 
@@ -171,10 +192,43 @@ class MoodleUploadTest {
         TestCourse course = course("Identifier|Full name|Grade|Scale|Feedback comments\n"
                         + "Participant 7|Emmy Noether|" + failed + "|" + scale + "|not passed: 95.0 of 100\n"
                         + "Participant 8|Kurt Godel||" + scale + "|\n")
+                .exported(0, failed, "not passed: 95.0 of 100")
                 .handIn(EMMY, KURT)
                 .late("Kurt Godel,2");
 
         assertThat(uploaded(course)).map(line -> line.split(",")[2]).containsExactly(passed, failed);
+    }
+
+    @Test
+    void theItemsOfAScaleLoseTheirSpaces() throws IOException {
+        assertThat(uploaded(course("Identifier,Full name,Grade,Scale\nParticipant 7,Emmy Noether,,\"no\n yes\"")
+                                .handIn(EMMY))
+                        .get(0))
+                .contains("Noether,yes,");
+    }
+
+    @Test
+    void theWorkflowIsFoundInAnyLanguage() throws IOException {
+        assertThat(course(
+                                "ID|Name|Bewertung|Bestwertung|Ablauf|Bewertung kann geändert werden\nTeilnehmer/in7|Emmy Noether||9")
+                        .handIn(EMMY)
+                        .summary())
+                .contains("Released");
+        assertThat(emmy("Submitted", "", "Yes", "").handIn(EMMY).summary()).doesNotContain("Released");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Tuesday, 2 March 2027, 12:05 AM|00:05",
+                "Tuesday, March 2, 2027, 12:05 PM|12:05",
+                "Dienstag, 2. März 2027, 21:05|21:05",
+                "mardi 2 mars 2027, 09:05|09:05",
+                "martes, 2 de marzo de 2027, 9:05 p. m.|21:05"
+            })
+    void timesAreReadInEachLanguage(String cell, LocalTime time) {
+        assertThat(MoodleDate.in(cell)).contains(LocalDate.of(2027, 3, 2).atTime(time));
     }
 
     @Test
@@ -190,16 +244,15 @@ class MoodleUploadTest {
                         + "Participant 7|R&D <3||20\nParticipant 8|R&D <3||20\nParticipant 9|Default group||20\n")
                 .handIn("Ramp;D lt;3_2_assignsubmission_file");
         Path out = course.graded();
-        OutputFolder.writeFile(out.resolve("reports").resolve(course.folder()).resolve("tests.txt"), "ours");
+        OutputFolder.writeFile(out.resolve("reports").resolve(course.folder()).resolve("report.html"), "ours");
 
         try (ZipFile zip =
                 new ZipFile(course.graded().resolve("moodle/feedback.zip").toFile())) {
             assertThat(zip.stream().map(ZipEntry::getName))
-                    .containsExactly(
-                            "Participant_7_assignsubmission_file/tests.txt",
-                            "Participant_8_assignsubmission_file/tests.txt");
+                    .containsExactly("Participant_2_assignsubmission_file/report.html");
         }
-        assertThat(course.summary()).contains("2 marks written", "(2 reports)", "Reveal student identities");
+        assertThat(course.summary())
+                .contains("2 marks written", "(1 report)", "Default group", "Reveal student identities");
         course(TestCourse.PLAIN).handIn("307").book().write(new OutputFolder(out));
         assertThat(out.resolve("moodle"))
                 .as("after a batch with another roster")
@@ -227,7 +280,7 @@ class MoodleUploadTest {
 
         assertThat(ClassPage.of(plain))
                 .contains("Class report: lab swim", "no mark is written (1)", "The mark is 0 (1)")
-                .contains(">Max Noether</a>", "mark 0.0");
+                .contains(">Max Noether</a>", "final mark 0.0", "By the final marks, <strong>1 of 2 passed");
     }
 
     private TestCourse emmy(String status, String grade, String changeable, String comment) throws IOException {

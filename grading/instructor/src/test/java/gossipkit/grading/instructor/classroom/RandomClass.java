@@ -47,7 +47,7 @@ final class RandomClass {
 
     private final Random random;
     private final Naming naming;
-    private final RosterFormat format;
+    private final Format format;
     private final List<Person> people = new ArrayList<>();
     private final List<Work> works = new ArrayList<>();
     private final List<String> taken = new ArrayList<>();
@@ -59,9 +59,9 @@ final class RandomClass {
         this.format = pick(
                 switch (naming) {
                     case MOODLE_FOLDERS, MOODLE_FILES, MOODLE_BLIND ->
-                        List.of(RosterFormat.MOODLE, RosterFormat.MOODLE, RosterFormat.PLAIN);
-                    case CANVAS, CANVAS_ANONYMOUS -> List.of(RosterFormat.CANVAS, RosterFormat.PLAIN);
-                    case BY_LEARNERS -> List.of(RosterFormat.values());
+                        List.of(Format.MOODLE, Format.MOODLE, Format.PLAIN);
+                    case CANVAS, CANVAS_ANONYMOUS -> List.of(Format.CANVAS, Format.PLAIN);
+                    case BY_LEARNERS -> List.of(Format.values());
                 });
         enrol();
         handIn();
@@ -108,7 +108,7 @@ final class RandomClass {
         }
         if (works.isEmpty() || random.nextInt(3) == 0) {
             // Only the platform's own roster can tell that a namesake has left the class.
-            boolean namesake = format != RosterFormat.PLAIN && naming != Naming.BY_LEARNERS;
+            boolean namesake = format != Format.PLAIN && naming != Naming.BY_LEARNERS;
             Person twin = pick(people);
             Person left =
                     new Person(namesake ? twin.given() : "Otto", twin.family(), 999, "0888", "left@uni.example", "", 0);
@@ -203,7 +203,7 @@ final class RandomClass {
         return naming;
     }
 
-    RosterFormat format() {
+    Format format() {
         return format;
     }
 
@@ -222,5 +222,12 @@ final class RandomClass {
                         .map(work -> work.files() + " by "
                                 + work.authors().stream().map(Person::mail).toList())
                         .collect(Collectors.joining("\n"));
+    }
+
+    /** Whose columns the roster has. */
+    enum Format {
+        MOODLE,
+        CANVAS,
+        PLAIN
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.instructor.batch.Submissions;
@@ -86,12 +87,12 @@ class RandomClassesTest {
             throws IOException {
         Random random = new Random(seed);
         RandomClass course = Stream.generate(() -> new RandomClass(random))
-                .filter(one -> one.format() == RosterFormat.MOODLE)
+                .filter(one -> one.format() == RandomClass.Format.MOODLE)
                 .findFirst()
                 .orElseThrow();
         FakeMoodle moodle = new FakeMoodle(course.people());
         Map<Person, List<String>> written = new HashMap<>();
-        Map<Integer, Mark> marks = new HashMap<>();
+        Map<Integer, Score> marks = new HashMap<>();
         try (TemporaryFolder temporary = TemporaryFolder.create("class")) {
             handIn(course, temporary.path());
             for (int round = 0; round < 3; round++) {
@@ -119,28 +120,28 @@ class RandomClassesTest {
         Statistics.label("in Moodle").coverage(marked -> marked.check(true).percentage(share -> share > 50));
     }
 
-    private static Mark mark(Random random) {
+    private static Score mark(Random random) {
         if (random.nextBoolean()) {
             Points score = new Points(700 + random.nextInt(301));
-            return new Mark(score, score, true, "passed: " + score + " of 100");
+            return Score.of(score, "passed: " + score + " of 100");
         }
         String source = random.ints(6, 0, SOURCE_PARTS.size())
                 .mapToObj(SOURCE_PARTS::get)
                 .collect(Collectors.joining());
-        return new Mark(Points.ZERO, Points.ZERO, false, "not graded: it does not compile: " + source + "^");
+        return Score.of(Points.ZERO, "not graded: it does not compile: " + source + "^");
     }
 
     /** @param marks by the number in the files of a work, which is also the text of its report */
-    private static void gradeAndUpload(FakeMoodle moodle, Map<Integer, Mark> marks, Path folder) throws IOException {
+    private static void gradeAndUpload(FakeMoodle moodle, Map<Integer, Score> marks, Path folder) throws IOException {
         Path out = folder.resolve("out");
         Table table = table(folder, moodle.worksheet().getBytes(StandardCharsets.UTF_8), Roster.LAYOUT);
         Roster roster = Roster.of(table);
         List<Submission> all =
                 Submissions.in(folder.resolve("in"), out, Optional.of(roster)).all();
-        Gradebook book = new Gradebook(roster, Optional.of(new ImportFile(table, "swim", false)), all, 70);
+        Gradebook book = gradebook(roster, table, all, folder);
         for (Submission submission : all) {
             String work = Files.readString(submission.path());
-            book.enter(submission.name(), feedback -> marks.get(Integer.valueOf(work)));
+            book.enter(submission.name(), MarkingScheme.Work.CODE, marks.get(Integer.valueOf(work)));
             OutputFolder.writeFile(out.resolve("reports/" + submission.folder() + "/report.html"), work);
         }
         book.write(new OutputFolder(out));
@@ -153,19 +154,26 @@ class RandomClassesTest {
     }
 
     private static void checkInMoodle(
-            RandomClass course, Person person, FakeMoodle moodle, Map<Integer, Mark> marks, List<String> paragraphs) {
+            RandomClass course, Person person, FakeMoodle moodle, Map<Integer, Score> marks, List<String> paragraphs) {
         Statistics.label("in Moodle").collect(!moodle.grade(person).isEmpty());
         if (moodle.grade(person).isEmpty()) {
-            assertThat(moodle.comment(person) + moodle.report(person)).isEmpty();
+            assertThat(moodle.comment(person)).isEmpty();
             return;
         }
         int work = workOf(course, person).orElseThrow().score();
-        assertThat(moodle.report(person)).isEqualTo("" + work);
+        if (!moodle.hasTeams()) {
+            assertThat(moodle.report(person.id())).isEqualTo("" + work);
+        } else if (!person.team().isEmpty()) {
+            DownloadName.ofMoodle(workOf(course, person).orElseThrow().files().get(0))
+                    .flatMap(DownloadName::id)
+                    .ifPresent(group ->
+                            assertThat(moodle.report(Integer.parseInt(group))).isEqualTo("" + work));
+        }
         assertThat(new BigDecimal(moodle.grade(person)))
                 .isEqualByComparingTo(marks.get(work).points().toString());
         assertThat(moodle.paragraphs(person))
                 .containsExactlyElementsOf(
-                        Stream.concat(Stream.of(marks.get(work).remark()), paragraphs.stream())
+                        Stream.concat(Stream.of(marks.get(work).result().replaceAll(" +", " ")), paragraphs.stream())
                                 .toList());
     }
 
@@ -184,7 +192,7 @@ class RandomClassesTest {
                     .isEqualByComparingTo(BigDecimal.valueOf(own.orElseThrow().score() - person.lateDays()));
         }
         boolean hidden = course.naming() == Naming.CANVAS_ANONYMOUS
-                || course.naming() == Naming.MOODLE_BLIND && course.format() == RosterFormat.PLAIN;
+                || course.naming() == Naming.MOODLE_BLIND && course.format() == RandomClass.Format.PLAIN;
         if (own.isPresent() && !hidden) {
             Statistics.label(person.team().isEmpty() ? "alone" : "in a team").collect(!mark.isEmpty());
         }
@@ -212,11 +220,11 @@ class RandomClassesTest {
         }
         List<Submission> all = Submissions.in(handedIn, folder.resolve("out"), Optional.of(roster))
                 .all();
-        Gradebook book = new Gradebook(roster, Optional.of(new ImportFile(table, "swim", false)), all, 70);
-        book.adjustments().addLateDays(table(folder, tables.late(), Adjustments.LATE), BigDecimal.ONE);
+        Gradebook book = gradebook(roster, table, all, folder);
+        book.adjustments().addLateDays(table(folder, tables.late(), Adjustments.LATE));
         for (Submission submission : all) {
             Points score = scoreOf(submission);
-            book.enter(submission.name(), feedback -> Mark.of(score, "graded", feedback, 70));
+            book.enter(submission.name(), MarkingScheme.Work.CODE, Score.of(score, "graded"));
         }
         book.write(new OutputFolder(folder.resolve("out")));
         return book;
@@ -238,5 +246,14 @@ class RandomClassesTest {
         try (CSVParser parser = CSVParser.parse(Files.readString(file), CSVFormat.DEFAULT)) {
             return parser.getRecords();
         }
+    }
+
+    private static Gradebook gradebook(Roster roster, Table table, List<Submission> all, Path folder) {
+        ExportRecord exported = ExportRecord.of(folder.resolve("out"), "swim", "swim", warning -> {});
+        return new Gradebook(
+                roster,
+                Optional.of(new ImportFile(table, "swim", "swim", exported, false)),
+                all,
+                new MarkingScheme(MarkingScheme.Work.CODE, 70, Map.of(), LatePolicy.DEFAULT.costing(BigDecimal.ONE)));
     }
 }

@@ -1,13 +1,13 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.classroom.table.Layout;
 import gossipkit.grading.instructor.classroom.table.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,6 +61,23 @@ final class TestCourse {
         return this;
     }
 
+    /** An earlier batch has exported that mark for the learner in that row. */
+    TestCourse exported(int row, String mark, String text) {
+        Path out = folder.resolve("out");
+        String key = Platform.formatOf(table).column(column).key();
+        ExportRecord.of(out, column, "swim", warning -> {})
+                .with(List.of(
+                        new ExportRecord.Export(key, roster.learners().get(row).key(), "swim", mark, text, false)))
+                .write(new OutputFolder(out));
+        return this;
+    }
+
+    /** What the report on that submission says of the final mark. */
+    List<String> account(String submission) {
+        graded();
+        return book.accountOf(submission);
+    }
+
     TestCourse overwriting() {
         overwrite = true;
         return this;
@@ -77,7 +94,12 @@ final class TestCourse {
             Files.createFile(handedIn.resolve(file));
         }
         submissions = Submissions.in(handedIn, folder.resolve("out"), Optional.of(roster));
-        book = new Gradebook(roster, Optional.of(new ImportFile(table, column, overwrite)), submissions.all(), 70);
+        ExportRecord exported = ExportRecord.of(folder.resolve("out"), column, "swim", warning -> {});
+        book = new Gradebook(
+                roster,
+                Optional.of(new ImportFile(table, column, "swim", exported, overwrite)),
+                submissions.all(),
+                Schemes.plain(MarkingScheme.Work.CODE));
         book.addOnlineTexts(submissions.leftOut());
         return this;
     }
@@ -92,12 +114,12 @@ final class TestCourse {
     }
 
     TestCourse late(String text) {
-        book.adjustments().addLateDays(table(text, Adjustments.LATE), BigDecimal.TEN);
+        book.adjustments().addLateDays(table(text, Adjustments.LATE));
         return this;
     }
 
     TestCourse adjust(String text) {
-        book.adjustments().addPoints(table(text, Adjustments.CHANGES));
+        book.adjustments().add(table(text, Adjustments.layout(CourseTerms.NONE)), CourseTerms.NONE, warning -> {});
         return this;
     }
 
@@ -124,7 +146,7 @@ final class TestCourse {
     Path graded() {
         submissions
                 .all()
-                .forEach(one -> book.enter(one.name(), feedback -> Mark.of(new Points(875), remark, feedback, 70)));
+                .forEach(one -> book.enter(one.name(), MarkingScheme.Work.CODE, Score.of(new Points(875), remark)));
         book.write(new OutputFolder(folder.resolve("out")));
         return folder.resolve("out");
     }

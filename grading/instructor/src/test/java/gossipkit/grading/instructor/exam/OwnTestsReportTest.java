@@ -9,7 +9,6 @@ import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.owntests.Fault;
 import gossipkit.grading.core.owntests.OwnTest;
 import gossipkit.grading.core.owntests.TestResults;
-import gossipkit.grading.core.result.Feedback;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -89,7 +88,7 @@ class OwnTestsReportTest {
 
     @Test
     void eachFormTellsTheRulesAndWhatIsLeftOut(@TempDir Path folder) {
-        OwnTestsFiles.write(REPORT, Feedback.NONE, new OutputFolder(folder));
+        OwnTestsFiles.write(REPORT, List.of(), new OutputFolder(folder));
 
         assertThat(folder.resolve("tests.txt"))
                 .content()
@@ -105,7 +104,7 @@ class OwnTestsReportTest {
 
     @Test
     void withoutNamesNoFileTellsAMutantButAllTellTheSameScore(@TempDir Path folder) {
-        OwnTestsFiles.write(REPORT.withoutMutantNames(), Feedback.NONE, new OutputFolder(folder));
+        OwnTestsFiles.write(REPORT.withoutMutantNames(), List.of(), new OutputFolder(folder));
 
         assertThat(folder.toFile().listFiles())
                 .hasSize(4)

@@ -14,7 +14,9 @@ import gossipkit.grading.instructor.batch.Job;
 import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.Roster;
+import gossipkit.grading.instructor.classroom.Schemes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -86,7 +88,8 @@ class TestsBatchTest {
     private int gradedByABatch(Path out, OwnTestsGrader grader, TestsWorker worker) {
         BatchOrder order = new BatchOrder(LAB, folder.resolve("in"), out, HIDDEN, "process", 1, false, false);
         List<Submission> all = Submissions.in(order.folder(), out).all();
-        Gradebook gradebook = new Gradebook(Roster.of(all), Optional.empty(), all, LAB.passMark());
+        Gradebook gradebook =
+                new Gradebook(Roster.of(all), Optional.empty(), all, Schemes.plain(MarkingScheme.Work.TESTS));
         TestsReports reports = new TestsReports(order, grader, gradebook, true);
         try (Pipeline pipeline = new Pipeline(order, reports, progress -> {}, notice -> {})) {
             int graded = pipeline.run(reports.kind(), all, (jobs, answers) -> {

@@ -1,6 +1,5 @@
 package gossipkit.grading.report.platform;
 
-import gossipkit.grading.core.result.Feedback;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.report.html.ReportPage;
 import gossipkit.grading.report.text.JsonReport;
@@ -24,12 +23,11 @@ public final class ReportFiles {
      * @param hintSteps how many of a check's hints to show; {@code report.json} has the first, whatever this is
      */
     public static Map<String, String> of(GradeReport report, String subject, int hintSteps) {
-        return of(report, subject, hintSteps, Feedback.NONE);
+        return of(report, subject, hintSteps, List.of());
     }
 
-    /** The same, with an instructor's feedback at the top of the three files that people read. */
-    public static Map<String, String> of(GradeReport report, String subject, int hintSteps, Feedback feedback) {
-        List<String> added = feedback.paragraphs(report);
+    /** The same, with an instructor's paragraphs at the top of the three files that people read. */
+    public static Map<String, String> of(GradeReport report, String subject, int hintSteps, List<String> added) {
         String text = added.isEmpty()
                 ? ""
                 : "From your instructor\n" + String.join("\n", added).indent(2) + "\n";

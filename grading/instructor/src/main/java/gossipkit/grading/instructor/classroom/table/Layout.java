@@ -9,9 +9,10 @@ import java.util.stream.Stream;
  *
  * @param subjects columns that say whom or what a row is about; one of them is enough
  * @param values columns that are all required
+ * @param alternatives a header with one of these columns needs none of the values
  * @param advice what the header must say, for messages
  */
-public record Layout(List<Column> subjects, List<Column> values, String advice) {
+public record Layout(List<Column> subjects, List<Column> values, List<Column> alternatives, String advice) {
 
     /** A layout with only one subject column. */
     public static Layout of(Column subject, Column... values) {
@@ -21,7 +22,7 @@ public record Layout(List<Column> subjects, List<Column> values, String advice) 
     /** A layout whose advice is its default header. */
     public static Layout of(List<Column> subjects, Column... values) {
         String header = String.join(", ", names(subjects, List.of(values)));
-        return new Layout(subjects, List.of(values), "the header must be " + header);
+        return new Layout(subjects, List.of(values), List.of(), "the header must be " + header);
     }
 
     /** The header of a table that has none. */
@@ -38,11 +39,14 @@ public record Layout(List<Column> subjects, List<Column> values, String advice) 
     /** How many of the cells, given as keys, name a column. Zero if none names a subject column. */
     int columnsNamedIn(List<String> keys) {
         int named = count(subjects, keys);
-        return named == 0 ? 0 : named + count(values, keys);
+        return named == 0 ? 0 : named + count(values, keys) + count(alternatives, keys);
     }
 
     /** The required columns that a header with these keys lacks. */
     List<Column> missingIn(List<String> keys) {
+        if (count(alternatives, keys) > 0) {
+            return List.of();
+        }
         return values.stream().filter(value -> count(List.of(value), keys) == 0).toList();
     }
 

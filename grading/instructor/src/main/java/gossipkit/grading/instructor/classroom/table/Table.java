@@ -121,9 +121,10 @@ public final class Table {
     }
 
     private List<Integer> valueColumns(Column.Kind kind) {
-        return layout.values().stream()
+        return Stream.concat(layout.values().stream(), layout.alternatives().stream())
                 .filter(column -> column.kind() == kind)
                 .map(this::indexOf)
+                .filter(index -> index >= 0)
                 .toList();
     }
 

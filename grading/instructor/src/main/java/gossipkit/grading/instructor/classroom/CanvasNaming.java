@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which entries of a folder a platform has named. Moodle's names are unmistakable. Canvas's are not:
+ * Decides which entries of a folder Canvas has named. Its names are ambiguous:
  * {@code lab_4_1041_Okafor.zip} could be upload 1041 of a learner "lab". So that is decided for the whole folder.
  */
-public final class FolderNaming {
+final class CanvasNaming {
 
     /** Canvas's numbers are longer than those of labs and teams. */
     private static final int NUMBER_DIGITS_MIN = 3;
@@ -32,33 +32,15 @@ public final class FolderNaming {
 
     private final Optional<Roster> roster;
 
-    private FolderNaming(Optional<Roster> roster) {
+    private CanvasNaming(Optional<Roster> roster) {
         this.roster = roster;
     }
 
     /** What the platform's names say, by entry. Entries that a person has named are left out. */
-    public static Map<String, DownloadName> of(List<String> entries, Optional<Roster> roster) {
-        Map<String, DownloadName> names = new TreeMap<>();
-        entries.forEach(entry -> DownloadName.ofMoodle(entry).ifPresent(name -> names.put(entry, name)));
-        List<String> others =
-                entries.stream().filter(entry -> !names.containsKey(entry)).toList();
-        FolderNaming naming = new FolderNaming(roster);
-        Map<String, DownloadName> canvas = naming.asCanvas(others);
-        if (naming.isCanvas(canvas, others.size() - canvas.size())) {
-            names.putAll(canvas);
-        }
-        return names;
-    }
-
-    /** The same for one entry. It may have been copied out of a download, so only names of its kind have a say. */
-    public static Optional<DownloadName> ofOne(String entry, List<String> beside) {
-        List<String> alike = Stream.concat(
-                        Stream.of(entry),
-                        beside.stream()
-                                .filter(other -> !DownloadName.ofCanvas(other).isEmpty()))
-                .distinct()
-                .toList();
-        return Optional.ofNullable(of(alike, Optional.empty()).get(entry));
+    static Map<String, DownloadName> of(List<String> entries, Optional<Roster> roster) {
+        CanvasNaming naming = new CanvasNaming(roster);
+        Map<String, DownloadName> names = naming.asCanvas(entries);
+        return naming.isCanvas(names, entries.size() - names.size()) ? names : Map.of();
     }
 
     /** The likeliest reading of each entry that has one. */
@@ -115,7 +97,7 @@ public final class FolderNaming {
     /** Those who have that number in Canvas's own roster. */
     private Stream<Learner> owners(DownloadName name) {
         String id = name.id().orElse("");
-        return roster.filter(known -> known.is(RosterFormat.CANVAS)).stream()
+        return roster.filter(known -> known.is(CanvasExport.class::isInstance)).stream()
                 .flatMap(known -> known.withId(id).stream())
                 .filter(learner -> learner.id().equals(id));
     }

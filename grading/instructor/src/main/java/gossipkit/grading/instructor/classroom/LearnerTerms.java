@@ -1,0 +1,42 @@
+package gossipkit.grading.instructor.classroom;
+
+import gossipkit.grading.core.lab.Deadline;
+import gossipkit.grading.core.result.Points;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What holds for one learner beside the scores. {@link Adjustments} fills it in before anything is graded. */
+final class LearnerTerms {
+
+    /** Points, with the reason that the learner reads. */
+    record Correction(Points points, String reason) {
+        @Override
+        public String toString() {
+            return reason + ": " + (points.tenths() < 0 ? "" : "+") + points;
+        }
+    }
+
+    final List<Correction> corrections = new ArrayList<>();
+
+    /** The points of the parts that the instructor marks, by part. */
+    final Map<String, Correction> parts = new HashMap<>();
+
+    /** The final mark, whatever else holds. */
+    Optional<Correction> mark = Optional.empty();
+
+    /** Empty if neither the instructor nor a hand-in time says how many count. */
+    Optional<BigDecimal> lateDays = Optional.empty();
+
+    Optional<Deadline> extension = Optional.empty();
+
+    /** Why the instructor has set the late days or the extension; may be empty. */
+    String lateReason = "";
+
+    boolean isLate() {
+        return lateDays.filter(days -> days.signum() > 0).isPresent();
+    }
+}

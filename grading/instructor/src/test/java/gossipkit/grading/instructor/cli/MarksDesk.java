@@ -1,0 +1,68 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.lab.CourseLabs;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.MarkingScheme;
+import gossipkit.grading.instructor.classroom.Score;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine;
+
+/** Runs the marking of a batch with real options and files, and with given scores in place of grading. */
+final class MarksDesk {
+    static final String EMMY = "Emmy_7";
+
+    private final Path folder;
+    private Lab lab = Labs.of("versions");
+    private List<String> account;
+
+    MarksDesk(Path folder) {
+        this.folder = folder;
+        write("in/Emmy_7_assignsubmission_file", "");
+        write("out/reports/Emmy_7/report.html", "");
+    }
+
+    void course(String settings) {
+        lab = CourseLabs.of("versions", settings);
+    }
+
+    Path write(String name, String text) {
+        OutputFolder.writeFile(folder.resolve(name), text);
+        return folder.resolve(name);
+    }
+
+    /** An option with a table, in which a tilde ends a line. */
+    String table(String option, String text) {
+        return "--" + option + "=" + write(option + ".csv", text.replace('~', '\n'));
+    }
+
+    Path out(String name) {
+        return folder.resolve("out").resolve(name);
+    }
+
+    List<String> account() {
+        return account;
+    }
+
+    String run(int score, String... options) {
+        return run(MarkingScheme.Work.CODE, Score.of(Points.of(score), "scored " + score), options);
+    }
+
+    /** Returns the screen. As a part, the tests score 50. */
+    String run(MarkingScheme.Work work, Score score, String... options) {
+        StringBuilder screen = new StringBuilder();
+        GradebookOptions.Opened opened = CommandLine.populateCommand(new GradebookOptions(), options)
+                .open(lab, work, folder.resolve("in"), new KeptTerms(out(""), screen::append));
+        opened.keep();
+        Gradebook book = opened.gradebook();
+        book.enter(EMMY, MarkingScheme.Work.TESTS, Score.of(Points.of(50), "half"));
+        book.enter(EMMY, work, score);
+        account = book.accountOf(EMMY);
+        book.write(new OutputFolder(out("")));
+        return screen + book.summary(out(""));
+    }
+}
