@@ -67,6 +67,7 @@
     <xz.version>1.12</xz.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
+    <jgit.version>7.8.0.202609011348-r</jgit.version>
     <java-diff-utils.version>4.17</java-diff-utils.version>
     <db-scheduler.version>16.12.0</db-scheduler.version>
     <hikari.version>7.0.2</hikari.version>
@@ -274,6 +275,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jgit</groupId>
+        <artifactId>org.eclipse.jgit</artifactId>
+        <version>${jgit.version}</version>
       </dependency>
       <dependency>
         <groupId>org.dhatim</groupId>

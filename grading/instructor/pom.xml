@@ -89,6 +89,11 @@
       <artifactId>postgresql</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- Reads learners' commits. It comes last, so that it changes the version of no other library. -->
+    <dependency>
+      <groupId>org.eclipse.jgit</groupId>
+      <artifactId>org.eclipse.jgit</artifactId>
+    </dependency>
     <dependency>
       <groupId>gossipkit</groupId>
       <artifactId>gossipkit-core</artifactId>

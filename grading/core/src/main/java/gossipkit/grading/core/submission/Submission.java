@@ -21,10 +21,21 @@ import java.util.TreeMap;
  * @param learnerId the number that a learning platform has given its author; empty if a person has named it
  * @param folder what the folder of its reports is called, safe everywhere and only its own
  * @param uploads one folder, archive or Java file; or several files, by the names that their author gave them
+ * @param defect why it is unreadable, if that is known before it is opened
  */
-public record Submission(String name, Optional<String> learnerId, String folder, SortedMap<String, Path> uploads) {
+public record Submission(
+        String name,
+        Optional<String> learnerId,
+        String folder,
+        SortedMap<String, Path> uploads,
+        Optional<String> defect) {
 
     private static final long FILE_BYTES_MAX = 100_000_000;
+
+    /** A submission without a known defect. */
+    public Submission(String name, Optional<String> learnerId, String folder, SortedMap<String, Path> uploads) {
+        this(name, learnerId, folder, uploads, Optional.empty());
+    }
 
     /** Where it lies; of several files, the first. */
     public Path path() {
@@ -103,6 +114,9 @@ public record Submission(String name, Optional<String> learnerId, String folder,
     }
 
     private <T> T open(Reader<T> reader) throws Ungradable {
+        if (defect.isPresent()) {
+            throw unreadable(defect.get());
+        }
         try {
             for (Path upload : uploads.values()) {
                 requireOrdinary(upload);

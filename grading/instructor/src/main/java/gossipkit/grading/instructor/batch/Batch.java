@@ -85,6 +85,9 @@ public final class Batch {
     }
 
     private ClassReport classReport(Gathering gathering, Gradebook gradebook) {
+        if (order.anonymous()) {
+            gathering.mask(gradebook.mask(course.submissions().all()));
+        }
         List<List<String>> failures = gathering.failures();
         KnownMistakes known = failures.isEmpty() ? KnownMistakes.of(List.of()) : mistakes.apply(failures);
         Setting setting =

@@ -102,6 +102,7 @@ final class ReportWriter implements Pipeline.Reports {
         if (!feedback.isEmpty()) {
             feedback.add("the score and the verdict below count only the checks of your code");
         }
+        gradebook.handIns().noteOn(submission.name()).ifPresent(feedback::add);
         feedback.addAll(comments.on(report));
         // Its author has the submission at home; the instructor's commands replay it where it is.
         writeFiles(order.out(), submission, report, Subject.Starter.argumentFor(report.lab()), feedback);
@@ -113,9 +114,11 @@ final class ReportWriter implements Pipeline.Reports {
         gathering.add(Entry.of(submission.name(), submission.folder(), report, compared, millis), report);
     }
 
-    /** Loose files lie among those of others, under the platform's names: a replay needs them in a folder. */
+    /** Loose files lie among those of others, and unpacked ones are temporary: a replay needs them in a folder. */
     private Path placeOf(Submission submission, GradeReport report) {
-        if (submission.uploads().size() == 1 || report.verdict() != Verdict.GRADED) {
+        boolean staysInPlace =
+                submission.uploads().size() == 1 && submission.path().startsWith(order.folder());
+        if (staysInPlace || report.verdict() != Verdict.GRADED) {
             return submission.path();
         }
         try {

@@ -3,34 +3,25 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.submission.SubjectFinder;
 import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.instructor.classroom.Download;
 import gossipkit.grading.instructor.classroom.DownloadName;
-import gossipkit.grading.instructor.classroom.Platform;
 import gossipkit.grading.instructor.classroom.Roster;
-import gossipkit.tests.story.Names;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * What lies in the folder that was handed in, each entry a submission, whatever it is: who handed in something useless
- * gets a line too. Files that Moodle or Canvas have named after the same learner are one submission.
+ * gets a line too. Files that a platform has named after the same learner are one submission.
  *
  * @param all sorted by name
- * @param leftOut the entries that are no submissions: what systems leave behind, and text typed into a platform
- * @param naming how the names were read, in a line for the screen
  */
-public record Submissions(List<Submission> all, List<String> leftOut, String naming) {
+public record Submissions(List<Submission> all, Download download) {
 
     /**
      * @param folder where the submissions lie
@@ -48,22 +39,11 @@ public record Submissions(List<Submission> all, List<String> leftOut, String nam
                     + "\": name the folder that holds the submissions; unpack a download first");
         }
         requireOutside(folder, out);
-        List<Path> entries = entries(folder);
-        List<Path> visible =
-                entries.stream().filter(entry -> !isHidden(nameOf(entry))).toList();
-        if (visible.isEmpty()) {
+        Download download = Download.in(folder, roster);
+        if (download.uploads().isEmpty()) {
             throw new UsageError("there are no submissions in " + folder + ": no folder, zip or .java file");
         }
-        Map<String, DownloadName> downloads =
-                Platform.namesOf(visible.stream().map(Submissions::nameOf).toList(), roster);
-        List<Submission> all = named(visible, downloads);
-        return new Submissions(
-                all,
-                entries.stream()
-                        .map(Submissions::nameOf)
-                        .filter(Submissions::isHidden)
-                        .toList(),
-                naming(all, downloads.values()));
+        return new Submissions(named(download), download);
     }
 
     /**
@@ -73,19 +53,13 @@ public record Submissions(List<Submission> all, List<String> leftOut, String nam
      */
     public static Submission single(String subject) {
         if (SubjectFinder.isOfKit(subject)) {
-            return named(List.of(Path.of(subject.replace(':', '-'))), Map.of()).get(0);
+            return named(Download.ofEntry(Path.of(subject.replace(':', '-')))).get(0);
         }
         Path path = Path.of(subject).toAbsolutePath().normalize();
         if (Files.notExists(path) || path.getFileName() == null) {
             throw new UsageError("no submission \"" + subject + "\": name a folder, zip or .java file");
         }
-        List<String> beside = Files.isReadable(path.getParent())
-                ? entries(path.getParent()).stream().map(Submissions::nameOf).toList()
-                : List.of();
-        Map<String, DownloadName> download = Platform.nameOf(nameOf(path), beside)
-                .map(name -> Map.of(nameOf(path), name))
-                .orElse(Map.of());
-        return named(List.of(path), download).get(0);
+        return named(Download.ofEntry(path)).get(0);
     }
 
     private static void requireOutside(Path folder, Path out) {
@@ -95,66 +69,35 @@ public record Submissions(List<Submission> all, List<String> leftOut, String nam
         }
     }
 
-    private static List<Path> entries(Path folder) {
-        try (Stream<Path> found = Files.list(folder)) {
-            return found.sorted(Comparator.comparing(Submissions::nameOf)).toList();
-        } catch (IOException e) {
-            throw new UsageError(folder + " cannot be read: " + e.getClass().getSimpleName());
-        }
-    }
-
-    private static List<Submission> named(List<Path> entries, Map<String, DownloadName> downloads) {
-        SortedMap<String, SortedMap<String, Path>> uploads = new TreeMap<>();
-        Map<String, String> ids = new HashMap<>();
-        for (Path entry : entries.stream().sorted(laterFirst(downloads)).toList()) {
-            Optional<DownloadName> download = Optional.ofNullable(downloads.get(nameOf(entry)));
-            String name = download.map(DownloadName::submission).orElse(nameOf(entry));
-            download.flatMap(DownloadName::id).ifPresent(id -> ids.put(name, id));
-            SortedMap<String, Path> own = uploads.computeIfAbsent(name, first -> new TreeMap<>());
-            // An earlier upload of the same file keeps its whole name.
-            own.put(
-                    download.flatMap(DownloadName::file)
-                            .filter(file -> !own.containsKey(file))
-                            .orElse(nameOf(entry)),
-                    entry);
-        }
-        List<String> names = List.copyOf(uploads.keySet());
+    private static List<Submission> named(Download download) {
+        List<String> names = List.copyOf(download.uploads().keySet());
         List<String> folders = FolderNames.of(names);
         return IntStream.range(0, names.size())
                 .mapToObj(i -> new Submission(
                         names.get(i),
-                        Optional.ofNullable(ids.get(names.get(i))),
+                        download.latestOf(names.get(i)).flatMap(DownloadName::id),
                         folders.get(i),
-                        uploads.get(names.get(i))))
+                        download.uploads().get(names.get(i))))
                 .toList();
     }
 
-    /** Canvas numbers uploads as they come. */
-    private static Comparator<Path> laterFirst(Map<String, DownloadName> downloads) {
-        return Comparator.comparing(
-                entry -> Optional.ofNullable(downloads.get(nameOf(entry)))
-                        .map(DownloadName::upload)
-                        .orElse(""),
-                Names.BY_NAME.reversed());
+    /** The entries that are no submissions. */
+    public List<String> leftOut() {
+        return download.leftOut();
     }
 
-    private static String naming(List<Submission> all, Collection<DownloadName> downloads) {
-        Map<String, String> kinds = new HashMap<>();
-        downloads.forEach(name -> kinds.put(name.submission(), "as a download from " + name.platform()));
+    /** How the names were read, in a line for the screen. */
+    public String naming() {
         SortedMap<String, Integer> counts = new TreeMap<>();
         all.forEach(one -> counts.merge(
-                kinds.getOrDefault(one.name(), "as one submission for each file or folder"), 1, Integer::sum));
+                download.latestOf(one.name())
+                        .map(name -> "as a download from " + name.platform())
+                        .orElse("as one submission for each file or folder"),
+                1,
+                Integer::sum));
         return "names read "
                 + counts.entrySet().stream()
                         .map(kind -> kind.getKey() + (counts.size() > 1 ? " (" + kind.getValue() + ")" : ""))
                         .collect(Collectors.joining(", and "));
-    }
-
-    private static String nameOf(Path entry) {
-        return entry.getFileName().toString();
-    }
-
-    private static boolean isHidden(String name) {
-        return name.startsWith(".") || name.equals("__MACOSX") || DownloadName.isOnlineText(name);
     }
 }

@@ -21,17 +21,17 @@ final class Attribution {
     private static final int TEAM_SIZE_MAX = 8;
 
     private final Roster roster;
-    private final Authorship authorship;
+
     private final Map<String, Match> matches = new LinkedHashMap<>();
     private final Map<Learner, List<Submission>> handedIn = new HashMap<>();
     private final Map<Learner, List<Submission>> perhapsHandedIn = new HashMap<>();
     private final Set<Learner> withOnlineText = new HashSet<>();
 
-    Attribution(Roster roster, List<Submission> submissions) {
+    Attribution(Roster roster, List<Submission> submissions, Download download) {
         this.roster = roster;
-        this.authorship = new Authorship(roster, submissions);
+        Authorship authorship = new Authorship(roster, submissions);
         for (Submission submission : submissions) {
-            Match match = authorship.of(submission);
+            Match match = authorship.of(submission.name(), download.latestOf(submission.name()));
             matches.put(submission.name(), match);
             for (Learner learner : match.learners()) {
                 (match.isSure() ? handedIn : perhapsHandedIn)
@@ -39,14 +39,11 @@ final class Attribution {
                         .add(submission);
             }
         }
-    }
-
-    /** Notes whose that entry of a download is, if it holds online text. */
-    void addOnlineText(String entry) {
-        DownloadName.ofOnlineText(entry)
-                .map(name -> authorship.ofDownload(name.learner(), name.id().orElseThrow()))
+        download.leftOut().stream()
+                .flatMap(entry -> Platform.textOf(entry).stream())
+                .map(text -> authorship.of(text.submission(), Optional.of(text)))
                 .filter(Match::isSure)
-                .ifPresent(match -> withOnlineText.addAll(match.learners()));
+                .forEach(match -> withOnlineText.addAll(match.learners()));
     }
 
     Optional<Match> matchOf(String submission) {
@@ -87,8 +84,9 @@ final class Attribution {
         }
         return switch (status.state()) {
             case REOPENED -> Optional.of("the attempt was reopened, and there is no new submission yet");
-            case DRAFT -> Optional.of("has a draft in Moodle, but nothing in the folder is named after them");
-            case SUBMITTED -> Optional.of("has submitted in Moodle, but nothing in the folder is named after them");
+            case DRAFT -> Optional.of("has a draft on the platform, but nothing in the folder is named after them");
+            case SUBMITTED ->
+                Optional.of("has submitted on the platform, but nothing in the folder is named after them");
             case NONE, UNKNOWN -> Optional.empty();
         };
     }

@@ -3,6 +3,8 @@ package gossipkit.grading.instructor.classroom;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.instructor.classroom.Teams.Team;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Finds whose a submission is. Where its name has an id and a name, both must agree with the roster. */
 final class Authorship {
@@ -13,7 +15,11 @@ final class Authorship {
     /** From so many downloads on, numbers that never fit are numbers of another kind, and no mistake. */
     private static final int OTHER_NUMBERS_MIN = 3;
 
+    /** So long a number is not that of a namesake by chance. */
+    private static final int TELLING_DIGITS_MIN = 5;
+
     private final Roster roster;
+    private final Set<String> shared;
     private final Numbering numbering;
 
     /** How the numbers in the names of downloads relate to the ids of the roster. */
@@ -25,6 +31,7 @@ final class Authorship {
 
     Authorship(Roster roster, List<Submission> all) {
         this.roster = roster;
+        this.shared = NameParts.sharedBy(all.stream().map(Submission::name).toList());
         this.numbering = roster.isPlain() ? numberingOf(all) : Numbering.SAME;
     }
 
@@ -49,23 +56,17 @@ final class Authorship {
     }
 
     /** A doubt also says what to do. */
-    Match of(Submission submission) {
-        String name = submission.name();
+    Match of(String name, Optional<DownloadName> download) {
         if (roster.format().isEmpty()) {
             return Match.of(roster.withExactly(name).stream()
                     .filter(learner -> learner.toString().equals(name))
                     .toList());
         }
-        if (DownloadName.isAnonymous(name)) {
-            return Match.unclear(
-                    List.of(),
-                    "is anonymous, and Canvas's export does not say whose it is: download the submissions again"
-                            + " when Canvas shows the names");
-        }
-        return submission
-                .learnerId()
-                .map(id -> ofDownload(DownloadName.learnerOf(submission), id))
-                .orElseGet(() -> advised(new TypedNames(roster).find(name), renaming()));
+        String author = download.map(DownloadName::learner).orElse(name);
+        return download.flatMap(DownloadName::id)
+                .map(id -> ofDownload(author, id))
+                .or(() -> download.flatMap(read -> read.platform().naming().authorOf(read, roster)))
+                .orElseGet(() -> advised(new TypedNames(roster).find(author, shared), renaming()));
     }
 
     /** Whom a platform means by that name and number. */
@@ -73,14 +74,12 @@ final class Authorship {
         Match person = ofPerson(name, id);
         List<Team> teams = roster.teams().named(name);
         if (teams.isEmpty()) {
-            boolean mayBeTeam = roster.teams().isEmpty()
-                    && roster.withDownloadName(name).isEmpty()
-                    && !Worksheet.isHiddenName(name);
+            boolean mayBeTeam =
+                    roster.teams().isEmpty() && roster.withDownloadName(name).isEmpty() && !Platform.isHiddenName(name);
             return advised(person, mayBeTeam ? ADD_TEAMS + "; or else " + RENAME : renaming());
         }
         // The number of a team says nothing of a learner who has the same one.
         Match team = (person.isSure() ? person : Match.of(List.of())).orTeam(teams);
-        // Moodle writes the number of the team, Canvas that of one member.
         if (team.isSure()
                 && roster.is(RosterFormat::numbersTeamsByMember)
                 && Match.common(team.learners(), owners(id)).isEmpty()) {
@@ -95,13 +94,17 @@ final class Authorship {
         List<Learner> named = roster.withDownloadName(name);
         List<Learner> owners = owners(id);
         if (numbering != Numbering.SAME) {
+            if (id.length() >= TELLING_DIGITS_MIN
+                    && !Match.common(named, owners).isEmpty()) {
+                return Match.of(Match.common(named, owners));
+            }
             boolean contradicts = numbering == Numbering.UNKNOWN
                     && !named.isEmpty()
                     && !owners.isEmpty()
                     && Match.common(named, owners).isEmpty();
             return contradicts ? TypedNames.contradiction(named, owners) : Match.of(named);
         }
-        boolean hidden = roster.is(RosterFormat::isOfOneAssignment) && Worksheet.isHiddenName(name);
+        boolean hidden = roster.is(RosterFormat::isOfOneAssignment) && Platform.isHiddenName(name);
         List<Learner> agreeing = owners.stream()
                 .filter(owner -> hidden || named.contains(owner) || named.isEmpty() && owner.answersTo(name))
                 .toList();

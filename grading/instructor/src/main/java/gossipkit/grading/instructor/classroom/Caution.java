@@ -11,6 +11,7 @@ record Caution(Kind kind, String text) {
         CHANGE,
         LATE,
         HAND_IN,
+        VERSION,
         DRAFT,
         CONTRADICTION,
         COMMENT
@@ -19,7 +20,7 @@ record Caution(Kind kind, String text) {
     /** The caution for a changed row that has text of the instructor's. */
     static final Caution FLATTENED_COMMENT = new Caution(
             Kind.COMMENT,
-            "your comment stays, but loses any links, lists and <bracketed> words: Moodle does not export them");
+            "your comment stays, but loses any links, lists and <bracketed> words: the platform does not export them");
 
     /**
      * Those for a learner whose submission is in the folder.

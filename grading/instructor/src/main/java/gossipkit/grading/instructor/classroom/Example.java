@@ -1,12 +1,15 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.diagram.Diagram;
+import gossipkit.grading.core.diagram.DiagramRow;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * How a rule was broken, once, by nobody in particular.
@@ -40,6 +43,25 @@ public record Example(String check, String message, Optional<Diagram> run, boole
         boolean ofThatRule = failure.outcome() == Outcome.FAILED
                 && failure.message().flatMap(Message::rule).filter(rule::equals).isPresent();
         return new Example(failure.id(), message(failure), run(failure), ofThatRule);
+    }
+
+    Example masked(UnaryOperator<String> mask) {
+        return new Example(check, mask.apply(message), run.map(diagram -> masked(diagram, mask)), ofThatRule);
+    }
+
+    private static Diagram masked(Diagram run, UnaryOperator<String> mask) {
+        List<DiagramRow> rows = run.rows().stream()
+                .map(row -> new DiagramRow(
+                        row.leftOutBefore(),
+                        row.at(),
+                        row.column(),
+                        row.mark(),
+                        row.arrow(),
+                        row.down(),
+                        mask.apply(row.text()),
+                        row.lastCall()))
+                .toList();
+        return new Diagram(run.header(), run.unit(), run.members(), run.notes(), rows, run.rowsInAll());
     }
 
     /** The run as text, if there is one. */

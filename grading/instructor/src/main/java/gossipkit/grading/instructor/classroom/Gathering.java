@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
 
 /**
  * What is needed of all reports for that of the class, taken from each as it comes, in whatever order, on any thread.
@@ -62,6 +63,12 @@ public final class Gathering {
         for (CheckReport failure : Entry.failures(report)) {
             failure.rules().forEach(rule -> examples.merge(rule, Example.of(failure, rule), SMALLER));
         }
+    }
+
+    /** Masks what the examples quote, once all submissions are added. */
+    public synchronized void mask(UnaryOperator<String> mask) {
+        examples.replaceAll((rule, example) -> example.masked(mask));
+        mistakes.replaceAll((key, example) -> example.masked(mask));
     }
 
     /** The failed checks of the submissions that fail any. Each list is there once, and the order depends on no name. */

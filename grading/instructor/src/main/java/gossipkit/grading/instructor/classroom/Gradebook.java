@@ -2,18 +2,16 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The marks of a class. It never guesses whose a submission is: what is unclear gets no mark, and is listed. */
@@ -33,7 +31,7 @@ public final class Gradebook {
     private final MarkingScheme scheme;
     private final Adjustments adjustments;
     private final Attribution attribution;
-    private final Map<Learner, Caution> handInCautions = new HashMap<>();
+    private final HandIns handIns;
     private final Map<Map.Entry<String, Work>, Score> scores = new ConcurrentHashMap<>();
     private final Map<String, String> withheld = new ConcurrentHashMap<>();
 
@@ -58,42 +56,28 @@ public final class Gradebook {
 
     /** @param importFile empty if no marks are exported */
     public Gradebook(
-            Roster roster, Optional<ImportFile> importFile, List<Submission> submissions, MarkingScheme scheme) {
+            Roster roster,
+            Optional<ImportFile> importFile,
+            List<Submission> submissions,
+            Download download,
+            MarkingScheme scheme) {
         this.roster = roster;
         this.importFile = importFile;
         this.scheme = scheme;
-        this.attribution = new Attribution(roster, submissions);
+        this.attribution = new Attribution(roster, submissions, download);
         this.adjustments = new Adjustments(table -> new NamedRows(roster, table, attribution::matchOf));
+        this.handIns = new HandIns(roster, attribution, adjustments, scheme.late());
+        download.names().forEach((submission, names) -> handIns.add(submission, Receipt.of(names)));
     }
 
-    /** Notes who has handed in online text, among the entries of a download that are no submissions. */
-    public void addOnlineTexts(List<String> entries) {
-        entries.forEach(attribution::addOnlineText);
+    /** When and how the submissions were handed in. */
+    public HandIns handIns() {
+        return handIns;
     }
 
-    /**
-     * Counts late days from the hand-in times. Late days that were added before count instead.
-     *
-     * @param deadline empty if the platform's own due date counts
-     * @throws UsageError if the roster does not tell what is needed
-     */
-    public void countLateDays(Optional<Deadline> deadline) {
-        if (deadline.isEmpty() && !roster.is(RosterFormat::hasStatus)) {
-            throw new UsageError("--late-from-roster needs Moodle's grading worksheet, with its column Status, as"
-                    + " --roster. With another roster, use --late");
-        }
-        Lateness lateness = new Lateness(scheme.late(), deadline);
-        for (Learner learner : roster.learners()) {
-            LearnerTerms terms = adjustments.of(learner);
-            if (!attribution.submissionsOf(learner).isEmpty() && terms.lateDays.isEmpty()) {
-                lateness.count(terms, () -> handInOf(learner), statusOf(learner))
-                        .ifPresent(doubt -> handInCautions.put(learner, new Caution(Caution.Kind.HAND_IN, doubt)));
-            }
-        }
-    }
-
-    private HandIn handInOf(Learner learner) {
-        return roster.format().map(format -> format.handInOf(learner)).orElse(HandIn.UNKNOWN);
+    /** Hides the learners' names and ids, and the names of those submissions. */
+    public UnaryOperator<String> mask(List<Submission> submissions) {
+        return new NameMask(roster, submissions);
     }
 
     /** How the marks are computed. */
@@ -162,18 +146,10 @@ public final class Gradebook {
         return roster.learners().stream().map(this::resultOf).toList();
     }
 
-    private SubmissionStatus statusOf(Learner learner) {
-        return roster.format().map(format -> format.statusOf(learner)).orElse(SubmissionStatus.UNKNOWN);
-    }
-
     private LearnerResult resultOf(Learner learner) {
         LearnerTerms terms = adjustments.of(learner);
         List<Submission> own = attribution.submissionsOf(learner);
-        List<Caution> cautions = new ArrayList<>();
-        if (!own.isEmpty()) {
-            cautions.addAll(Caution.of(statusOf(learner), terms.lateDays.isPresent()));
-        }
-        Optional.ofNullable(handInCautions.get(learner)).ifPresent(cautions::add);
+        List<Caution> cautions = new ArrayList<>(handIns.cautionsOf(learner));
         Optional<RosterCell> present =
                 importFile.map(file -> file.cellOf(learner)).filter(cell -> !cell.isEmpty());
         Optional<String> missing = whyNoScore(learner).or(() -> scheme.whyNoMark(terms));
@@ -202,7 +178,7 @@ public final class Gradebook {
                 .map(only -> scores.get(Map.entry(only.name(), work)))
                 .orElseGet(() -> Score.of(
                         Points.ZERO,
-                        attribution.whyNone(learner, statusOf(learner)).isPresent() ? NO_FILE : NOTHING));
+                        attribution.whyNone(learner, handIns.statusOf(learner)).isPresent() ? NO_FILE : NOTHING));
     }
 
     private Optional<String> whyNoScore(Learner learner) {
@@ -219,8 +195,9 @@ public final class Gradebook {
             return Optional.empty();
         }
         String nothing = NOTHING + (terms.isLate() ? ", but has late days" : "");
-        return Optional.of(attribution.whyNone(learner, statusOf(learner)).orElse(nothing)
-                + (attribution.hasNoFile(learner) ? attribution.teamHint(learner) : ""));
+        return Optional.of(
+                attribution.whyNone(learner, handIns.statusOf(learner)).orElse(nothing)
+                        + (attribution.hasNoFile(learner) ? attribution.teamHint(learner) : ""));
     }
 
     /** @param out has the learners' reports already, if there are any */

@@ -66,7 +66,7 @@ public final class ImportFile {
     RosterCell cellOf(Learner learner) {
         Row row = format.rowOf(learner);
         String comment = hasComments() ? format.comment(row.cell(comments)) : "";
-        return new RosterCell(column, row.cell(column.index()), comment, exported.to(column, learner));
+        return new RosterCell(column, format.markIn(row.cell(column.index())), comment, exported.to(column, learner));
     }
 
     /** Why that mark is not written. */
@@ -177,13 +177,12 @@ public final class ImportFile {
         }
         marks.forEach((learner, mark) -> fill(rows.get(learner.row() + 1), learner, mark));
         List<Integer> written = format.writtenColumns(column);
-        return IntStream.range(0, rows.size())
+        return format.text(IntStream.range(0, rows.size())
                 .filter(line -> line == 0 || isWritten.test(line - 1))
                 .mapToObj(rows::get)
-                .map(row -> CsvLine.of(written.stream()
+                .map(row -> written.stream()
                         .map(index -> guarded(row.get(index), index))
-                        .toList()))
-                .collect(Collectors.joining());
+                        .toList()));
     }
 
     /** Up to the last column that has anything in it. */

@@ -43,6 +43,12 @@ public record Learner(String name, boolean named, String id, List<String> ids, i
         return id.isEmpty() ? ids.stream().findFirst().orElse(name) : id;
     }
 
+    /** Whether one of the ids is a number. */
+    boolean hasNumber() {
+        return !id.isEmpty()
+                || ids.stream().anyMatch(other -> Roster.withoutZeros(other).isPresent());
+    }
+
     /** The words of the name; none if the roster has no name. */
     List<String> nameWords() {
         return named ? Words.of(name) : List.of();

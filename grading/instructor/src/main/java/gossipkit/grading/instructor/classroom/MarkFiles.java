@@ -33,7 +33,7 @@ record MarkFiles(
         strangers.forEach(one -> table.append(line("", one.name(), Optional.empty(), one.reason())));
         // In this order, a batch that is killed leaves no file to upload that is outdated or not in the record.
         out.delete(Gradebook.IMPORT);
-        MoodleUpload.delete(out.path());
+        Platform.deleteUploads(out.path());
         importFile.ifPresent(file -> file.recordWith(written).write(out));
         out.write(Gradebook.MARKS, table.toString());
         importFile.ifPresent(file -> out.write(Gradebook.IMPORT, file.text(written)));

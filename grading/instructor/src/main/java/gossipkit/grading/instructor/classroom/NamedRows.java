@@ -111,7 +111,10 @@ final class NamedRows {
         if (!exact.isEmpty()) {
             return Match.of(exact).orTeam(roster.teams().named(name));
         }
-        return submissions.apply(name).filter(Match::isSure).orElseGet(() -> new TypedNames(roster).find(name));
+        return submissions
+                .apply(name)
+                .filter(Match::isSure)
+                .orElseGet(() -> new TypedNames(roster).findConfirmed(name));
     }
 
     private List<Learner> byId(Row row, int column) {

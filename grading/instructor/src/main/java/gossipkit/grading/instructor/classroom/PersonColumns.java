@@ -68,7 +68,8 @@ final class PersonColumns {
             "Nombre de usuario",
             "Dirección de correo",
             "Correo electrónico",
-            "Correo");
+            "Correo",
+            "OrgDefinedId");
 
     static final Column GROUP =
             Column.text("Group", "Team", "Group name", "Team name", "Gruppe", "Groupe", "Équipe", "Grupo", "Equipo");

@@ -11,11 +11,6 @@ import java.util.stream.IntStream;
 record PlainRoster(Table table) implements RosterFormat {
 
     @Override
-    public boolean hasPlatformIds() {
-        return false;
-    }
-
-    @Override
     public MarkColumn column(String assignment) {
         String key = Words.key(assignment);
         int index = key.isEmpty() ? -1 : table.indexOf(Column.text(assignment));

@@ -1,6 +1,8 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.instructor.classroom.table.Table;
+import gossipkit.grading.instructor.classroom.table.Words;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,14 +12,11 @@ import java.util.stream.Stream;
 
 /** A learning platform: how its downloads are named, and how its gradebook is read and written. */
 public enum Platform {
-    MOODLE("Moodle", (entries, roster) -> DownloadName.ofMoodle(entries), Worksheet::recognise),
-    CANVAS("Canvas", CanvasNaming::of, CanvasExport::recognise);
-
-    /** Reads the names in a platform's download. */
-    interface Naming {
-        /** Returns what the names say, by entry. Leaves out the entries that this platform has not named. */
-        Map<String, DownloadName> read(List<String> entries, Optional<Roster> roster);
-    }
+    BRIGHTSPACE("Brightspace", new BrightspaceNaming(), BrightspaceExport::recognise),
+    BLACKBOARD("Blackboard", new BlackboardNaming(), BlackboardExport::recognise),
+    MOODLE("Moodle", new MoodleNaming(), Worksheet::recognise),
+    CANVAS("Canvas", new CanvasNaming(), CanvasExport::recognise),
+    ILIAS("ILIAS", new IliasNaming(), table -> Optional.empty());
 
     private final String title;
     private final Naming naming;
@@ -30,7 +29,7 @@ public enum Platform {
     }
 
     /** What the platforms' names say, by entry. Each platform reads the entries that those before it have left. */
-    public static Map<String, DownloadName> namesOf(List<String> entries, Optional<Roster> roster) {
+    static Map<String, DownloadName> namesOf(List<String> entries, Optional<Roster> roster) {
         Map<String, DownloadName> names = new TreeMap<>();
         for (Platform platform : values()) {
             List<String> left =
@@ -41,13 +40,11 @@ public enum Platform {
     }
 
     /** Reads one entry. It may have been copied out of a download, so only names of its kind have a say. */
-    public static Optional<DownloadName> nameOf(String entry, List<String> beside) {
-        List<String> alike = Stream.concat(
-                        Stream.of(entry),
-                        beside.stream()
-                                .filter(other -> !DownloadName.ofCanvas(other).isEmpty()))
-                .distinct()
-                .toList();
+    static Optional<DownloadName> nameOf(String entry, List<String> beside) {
+        Stream<String> others = Stream.of(values())
+                .filter(platform -> platform.fits(entry))
+                .flatMap(platform -> beside.stream().filter(platform::fits));
+        List<String> alike = Stream.concat(Stream.of(entry), others).distinct().toList();
         return Optional.ofNullable(namesOf(alike, Optional.empty()).get(entry));
     }
 
@@ -57,6 +54,41 @@ public enum Platform {
                 .flatMap(platform -> platform.gradebook.apply(table).stream())
                 .findFirst()
                 .orElseGet(() -> new PlainRoster(table));
+    }
+
+    /** Whose entry that is, if it holds a receipt, typed text or a link. */
+    static Optional<DownloadName> textOf(String entry) {
+        return Stream.of(values())
+                .flatMap(platform -> platform.naming.readText(entry).stream())
+                .findFirst();
+    }
+
+    /** Whether a platform writes that in place of a learner's name. */
+    static boolean isHiddenName(String name) {
+        return Worksheet.isHiddenName(name);
+    }
+
+    /** Whether a platform writes that for somebody without a team. */
+    static boolean isNoTeam(String name) {
+        return MoodleNaming.NO_TEAM.contains(Words.key(name));
+    }
+
+    /** What a download may make of a team's name. */
+    static String spellingOf(String team) {
+        return MoodleNaming.spellingOf(team);
+    }
+
+    /** Deletes the files of each {@link RosterFormat.Upload} from a results folder. */
+    static void deleteUploads(Path out) {
+        MoodleUpload.delete(out);
+    }
+
+    Naming naming() {
+        return naming;
+    }
+
+    boolean fits(String entry) {
+        return naming.read(entry).isPresent();
     }
 
     @Override

@@ -27,7 +27,7 @@ public final class Roster {
             List.of(),
             List.of(),
             "a roster needs a column such as Name, First name and Last name, ID, Student ID, Username or Email."
-                    + " Download Moodle's worksheet in English, German, French or Spanish, and Canvas's export in"
+                    + " Download Moodle's worksheet in English, German, French or Spanish, and other exports in"
                     + " English");
 
     /** What {@link #addTeams} reads. */
@@ -133,7 +133,10 @@ public final class Roster {
         if (is(RosterFormat::isOfOneAssignment)
                 && downloads.stream()
                         .anyMatch(one -> withId(one.learnerId().orElseThrow()).isEmpty())
-                && downloads.stream().map(authorship::of).noneMatch(Match::isSure)) {
+                && downloads.stream()
+                        .map(one -> authorship.ofDownload(
+                                DownloadName.learnerOf(one), one.learnerId().orElseThrow()))
+                        .noneMatch(Match::isSure)) {
             throw new UsageError(file + " seems to be the worksheet of another assignment: no submission of the"
                     + " download, such as " + Entry.printable(downloads.get(0).name()) + ", fits a row of it."
                     + " Download the worksheet and the submissions from the same assignment");
@@ -171,6 +174,14 @@ public final class Roster {
     List<Learner> withId(String id) {
         List<Learner> exact = byId.find(id);
         return exact.isEmpty() ? withoutZeros(id).map(byIdWithoutZeros::find).orElse(exact) : exact;
+    }
+
+    /** Those with that id, as a program writes it: punctuation counts. */
+    List<Learner> withLogin(String login) {
+        return withId(login).stream()
+                .filter(learner -> withoutZeros(login).isPresent()
+                        || learner.idsAndLogins().anyMatch(login::equalsIgnoreCase))
+                .toList();
     }
 
     /** Those with that name, in any order, or with that id. */

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
+import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.instructor.classroom.table.Column;
 import gossipkit.grading.instructor.classroom.table.Row;
 import gossipkit.grading.instructor.classroom.table.Table;
@@ -7,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** How the gradebook file of a {@link Platform} is read and written. The defaults suit a file with only names and marks. */
 interface RosterFormat {
@@ -36,7 +39,7 @@ interface RosterFormat {
 
     /** Whether the table has the numbers by which the platform names downloads. */
     default boolean hasPlatformIds() {
-        return true;
+        return false;
     }
 
     /** Whether learners' numbers hold for one assignment only, and so may stand in for hidden names. */
@@ -65,6 +68,28 @@ interface RosterFormat {
     /** Why the platform would ignore a new mark, and what to do. */
     default Optional<String> whyLocked(Learner learner) {
         return Optional.empty();
+    }
+
+    /** An exported id, without what the platform adds to it. */
+    default String idIn(String cell) {
+        return cell;
+    }
+
+    /** An exported mark, without what the platform adds to it. */
+    default String markIn(String cell) {
+        return cell;
+    }
+
+    /** The file that the platform imports. */
+    default String text(Stream<List<String>> rows) {
+        return rows.map(CsvLine::of).collect(Collectors.joining());
+    }
+
+    /** Those columns in the table's order, and then that of the marks. */
+    default List<Integer> columnsAndMarks(Stream<Column> columns, MarkColumn marks) {
+        Stream<Integer> found = columns.flatMap(column -> table().indexesOf(column).stream());
+        return Stream.concat(found.distinct().sorted(), Stream.of(marks.index()))
+                .toList();
     }
 
     /** An exported comment, in the form that the platform imports. */
@@ -109,7 +134,7 @@ interface RosterFormat {
         List<String> ids = columns.idColumns().stream()
                 .filter(column -> !(columns.mayBeOfPlatform(column)
                         && PersonColumns.id(row, column).equals(id)))
-                .map(column -> PersonColumns.id(row, column))
+                .map(column -> idIn(PersonColumns.id(row, column)))
                 .filter(other -> !other.isEmpty())
                 .toList();
         String name = columns.name(row);

@@ -16,29 +16,11 @@ import java.util.stream.Stream;
 /** Who works together. */
 final class Teams {
 
-    /** What Moodle and people write for somebody without a team. These learners have nothing in common. */
-    private static final Set<String> NO_TEAM = Stream.of(
-                    "",
-                    "none",
-                    "n/a",
-                    "no group",
-                    "no team",
-                    "Default group",
-                    "Not a member of any group",
-                    "Not a member of any group, so unable to make submissions.",
-                    "Member of more than one group",
-                    "Member of more than one group, so unable to make submissions.",
-                    "Standard-Gruppe",
-                    "Mitglied in mehr als einer Gruppe",
-                    "Groupe par défaut",
-                    "Membre de plusieurs groupes",
-                    "Grupo predeterminado",
-                    "Grupo por defecto",
-                    "Miembro de más de un grupo")
-            .map(Words::key)
-            .collect(Collectors.toUnmodifiableSet());
+    /** What people write for somebody without a team. These learners have nothing in common. */
+    private static final Set<String> NO_TEAM =
+            Stream.of("", "none", "n/a", "no group", "no team").map(Words::key).collect(Collectors.toUnmodifiableSet());
 
-    /** What Debian's unzip makes of a letter beyond ASCII in Moodle's download. */
+    /** What Debian's unzip makes of a letter beyond ASCII in a download. */
     private static final Pattern GARBLED = Pattern.compile("\ufffd|\\+[-+]");
 
     private final Map<String, Team> byName = new LinkedHashMap<>();
@@ -78,16 +60,11 @@ final class Teams {
         byMember.put(member, team);
         index.add(name, team);
         index.add(header + " " + name, team);
-        index.add(inMoodlesDownload(name), team);
+        index.add(Platform.spellingOf(name), team);
     }
 
     static boolean isNoTeam(String name) {
-        return NO_TEAM.contains(Words.key(name));
-    }
-
-    /** Moodle escapes the name for HTML, and then drops what a file name cannot have: "R&D" becomes "Ramp;D". */
-    private static String inMoodlesDownload(String name) {
-        return name.replace("&", "amp;").replace("<", "lt;").replace(">", "gt;").replaceAll("[\"'`|:/\\\\]", "");
+        return NO_TEAM.contains(Words.key(name)) || Platform.isNoTeam(name);
     }
 
     /** All that the name may mean. */
@@ -99,7 +76,7 @@ final class Teams {
     private List<Team> withLostLetters(String name) {
         return byName.values().stream()
                 .filter(team -> !team.name.matches("\\p{ASCII}*"))
-                .filter(team -> Learner.asciiKey(inMoodlesDownload(team.name)).equals(Learner.asciiKey(name)))
+                .filter(team -> Learner.asciiKey(Platform.spellingOf(team.name)).equals(Learner.asciiKey(name)))
                 .filter(team -> Learner.asciiKey(name).chars().anyMatch(Character::isLetter))
                 .toList();
     }

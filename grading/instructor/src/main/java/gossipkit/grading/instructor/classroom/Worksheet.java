@@ -64,6 +64,11 @@ record Worksheet(Table table) implements RosterFormat {
     }
 
     @Override
+    public boolean hasPlatformIds() {
+        return true;
+    }
+
+    @Override
     public boolean isOfOneAssignment() {
         return true;
     }
@@ -140,12 +145,12 @@ record Worksheet(Table table) implements RosterFormat {
         }
         return new HandIn(
                 time(learner, SUBMITTED_AT),
-                MoodleDate.in(cell(learner, STATUS)).or(() -> time(learner, DUE)));
+                PlatformDate.in(cell(learner, STATUS)).or(() -> time(learner, DUE)));
     }
 
     private Optional<LocalDateTime> time(Learner learner, Column column) {
         String cell = cell(learner, column);
-        Optional<LocalDateTime> time = MoodleDate.in(cell);
+        Optional<LocalDateTime> time = PlatformDate.in(cell);
         if (time.isEmpty() && !Words.key(cell).isEmpty()) {
             throw rowOf(learner)
                     .wrong(table.indexOf(column), "is no time as Moodle writes it: download the worksheet again");

@@ -23,6 +23,7 @@ import gossipkit.grading.instructor.batch.Job;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueuedGraders;
 import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.batch.Unpacked;
 import gossipkit.grading.instructor.batch.WorkerPool;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
 import gossipkit.grading.instructor.classroom.MarkingScheme;
@@ -69,7 +70,7 @@ final class BatchCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", description = "The folder with the submissions. Each is named after its file.")
+    @Parameters(paramLabel = "DIR", description = "The folder with the submissions, or a platform's zip of them.")
     private Path folder;
 
     @Option(
@@ -126,6 +127,12 @@ final class BatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        try (Unpacked unpacked = new Unpacked()) {
+            return grade(unpacked.folderOf(folder), unpacked);
+        }
+    }
+
+    private int grade(Path handedIn, Unpacked unpacked) {
         BatchOfTests.requireOwnFolder(out(), tests);
         Optional<QueueAddress> address = workers.queue();
         if (address.isPresent() && (workers.isCountGiven() || isolation.insideGrader())) {
@@ -133,10 +140,10 @@ final class BatchCommand implements Callable<Integer> {
                     + " leave out --isolation none");
         }
         KeptTerms kept = new KeptTerms(out(), this::notice);
-        BatchOrder order = order(kept.seed(seedOption));
+        BatchOrder order = order(kept.seed(seedOption), lab(handedIn));
         // A wrong file is reported before anything slow begins.
-        GradebookOptions.Opened opened =
-                course.open(order, tests ? MarkingScheme.Work.TESTS : MarkingScheme.Work.CODE, kept);
+        GradebookOptions.Opened opened = course.open(
+                order, tests ? MarkingScheme.Work.TESTS : MarkingScheme.Work.CODE, kept, handedIn, unpacked);
         ToIntFunction<Graders> checked = batch(order, opened);
         ToIntFunction<Graders> batch = graders -> {
             opened.keep();
@@ -175,8 +182,7 @@ final class BatchCommand implements Callable<Integer> {
         return new BatchOfTests(spec.commandLine(), equipment.kit(), order, opened, hideMutants.isGiven());
     }
 
-    private BatchOrder order(Seed seed) {
-        Lab graded = lab();
+    private BatchOrder order(Seed seed, Lab graded) {
         return new BatchOrder(
                 graded,
                 folder,
@@ -188,8 +194,9 @@ final class BatchCommand implements Callable<Integer> {
                 anonymous);
     }
 
-    private Lab lab() {
-        SubmittedLab submitted = new SubmittedLab(Submissions.in(folder, out()).all(), tests);
+    private Lab lab(Path handedIn) {
+        SubmittedLab submitted =
+                new SubmittedLab(Submissions.in(handedIn, out()).all(), tests);
         return lab.isGiven() ? submitted.confirm(lab.one()) : submitted.find();
     }
 
@@ -262,8 +269,9 @@ final class BatchCommand implements Callable<Integer> {
         if (last == null) {
             throw new UsageError("there is no folder beside " + folder + ": name a folder for the results with --out");
         }
+        String name = Unpacked.isZip(folder) ? last.toString().replaceFirst("(?i)\\.zip$", "") : last.toString();
         return folder.resolve("..")
-                .resolve(last + (tests ? TESTS_OUT_SUFFIX : OUT_SUFFIX))
+                .resolve(name + (tests ? TESTS_OUT_SUFFIX : OUT_SUFFIX))
                 .normalize();
     }
 

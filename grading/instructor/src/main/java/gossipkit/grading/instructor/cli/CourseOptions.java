@@ -7,8 +7,10 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.Clones;
 import gossipkit.grading.instructor.batch.Course;
 import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.batch.Unpacked;
 import gossipkit.grading.instructor.classroom.Comments;
 import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.mutation.Samples;
@@ -39,6 +41,11 @@ final class CourseOptions {
             description = "Submissions of an earlier class, to look for similar sources. May be repeated.")
     private List<Path> earlier = new ArrayList<>();
 
+    @Option(
+            names = "--at-deadline",
+            description = "Of each git clone, grade the last commit before the deadline or the learner's extension.")
+    private boolean atDeadline;
+
     /**
      * @param checks the ids that reports use
      * @throws UsageError if one of the files is wrong
@@ -54,8 +61,10 @@ final class CourseOptions {
         return new Course(opened.submissions(), opened.gradebook(), said, known);
     }
 
-    GradebookOptions.Opened open(BatchOrder order, MarkingScheme.Work work, KeptTerms kept) {
-        return gradebook.open(order.lab(), work, order.folder(), kept);
+    GradebookOptions.Opened open(
+            BatchOrder order, MarkingScheme.Work work, KeptTerms kept, Path folder, Unpacked unpacked) {
+        Clones clones = new Clones(order.lab().terms(), kept.flag("at-deadline", atDeadline), unpacked);
+        return gradebook.open(order.lab(), work, folder, kept, Optional.of(clones));
     }
 
     private static void addEarlier(

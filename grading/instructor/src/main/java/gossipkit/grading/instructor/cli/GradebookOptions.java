@@ -8,10 +8,12 @@ import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.instructor.batch.BatchLock;
+import gossipkit.grading.instructor.batch.Clones;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.classroom.Adjustments;
 import gossipkit.grading.instructor.classroom.ExportRecord;
 import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.HandIns;
 import gossipkit.grading.instructor.classroom.ImportFile;
 import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
@@ -32,16 +34,15 @@ final class GradebookOptions {
     @Option(
             names = "--roster",
             paramLabel = "FILE",
-            description =
-                    "The class, as CSV or .xlsx: Moodle's grading worksheet, Canvas's gradebook export, or a table"
-                            + " with Name, ID or Email. Writes " + Gradebook.IMPORT
-                            + ", and for Moodle the two files in moodle/ to upload there.")
+            description = "The class, as CSV or .xlsx: Moodle's grading worksheet, the gradebook export of Canvas,"
+                    + " Blackboard or Brightspace, or a table with Name, ID or Email. Writes " + Gradebook.IMPORT
+                    + ", and for Moodle the two files in moodle/ to upload there.")
     private Optional<Path> roster = Optional.empty();
 
     @Option(
             names = "--column",
             paramLabel = "NAME",
-            description = "The roster's column for the marks. For Canvas, some whole words of its name are enough.")
+            description = "The roster's column for the marks. In an export, whole words of its name are enough.")
     private Optional<String> column = Optional.empty();
 
     @Option(names = "--overwrite", description = "Also replace marks that the kit has not exported, but never EX.")
@@ -99,6 +100,11 @@ final class GradebookOptions {
      * @throws UsageError if the folder or one of the files is wrong
      */
     Opened open(Lab lab, Work work, Path folder, KeptTerms kept) {
+        return open(lab, work, folder, kept, Optional.empty());
+    }
+
+    /** Opens a folder whose submissions may be git clones. */
+    Opened open(Lab lab, Work work, Path folder, KeptTerms kept, Optional<Clones> clones) {
         requireCourse(kept);
         // A hunt is an exam, with a date of its own.
         CourseTerms course = work == Work.HUNT ? CourseTerms.NONE : lab.terms();
@@ -121,12 +127,17 @@ final class GradebookOptions {
                 .map(rows -> new ImportFile(rows, assignment, kind, exported, overwrite));
         Submissions submissions = Submissions.in(folder, kept.out(), learners);
         Gradebook gradebook = new Gradebook(
-                learners.orElseGet(() -> Roster.of(submissions.all())), importFile, submissions.all(), scheme);
+                learners.orElseGet(() -> Roster.of(submissions.all())),
+                importFile,
+                submissions.all(),
+                submissions.download(),
+                scheme);
         learners.ifPresent(
                 known -> known.requireSameAssignment(table.orElseThrow().source(), submissions.all()));
-        gradebook.addOnlineTexts(submissions.leftOut());
-        addAdjustments(gradebook, course, kept);
-        return new Opened(submissions, gradebook, kept, exported);
+        boolean adjusted = addAdjustments(gradebook, course, kept);
+        Submissions graded = clones.map(git -> git.read(submissions, gradebook)).orElse(submissions);
+        countLateDays(gradebook.handIns(), course, kept, adjusted);
+        return new Opened(graded, gradebook, kept, exported);
     }
 
     /** A course holds code, so the kit loads only one that the user names. */
@@ -147,17 +158,21 @@ final class GradebookOptions {
         return cost.map(BigDecimal::valueOf).map(policy::costing).orElse(policy);
     }
 
-    private void addAdjustments(Gradebook gradebook, CourseTerms course, KeptTerms kept) {
+    /** Returns whether there is a table. */
+    private boolean addAdjustments(Gradebook gradebook, CourseTerms course, KeptTerms kept) {
         Optional<Table> days = kept.table("late", late, Adjustments.LATE);
         Optional<Table> changes = kept.table("adjust", adjust, Adjustments.layout(course));
         days.ifPresent(gradebook.adjustments()::addLateDays);
         changes.ifPresent(rows -> gradebook.adjustments().add(rows, course, kept::tell));
-        Optional<Boolean> flag = Optional.of(lateFromRoster).filter(Boolean::booleanValue);
-        if (kept.value("late-from-roster", flag, Boolean::valueOf).orElse(false)) {
-            gradebook.countLateDays(Optional.empty());
+        return days.isPresent() || changes.isPresent();
+    }
+
+    private void countLateDays(HandIns handIns, CourseTerms course, KeptTerms kept, boolean adjusted) {
+        if (kept.flag("late-from-roster", lateFromRoster)) {
+            handIns.countLateDays(Optional.empty());
         } else if (course.late().isPresent()) {
-            gradebook.countLateDays(course.due());
-        } else if (days.isEmpty() && changes.isEmpty() && course.parts().isEmpty()) {
+            handIns.countLateDays(course.due());
+        } else if (!adjusted && course.parts().isEmpty()) {
             tellOfDroppedAdjustments(kept);
         }
     }

@@ -88,6 +88,12 @@ final class KeptTerms {
         }
     }
 
+    /** Whether the option is given, or kept. */
+    boolean flag(String option, boolean named) {
+        return value(option, Optional.of(true).filter(any -> named), Boolean::valueOf)
+                .orElse(false);
+    }
+
     /** Keeps the value of an option. If it has none now, returns the one that it had before. */
     Optional<String> omitted(String option, Optional<?> named) {
         named.ifPresent(value -> given.put(option + ".txt", (value + "\n").getBytes(StandardCharsets.UTF_8)));

@@ -77,9 +77,11 @@ public final class TestsReports implements Pipeline.Reports {
         } else {
             gradebook.withhold(name, isPart ? "tests: " + result : result);
         }
+        List<String> feedback = new ArrayList<>(isPart ? List.of() : gradebook.accountOf(name));
+        gradebook.handIns().noteOn(name).ifPresent(feedback::add);
         OwnTestsFiles.write(
                 hideMutants ? report.withoutMutantNames() : report,
-                isPart ? List.of() : gradebook.accountOf(name),
+                feedback,
                 new OutputFolder(order.out().resolve("reports").resolve(submission.folder())));
         rows.add(new TestsClassReport.Row(name, submission.folder(), report));
     }

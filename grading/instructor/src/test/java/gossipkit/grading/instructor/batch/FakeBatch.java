@@ -93,7 +93,11 @@ public final class FakeBatch {
     public static BatchResult run(BatchOrder order, Graders graders, Consumer<String> notices) {
         Submissions found = Submissions.in(order.folder(), order.out());
         Gradebook gradebook = new Gradebook(
-                Roster.of(found.all()), Optional.empty(), found.all(), Schemes.plain(MarkingScheme.Work.CODE));
+                Roster.of(found.all()),
+                Optional.empty(),
+                found.all(),
+                found.download(),
+                Schemes.plain(MarkingScheme.Work.CODE));
         Course course = new Course(found, gradebook, Comments.NONE, List.of());
         return new Batch(
                         order,

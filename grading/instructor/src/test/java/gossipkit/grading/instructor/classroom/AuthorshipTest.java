@@ -5,8 +5,11 @@ import static gossipkit.grading.instructor.classroom.TestCourse.MOODLE;
 import static gossipkit.grading.instructor.classroom.TestCourse.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.Legible;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,8 +77,13 @@ class AuthorshipTest {
         "3071-EmmyNoether-final.zip,0",
         "Emmy Noether_2026.zip,0",
         "Emmy Noether_88_assignsubmission_file,0",
-        "307 (1).zip,",
-        "hw_2_3072.zip,",
+        "307 (1).zip,2",
+        "hw_2_3072.zip,1",
+        "hw 2 Kurt Godel final.zip,1",
+        "hw_4099_Kurt_Godel.zip,",
+        "Kurt Godel and Emmy.zip,",
+        "Team 307.zip,",
+        "scan-3072-5518.zip,",
         "hw_2_307_Emmy_Noether.zip,",
         "3071_3072_Noether.zip,",
         "Emmy Noether_3072.zip,",
@@ -168,6 +176,33 @@ class AuthorshipTest {
     void anAnonymousUploadIsNobodys() throws IOException {
         assertThat(course(CANVAS).handIn("anon_00021_900_Gate.java").summary())
                 .contains("anon_00021: is anonymous", "0 marks written");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ds-lab-zed",
+                "ds-lab-b-ob",
+                "Lab_B_ob_attempt_2027-03-01-10-00-00",
+                "ds-lab-annabel",
+                "ds-lab-ann-bob",
+                "Ann Berg (ann@elsewhere.example)",
+                "Max Other"
+            })
+    void aPartThatOnlyResemblesALearnerGivesNoMark(String file) throws IOException {
+        TestCourse course = course(
+                        "Name,Login,Email,Team\nAnn Berg,ann,a@uni.example,\nBob Ek,bob,,\nMax Sun,ds,max@uni.example,Owls\n")
+                .handIn(file, "ds-lab-ann", "ds-lab-bob", "ds-lab-owls");
+
+        assertThat(course.summary()).contains("3 marks written", "1 submission fits nobody");
+    }
+
+    @Test
+    void namesAreMaskedInIdentifiersAndEscapedText() throws IOException {
+        UnaryOperator<String> mask = course(PLAIN).handIn("307").book().mask(List.of());
+
+        assertThat(mask.apply(Legible.line("KurtGödelUtil.java:307: EMMY_NOETHER, noetheremmy, 03072, maximum $1 é")))
+                .isEqualTo(Legible.line("******Util.java:307: ***_***, ***, ***, maximum $1 é"));
     }
 
     private TestCourse course(String roster) throws IOException {

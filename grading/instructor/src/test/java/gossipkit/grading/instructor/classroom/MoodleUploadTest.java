@@ -135,13 +135,14 @@ class MoodleUploadTest {
         String late = "Submitted for grading - 1 day 2 hours late -  - ";
         TestCourse asked = emmy(late, "", "Yes", "").handIn(EMMY);
         TestCourse excused = emmy(late, "", "Yes", "").handIn(EMMY).late("Emmy Noether,0");
-        List.of(asked, excused).forEach(course -> course.book().countLateDays(Optional.empty()));
+        List.of(asked, excused).forEach(course -> course.book().handIns().countLateDays(Optional.empty()));
 
         assertThat(emmy(late, "", "Yes", "").handIn(EMMY).summary())
                 .contains("check Emmy Noether: 1 day 2 hours late, which costs nothing without --late-from-roster");
         assertThat(uploaded(asked).get(0)).contains(",13.50,", "2 days late: -20.0");
         assertThat(uploaded(excused).get(0)).contains(",17.50,");
-        assertThatThrownBy(() -> course(TestCourse.PLAIN).handIn("307").book().countLateDays(Optional.empty()))
+        assertThatThrownBy(() ->
+                        course(TestCourse.PLAIN).handIn("307").book().handIns().countLateDays(Optional.empty()))
                 .isInstanceOf(UsageError.class);
     }
 
@@ -228,7 +229,7 @@ class MoodleUploadTest {
                 "martes, 2 de marzo de 2027, 9:05 p. m.|21:05"
             })
     void timesAreReadInEachLanguage(String cell, LocalTime time) {
-        assertThat(MoodleDate.in(cell)).contains(LocalDate.of(2027, 3, 2).atTime(time));
+        assertThat(PlatformDate.in(cell)).contains(LocalDate.of(2027, 3, 2).atTime(time));
     }
 
     @Test

@@ -164,7 +164,8 @@ class RandomClassesTest {
         if (!moodle.hasTeams()) {
             assertThat(moodle.report(person.id())).isEqualTo("" + work);
         } else if (!person.team().isEmpty()) {
-            DownloadName.ofMoodle(workOf(course, person).orElseThrow().files().get(0))
+            new MoodleNaming()
+                    .read(workOf(course, person).orElseThrow().files().get(0))
                     .flatMap(DownloadName::id)
                     .ifPresent(group ->
                             assertThat(moodle.report(Integer.parseInt(group))).isEqualTo("" + work));
@@ -254,6 +255,7 @@ class RandomClassesTest {
                 roster,
                 Optional.of(new ImportFile(table, "swim", "swim", exported, false)),
                 all,
+                Download.in(folder.resolve("in"), Optional.of(roster)),
                 new MarkingScheme(MarkingScheme.Work.CODE, 70, Map.of(), LatePolicy.DEFAULT.costing(BigDecimal.ONE)));
     }
 }

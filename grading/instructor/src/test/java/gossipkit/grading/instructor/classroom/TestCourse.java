@@ -99,8 +99,8 @@ final class TestCourse {
                 roster,
                 Optional.of(new ImportFile(table, column, "swim", exported, overwrite)),
                 submissions.all(),
+                submissions.download(),
                 Schemes.plain(MarkingScheme.Work.CODE));
-        book.addOnlineTexts(submissions.leftOut());
         return this;
     }
 

@@ -13,6 +13,7 @@ import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.Job;
 import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.classroom.Download;
 import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.Roster;
@@ -88,8 +89,12 @@ class TestsBatchTest {
     private int gradedByABatch(Path out, OwnTestsGrader grader, TestsWorker worker) {
         BatchOrder order = new BatchOrder(LAB, folder.resolve("in"), out, HIDDEN, "process", 1, false, false);
         List<Submission> all = Submissions.in(order.folder(), out).all();
-        Gradebook gradebook =
-                new Gradebook(Roster.of(all), Optional.empty(), all, Schemes.plain(MarkingScheme.Work.TESTS));
+        Gradebook gradebook = new Gradebook(
+                Roster.of(all),
+                Optional.empty(),
+                all,
+                Download.in(order.folder(), Optional.empty()),
+                Schemes.plain(MarkingScheme.Work.TESTS));
         TestsReports reports = new TestsReports(order, grader, gradebook, true);
         try (Pipeline pipeline = new Pipeline(order, reports, progress -> {}, notice -> {})) {
             int graded = pipeline.run(reports.kind(), all, (jobs, answers) -> {

@@ -14,28 +14,31 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the times in a worksheet, such as {@code Monday, 1 March 2027, 9:05 PM}. They have no time zone. */
-final class MoodleDate {
+/** Reads times such as {@code Monday, 1 March 2027, 9:05 PM} and {@code Mar 1, 2027 905 PM}. They have no time zone. */
+final class PlatformDate {
 
     /** Matches the {@link Words} of a time. American English has the month before the day. */
     private static final Pattern TIME = Pattern.compile(
             "(?:(?<day>\\d\\d?) (?:de )?(?<month>\\p{L}+)(?: de)?|(?<usMonth>\\p{L}+) (?<usDay>\\d\\d?))"
-                    + " (?<year>\\d{4}) (?<hour>\\d\\d?) (?<minute>\\d\\d)(?: \\d\\d)?(?: (?<half>[ap]) ?m\\b)?");
+                    + " (?<year>\\d{4}) (?<hour>\\d\\d?) ?(?<minute>\\d\\d)(?: \\d\\d)?(?: (?<half>[ap]) ?m\\b)?");
 
     private static final int NOON = 12;
+    private static final int SHORT_MONTH_CHARS = 3;
     private static final Map<String, Integer> MONTHS = new HashMap<>();
 
     static {
         for (String language : List.of("en", "de", "fr", "es")) {
             for (Month month : Month.values()) {
-                MONTHS.put(
-                        Words.key(month.getDisplayName(TextStyle.FULL, Locale.forLanguageTag(language))),
-                        month.getValue());
+                String name = Words.key(month.getDisplayName(TextStyle.FULL, Locale.forLanguageTag(language)));
+                for (int length = SHORT_MONTH_CHARS; length <= name.length(); length++) {
+                    MONTHS.merge(
+                            name.substring(0, length), month.getValue(), (one, other) -> one.equals(other) ? one : 0);
+                }
             }
         }
     }
 
-    private MoodleDate() {}
+    private PlatformDate() {}
 
     /** The first time in that text; empty if it has none. */
     static Optional<LocalDateTime> in(String text) {

@@ -1,0 +1,91 @@
+package gossipkit.grading.instructor.classroom;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Deadline;
+import gossipkit.grading.core.lab.LatePolicy;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** When and how each learner has handed in, by the roster and the receipts. */
+public final class HandIns {
+
+    private final Roster roster;
+    private final Attribution attribution;
+    private final Adjustments adjustments;
+    private final LatePolicy policy;
+    private final Map<String, Receipt> receipts = new HashMap<>();
+    private final Map<Learner, Caution> doubts = new HashMap<>();
+
+    HandIns(Roster roster, Attribution attribution, Adjustments adjustments, LatePolicy policy) {
+        this.roster = roster;
+        this.attribution = attribution;
+        this.adjustments = adjustments;
+        this.policy = policy;
+    }
+
+    /** Adds a submission's receipt, before late days are counted. */
+    public void add(String submission, Receipt receipt) {
+        receipts.put(submission, receipt);
+    }
+
+    /** Which version of the submission was graded, if there is a choice. */
+    public Optional<String> noteOn(String submission) {
+        return Optional.ofNullable(receipts.get(submission)).flatMap(Receipt::note);
+    }
+
+    /** The latest extension of those learners. */
+    public Optional<Deadline> extensionOf(List<Learner> authors) {
+        return authors.stream()
+                .flatMap(author -> adjustments.of(author).extension.stream())
+                .max(Comparator.comparing(Deadline::lastMinute));
+    }
+
+    /**
+     * Counts late days from the hand-in times. Late days that were added before count instead.
+     *
+     * @param deadline empty if the platform's own due date counts
+     * @throws UsageError if the roster does not tell what is needed
+     */
+    public void countLateDays(Optional<Deadline> deadline) {
+        if (deadline.isEmpty() && !roster.is(RosterFormat::hasStatus)) {
+            throw new UsageError("--late-from-roster needs Moodle's grading worksheet, with its column Status, as"
+                    + " --roster. With another roster, use --late");
+        }
+        Lateness lateness = new Lateness(policy, deadline);
+        for (Learner learner : roster.learners()) {
+            LearnerTerms terms = adjustments.of(learner);
+            if (!attribution.submissionsOf(learner).isEmpty() && terms.lateDays.isEmpty()) {
+                lateness.count(terms, () -> handInOf(learner), statusOf(learner))
+                        .ifPresent(doubt -> doubts.put(learner, new Caution(Caution.Kind.HAND_IN, doubt)));
+            }
+        }
+    }
+
+    private HandIn handInOf(Learner learner) {
+        HandIn listed = roster.format().map(format -> format.handInOf(learner)).orElse(HandIn.UNKNOWN);
+        return new HandIn(listed.time().or(() -> receiptOf(learner).flatMap(Receipt::time)), listed.extension());
+    }
+
+    private Optional<Receipt> receiptOf(Learner learner) {
+        return attribution.onlySubmissionOf(learner).map(only -> receipts.get(only.name()));
+    }
+
+    SubmissionStatus statusOf(Learner learner) {
+        return roster.format().map(format -> format.statusOf(learner)).orElse(SubmissionStatus.UNKNOWN);
+    }
+
+    List<Caution> cautionsOf(Learner learner) {
+        boolean hasLateDays = adjustments.of(learner).lateDays.isPresent();
+        List<Caution> cautions = new ArrayList<>();
+        if (!attribution.submissionsOf(learner).isEmpty()) {
+            cautions.addAll(Caution.of(statusOf(learner), hasLateDays));
+        }
+        receiptOf(learner).ifPresent(receipt -> cautions.addAll(receipt.cautions(hasLateDays)));
+        Optional.ofNullable(doubts.get(learner)).ifPresent(cautions::add);
+        return cautions;
+    }
+}

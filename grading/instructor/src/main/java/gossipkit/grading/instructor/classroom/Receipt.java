@@ -1,0 +1,44 @@
+package gossipkit.grading.instructor.classroom;
+
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a download or a repository tells of how a submission was handed in.
+ *
+ * @param time by the clock of the deadline's time zone
+ * @param late whether the platform says so
+ * @param note which version was graded, for the learner's report
+ * @param doubtful whether the instructor should read the note too
+ */
+public record Receipt(Optional<LocalDateTime> time, boolean late, Optional<String> note, boolean doubtful) {
+
+    /** @param names of one submission's files, the latest first */
+    static Receipt of(List<DownloadName> names) {
+        List<LocalDateTime> times = names.stream()
+                .flatMap(name -> name.attempt().time().stream())
+                .distinct()
+                .toList();
+        Optional<LocalDateTime> last = times.stream().findFirst();
+        Optional<String> note = last.filter(any -> times.size() > 1)
+                .map(time -> "only the last of " + times.size() + " attempts is graded, that of " + text(time));
+        return new Receipt(last, names.stream().anyMatch(name -> name.attempt().late()), note, true);
+    }
+
+    /** A time as notes write it. */
+    public static String text(LocalDateTime time) {
+        return time.toLocalDate() + " " + time.toLocalTime();
+    }
+
+    List<Caution> cautions(boolean hasLateDays) {
+        List<Caution> all = new ArrayList<>();
+        if (late) {
+            all.add(new Caution(
+                    Caution.Kind.LATE, hasLateDays ? "late" : "late, which costs nothing without days in --adjust"));
+        }
+        note.filter(any -> doubtful).ifPresent(text -> all.add(new Caution(Caution.Kind.VERSION, text)));
+        return all;
+    }
+}

@@ -1,0 +1,239 @@
+package gossipkit.grading.instructor.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.lab.CourseLabs;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.Unpacked;
+import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.MarkingScheme;
+import gossipkit.grading.instructor.classroom.Score;
+import gossipkit.grading.instructor.classroom.table.Table;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** From a platform's zip to the marks. Nothing is graded: the sources say what they score. */
+class DownloadsTest {
+
+    private static final Lab LAB = CourseLabs.of("versions", "deadline: 2027-03-01 23:59, late: {perDay: 10}");
+    private static final String FILE = "VersionedRegister.java";
+    private static final List<String> PEOPLE = List.of(
+            "Zoë,Brontë,zb",
+            "Jürgen,Müller,jmue",
+            "Wei,Li,wli",
+            "Wei,Li,wli2",
+            "Ann,Berg,ann",
+            "Ann,Lee,ann-lee",
+            "Jo,de Wit,de_wit",
+            "Sam,Wit,wit",
+            "Ana Maria,Silva,a.silva",
+            "Maria,Silva,7004411",
+            "Dag,Mueller,ds",
+            "Pat,O'Neil,pon");
+
+    @TempDir
+    private Path folder;
+
+    private final Map<String, String> files = new TreeMap<>();
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Blackboard|Lab_4_LOGIN_attempt_2027-02-28-09-00-00_FILE|Lab_4_LOGIN_attempt_2027-03-01-23-59-30_FILE|Lab_4_zb_attempt_2027-03-01-23-59-30.txt",
+                "Brightspace|ID-88 - GIVEN FAMILY - Mar 1, 2027 1205 AM/FILE|ID-88 - GIVEN FAMILY - Mar 1, 2027 1158 PM/FILE|index.html",
+                "Brightspace|ID-88 - GIVEN FAMILY - 28 February 2027 905 PM - FILE|ID-88 - GIVEN FAMILY - 1 March 2027 905 AM - FILE|index.html",
+                "ILIAS|Lab/Abgaben/FAMILY_GIVEN_LOGIN_9ID/FILE|Lab/Abgaben/FAMILY_GIVEN_LOGIN_9ID/STEM (2).java|Lab/Lab.xlsx",
+                "Moodle|GIVEN FAMILY_ID_assignsubmission_file/FILE|GIVEN FAMILY_ID_assignsubmission_file/STEM (1).java|.DS_Store",
+                "Canvas|FAMILYGIVEN_ID_1ID_FILE|FAMILYGIVEN_ID_2ID_STEM-1.java|liwei_50102_link.html",
+                "each file|FAMILY, GIVEN (LOGIN@uni.example)/old/FILE|FAMILY, GIVEN (LOGIN@uni.example)/FILE|.DS_Store",
+                "each file|ds-versions-LOGIN/old/FILE|ds-versions-LOGIN/FILE|.DS_Store"
+            })
+    void twelveLearnersGetTheMarksOfTheirLastAttempts(String platform, String first, String last, String extra)
+            throws Exception {
+        StringBuilder roster = new StringBuilder("First name,Last name,Username,Email,ID\n");
+        files.put(extra, "");
+        for (int row = 0; row < PEOPLE.size(); row++) {
+            // Of Brightspace's numbers, an instructor has to enter those of namesakes.
+            boolean hasId = !platform.equals("Brightspace") || PEOPLE.get(row).startsWith("Wei");
+            roster.append(PEOPLE.get(row))
+                    .append(fill(",LOGIN@uni.example," + (hasId ? "ID" : ""), row, ""))
+                    .append('\n');
+            files.put(fill(first, row, "VersionedRegister"), source("VersionedRegister", "int score = 1;"));
+            files.put(fill(last, row, "VersionedRegister"), source("VersionedRegister", "Part part;"));
+            files.put(
+                    fill(platform.equals("ILIAS") ? last.replace(" (2)", "") : last, row, "Part"),
+                    source("Part", "int score = " + (50 + row) + ";"));
+        }
+
+        assertThat(mark(roster.toString().getBytes(StandardCharsets.UTF_8)))
+                .contains(platform, "12 marks written", "0 submissions fit nobody");
+        assertThat(Table.cellsOf(folder.resolve("out/final.csv"), "learner", "final"))
+                .extracting(row -> row.get(1))
+                .containsExactlyElementsOf(
+                        IntStream.range(50, 62).mapToObj(score -> score + ".0").toList());
+    }
+
+    @Test
+    void blackboardGetsOneColumnBackWithLateDaysFromItsNames() throws Exception {
+        handIn(
+                "V_ann_attempt_2027-03-02-00-00-01_",
+                "V_bo_attempt_2027-03-01-10-00-00_",
+                "V_not_cy_attempt_2027-03-01-10-00-00_");
+        files.put("V_cy_attempt_2027-03-01-10-00-00.txt", "");
+        String export = """
+            \ufeffUsername\tAvailability\tVersions total [Total Pts: up to 30 Score] |7\tLab: versions [Total Pts: 1,000 Score] |8
+            ann\tYes\t3.00\tNeeds Grading
+            bo\tYes\t3.00\tNeeds Grading(12.00)
+            cy\tYes\t\t
+            """;
+
+        assertThat(mark(export.getBytes(StandardCharsets.UTF_16LE)))
+                .contains(
+                        "bo: the roster already has 12.00",
+                        "cy: handed in only online text",
+                        "V_not_cy: fits no username");
+        assertThat(Files.readAllLines(folder.resolve("out/gradebook.csv")))
+                .containsExactly(
+                        "\ufeff\"Username\",\"Lab: versions [Total Pts: 1,000 Score] |8\"",
+                        "\"ann\",\"700.00\"",
+                        "\"bo\",\"Needs Grading(12.00)\"",
+                        "\"cy\",\"\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Versions,Versions Points Grade <Numeric MaxPoints:20 Weight:5>,14.00",
+        "Essay,versions Points Grade,70.0"
+    })
+    void brightspaceGetsIdsMarksAndLineEndsAndNoNamesakeIsGuessed(String item, String header, String cell)
+            throws Exception {
+        handIn(
+                "61-8 - Ann Berg - Mar 1, 2027 900 AM/",
+                "61-8 - Ann Berg - Mar 2, 2027 1201 AM/",
+                "62-8 - Wei Li - Mar 1, 2027 900 AM/");
+        String export = """
+            OrgDefinedId,Username,Last Name,First Name,%s Points Grade <Numeric MaxPoints:20 Weight:5>,End-of-Line Indicator
+            #0071,#ann,Berg,Ann,,#
+            #0072,#wli,Li,Wei,,#
+            #0073,#wli2,Li,Wei,,#
+            """.formatted(item);
+
+        assertThat(mark(export.getBytes(StandardCharsets.UTF_8)))
+                .contains("Wei Li_62: fits 2 learners", "check Ann Berg: only the last of 2 attempts is graded");
+        assertThat(Files.readAllLines(folder.resolve("out/gradebook.csv")))
+                .containsExactly(
+                        "OrgDefinedId,Username," + header + ",End-of-Line Indicator",
+                        "#0071,#ann," + cell + ",#",
+                        "#0072,#wli,,#",
+                        "#0073,#wli2,,#");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bergann_LATE_121_900_,liwei_122_901_", "Berg_Ann_ann_121/Late Submission - ,Li_Wei_wli_122/"})
+    void anUploadThatThePlatformCallsLateIsListed(String late, String onTime) throws Exception {
+        handIn(late, onTime);
+
+        assertThat(mark("Name\nAnn Berg\nWei Li\n".getBytes(StandardCharsets.UTF_8)))
+                .contains("check Ann Berg: late", "2 marks written")
+                .doesNotContain("Wei Li: late");
+    }
+
+    @Test
+    void aZipThatIsCutOffOrLeavesItsFolderIsRefused() throws IOException {
+        files.put("ann/../bo/A.java", "");
+        Path zip = zip();
+        try (Unpacked unpacked = new Unpacked()) {
+            assertThatThrownBy(() -> unpacked.folderOf(zip)).hasMessageContaining("leads out of its folder");
+            Files.write(zip, Arrays.copyOf(Files.readAllBytes(zip), 40));
+            assertThatThrownBy(() -> unpacked.folderOf(zip)).hasMessageContaining("download it again");
+        }
+    }
+
+    private void handIn(String... prefixes) {
+        Stream.of(prefixes).forEach(prefix -> files.put(prefix + FILE, source("VersionedRegister", "int score = 80;")));
+    }
+
+    private static String fill(String template, int row, String type) {
+        String person = template.contains("Abgaben") ? PEOPLE.get(row).replace("ü", "ue") : PEOPLE.get(row);
+        // In the C locale, Java 17 cannot name a file beyond ASCII.
+        boolean isUnicode = "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
+        String[] cells = (isUnicode ? person : person.replace('ë', 'e').replace('ü', 'u')).split(",");
+        return template.replace("GIVEN", cells[0])
+                .replace("FAMILY", cells[1])
+                .replace("LOGIN", cells[2])
+                .replace("ID", "" + (50_100 + row))
+                .replace("FILE", "STEM.java")
+                .replace("STEM", type);
+    }
+
+    static String source(String type, String body) {
+        return "package gossipkit.exercise.versions; public class " + type + " { " + body + " }";
+    }
+
+    private Path zip() throws IOException {
+        Path file = folder.resolve("download.zip");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            for (Map.Entry<String, String> entry : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(entry.getKey()));
+                zip.write(entry.getValue().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return file;
+    }
+
+    private String mark(byte[] roster) throws IOException {
+        return mark(LAB, zip(), "--roster=" + Files.write(folder.resolve("roster.xls"), roster));
+    }
+
+    /** Writes the marks to the folder {@code out} beside the submissions, and returns the screen. */
+    static String mark(Lab lab, Path in, String... options) {
+        Path out = in.resolveSibling("out");
+        BatchOrder order = new BatchOrder(lab, in, out, Seed.of(1), "process", 0, false, false);
+        try (Unpacked unpacked = new Unpacked()) {
+            GradebookOptions.Opened opened = CommandLine.populateCommand(new CourseOptions(), options)
+                    .open(
+                            order,
+                            MarkingScheme.Work.CODE,
+                            new KeptTerms(out, notice -> {}),
+                            unpacked.folderOf(in),
+                            unpacked);
+            opened.keep();
+            Gradebook book = opened.gradebook();
+            for (Submission one : opened.submissions().all()) {
+                try {
+                    String score =
+                            String.join("", one.read(lab).files().values()).replaceAll("\\D", "");
+                    book.enter(
+                            one.name(), MarkingScheme.Work.CODE, Score.of(Points.of(Integer.parseInt(score)), "read"));
+                } catch (Ungradable why) {
+                    book.withhold(one.name(), why.verdict() + " " + why.reason());
+                }
+            }
+            book.write(new OutputFolder(out));
+            return opened.submissions().naming() + "\n" + book.summary(out);
+        }
+    }
+}
