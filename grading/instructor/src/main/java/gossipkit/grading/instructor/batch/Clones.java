@@ -85,6 +85,7 @@ public record Clones(CourseTerms course, boolean atDeadline, Unpacked unpacked) 
                     + "): clone it again, with git's default options";
         }
         if (atDeadline) {
+            gradebook.handIns().addUnusable(clone.name());
             return new Submission(
                     clone.name(), clone.learnerId(), clone.folder(), clone.uploads(), Optional.of(defect));
         }

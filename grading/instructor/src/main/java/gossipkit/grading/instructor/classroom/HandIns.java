@@ -6,9 +6,11 @@ import gossipkit.grading.core.lab.LatePolicy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** When and how each learner has handed in, by the roster and the receipts. */
 public final class HandIns {
@@ -19,6 +21,7 @@ public final class HandIns {
     private final LatePolicy policy;
     private final Map<String, Receipt> receipts = new HashMap<>();
     private final Map<Learner, Caution> doubts = new HashMap<>();
+    private final Set<String> unusable = new HashSet<>();
 
     HandIns(Roster roster, Attribution attribution, Adjustments adjustments, LatePolicy policy) {
         this.roster = roster;
@@ -30,6 +33,11 @@ public final class HandIns {
     /** Adds a submission's receipt, before late days are counted. */
     public void add(String submission, Receipt receipt) {
         receipts.put(submission, receipt);
+    }
+
+    /** Notes a submission that has no version to grade. It is neither late nor on time. */
+    public void addUnusable(String submission) {
+        unusable.add(submission);
     }
 
     /** Which version of the submission was graded, if there is a choice. */
@@ -58,7 +66,9 @@ public final class HandIns {
         Lateness lateness = new Lateness(policy, deadline);
         for (Learner learner : roster.learners()) {
             LearnerTerms terms = adjustments.of(learner);
-            if (!attribution.submissionsOf(learner).isEmpty() && terms.lateDays.isEmpty()) {
+            boolean handedIn =
+                    attribution.submissionsOf(learner).stream().anyMatch(one -> !unusable.contains(one.name()));
+            if (handedIn && terms.lateDays.isEmpty()) {
                 lateness.count(terms, () -> handInOf(learner), statusOf(learner))
                         .ifPresent(doubt -> doubts.put(learner, new Caution(Caution.Kind.HAND_IN, doubt)));
             }

@@ -76,7 +76,8 @@ class ClonesTest {
                         "shallow: is a shallow clone",
                         "borrowed: cannot be read",
                         "linked: has a link",
-                        "damaged: cannot be read");
+                        "damaged: cannot be read")
+                .doesNotContain("on time");
     }
 
     @Test
