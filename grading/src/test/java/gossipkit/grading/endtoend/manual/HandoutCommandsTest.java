@@ -43,7 +43,7 @@ class HandoutCommandsTest {
             "FILE", "out.html",
             "N", "2");
 
-    private static final List<String> NEED_A_SOLUTION = List.of("simulate", "experiment");
+    private static final List<String> NEED_A_SOLUTION = List.of("simulate", "experiment", "grade-tests");
 
     private final List<String> problems = new ArrayList<>();
 
@@ -64,6 +64,7 @@ class HandoutCommandsTest {
             // Grading a starter is quick, and leaves failures to replay. Experiments need a finished class.
             run(commands, false, input, output);
             solve(handout);
+            copyExampleTest(handout, Labs.of(PLACEHOLDERS.get("LAB")));
             run(commands, true, input, output);
         } finally {
             runner.destroyForcibly();
@@ -133,5 +134,13 @@ class HandoutCommandsTest {
                 }
             }
         }
+    }
+
+    /** The last Java of a lab's instructions is the test that learners begin with. */
+    private static void copyExampleTest(KitFolder handout, Lab lab) throws IOException {
+        String page = Files.readString(handout.instructions(lab).resolve("README.md"));
+        String test = page.substring(page.lastIndexOf("```java")).split("```(java)?")[1];
+        Path tests = Files.createDirectories(handout.ownTests(lab));
+        Files.writeString(tests.resolve(lab.exercise().className() + "Test.java"), test);
     }
 }
