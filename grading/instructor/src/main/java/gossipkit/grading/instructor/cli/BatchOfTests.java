@@ -32,7 +32,7 @@ final class BatchOfTests {
     private final GradebookOptions.Opened opened;
     private final TestsReports reports;
 
-    /** @throws UsageError if  the lab has no mutants */
+    /** @throws UsageError if the lab has no mutants */
     BatchOfTests(
             CommandLine command, KitFolder kit, BatchOrder order, GradebookOptions.Opened opened, boolean hideMutants) {
         this.command = command;

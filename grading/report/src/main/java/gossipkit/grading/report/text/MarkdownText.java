@@ -7,7 +7,7 @@ public final class MarkdownText {
 
     private MarkdownText() {}
 
-    /** Those words, with nothing in them that Markdown would interpret. */
+    /** Escapes each character that Markdown would interpret. */
     public static String escape(String words) {
         return words.replaceAll("[\\\\`*_\\[\\]<>|#&~${}]", "\\\\$0");
     }
