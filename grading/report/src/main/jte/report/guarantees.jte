@@ -1,22 +1,23 @@
+@import gossipkit.grading.core.result.GuaranteeReport
 @import gossipkit.grading.report.html.ReportPage
-@import gossipkit.grading.report.html.Tone
 @import gossipkit.grading.report.text.GuaranteesText
 
 @param ReportPage page
 
 <section class="card stack first" aria-labelledby="guarantees">
 <h2 id="guarantees">Guarantees</h2>
-<p class="soft">All must hold for a pass.</p>
-@for(var check : page.report().guarantees())
-<p>@template.piece.badge(text = GuaranteesText.word(check), tone = check.passed() ? Tone.GOOD : Tone.BAD) <strong>${GuaranteesText.sentence(page.report().lab(), check)}</strong></p>
-@if(check.message().isPresent())
-<p class="quoted">${check.message().get().found()}</p>
+<p class="soft">All must hold for a pass${GuaranteesText.scope(page.report().lab())}.</p>
+@for(var guarantee : GuaranteeReport.of(page.report()))
+<p>@template.piece.badge(text = GuaranteesText.word(guarantee), tone = page.tone(guarantee)) <strong>${guarantee.sentence()}</strong><span class="soft">${GuaranteesText.remark(guarantee)}</span></p>
+@if(page.report().guaranteeFailures().contains(guarantee.check()))
+@template.report.guaranteeFailure(page = page, check = guarantee.check())
 @endif
-@if(page.report().leadingGuarantee().filter(check::equals).isPresent())
-@template.piece.hints(hints = check.hints(page.hintSteps()))
-@endif
-@if(!check.isUnwritten() && check.replayCommand(page.subject()).isPresent())
-@template.piece.command(line = check.replayCommand(page.subject()).get())
-@endif
+@for(var run : guarantee.brokenLater())
+<p>It is ${GuaranteesText.brokenWith(run)}.</p>
+@template.report.guaranteeFailure(page = page, check = run.check())
 @endfor
+@endfor
+@if(GuaranteesText.legend(page.report()).isPresent())
+<p class="soft">${GuaranteesText.legend(page.report()).get()}.</p>
+@endif
 </section>

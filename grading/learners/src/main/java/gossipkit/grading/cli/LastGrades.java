@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.GuaranteeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.KitFolder;
@@ -112,6 +113,9 @@ record LastGrades(Path file) {
 
     private static Grade gradeOf(Subject subject, GradeReport report) {
         Stream<CheckReport> ofBonus = report.bonusItems().stream().flatMap(item -> item.writtenFailures().stream());
+        Stream<CheckReport> withLaterTasks = GuaranteeReport.of(report).stream()
+                .flatMap(guarantee -> guarantee.brokenLater().stream())
+                .map(GuaranteeReport.LaterRun::check);
         Stream<Item> ofGuarantees =
                 Stream.of(Item.GUARANTEES).filter(any -> !report.guarantees().isEmpty());
         return new Grade(
@@ -120,7 +124,8 @@ record LastGrades(Path file) {
                 Stream.concat(report.allItems().stream().map(ItemReport::item), ofGuarantees)
                         .map(Item::id)
                         .toList(),
-                tokensOf(Stream.concat(report.withUnmetGuarantees(report.mistakes()).stream(), ofBonus)),
+                tokensOf(Stream.of(report.withUnmetGuarantees(report.mistakes()).stream(), withLaterTasks, ofBonus)
+                        .flatMap(checks -> checks)),
                 tokensOf(report.allFailures().stream().filter(CheckReport::isUnwritten)));
     }
 

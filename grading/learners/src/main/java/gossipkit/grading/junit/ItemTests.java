@@ -94,7 +94,8 @@ public final class ItemTests {
             throw failure(NotGraded.text(report));
         }
         return Stream.concat(
-                        report.items().stream().flatMap(one -> one.checks().stream()), report.guarantees().stream())
+                        report.items().stream().flatMap(one -> one.checks().stream()),
+                        report.decidingGuarantees().stream())
                 .map(check -> DynamicTest.dynamicTest(check.id(), () -> require(check)));
     }
 

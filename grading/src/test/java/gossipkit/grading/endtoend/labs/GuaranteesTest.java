@@ -36,8 +36,8 @@ class GuaranteesTest {
 
     @ParameterizedTest
     @MethodSource("labs")
-    void eachLabHasTwoToFive(Lab lab) {
-        assertThat(CheckCatalogue.of(lab).guarantees()).hasSizeBetween(2, 5);
+    void eachLabHasTwoToSix(Lab lab) {
+        assertThat(lab.guarantees()).hasSizeBetween(2, 6);
     }
 
     @ParameterizedTest
@@ -60,8 +60,9 @@ class GuaranteesTest {
             for (long seed = 1; seed <= SEEDS; seed++) {
                 GradeReport report = grader.grade(subject, seed, GUARANTEES);
 
-                assertThat(report.guarantees()).hasSameSizeAs(lab.guarantees());
-                assertThat(report.unmetGuarantees())
+                assertThat(report.guarantees()).hasSameSizeAs(grader.catalogue().guarantees());
+                assertThat(report.guarantees())
+                        .filteredOn(check -> !check.passed())
                         .as("%s with seed %d", correct.name(), seed)
                         .map(check -> check.id() + ": " + check.message())
                         .isEmpty();

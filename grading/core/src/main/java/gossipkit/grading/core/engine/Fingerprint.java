@@ -30,7 +30,7 @@ public final class Fingerprint {
 
     /** The values of a card that are only read by people. */
     static final Pattern PROSE = Pattern.compile("/(title|place|hours)\\b|/(exercise|bonus)/rules/"
-            + "|/((exercise|bonus)/(clauses|items)|guarantees)/[^/=]+/(hints|says|category)\\b"
+            + "|/((exercise|bonus)/(clauses|items)|guarantees)/[^/=]+/(hints|says|category|dependsOn)\\b"
             + "|/classicMistakes/[^/=]+/name=");
     /** The values of a card that a batch applies anew to the results that it has kept. */
     static final Pattern MARKING =

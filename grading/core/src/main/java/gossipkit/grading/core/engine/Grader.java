@@ -35,6 +35,7 @@ public final class Grader {
 
     private final CheckCatalogue catalogue;
     private final Suite suite;
+    private final GuaranteeRun guaranteeRun;
     private final BonusRun bonusRun;
     private final SuspectSearch suspects;
 
@@ -50,6 +51,7 @@ public final class Grader {
     public Grader(CheckCatalogue catalogue, SuiteSettings settings) {
         this.catalogue = catalogue;
         this.suite = new Suite(catalogue, settings);
+        this.guaranteeRun = new GuaranteeRun(catalogue, suite);
         this.bonusRun = new BonusRun(catalogue, suite);
         this.suspects = new SuspectSearch(settings);
     }
@@ -79,7 +81,12 @@ public final class Grader {
      */
     public GradeReport grade(LoadedSubject subject, long seed, Optional<Item> item, Progress progress) {
         List<CheckInfo> checks = runnable(subject, item);
-        return grade(subject, seed, item, progress, () -> suite.run(subject, seed, checks, progress));
+        int following = item.isPresent() ? 0 : catalogue.guarantees().size();
+        return grade(subject, seed, item, progress, () -> {
+            SuiteResult result =
+                    suite.run(subject, seed, checks, (done, total) -> progress.ended(done, total + following));
+            return following == 0 ? result : guaranteeRun.after(result, subject, seed, progress);
+        });
     }
 
     /**
@@ -170,11 +177,8 @@ public final class Grader {
         return missing ? List.of() : checks(item);
     }
 
-    /** The guarantees come last: the steps that they take must cost no points. */
     private List<CheckInfo> checks(Optional<Item> item) {
-        return item.map(catalogue::of)
-                .orElseGet(() -> Stream.concat(catalogue.base().stream(), catalogue.guarantees().stream())
-                        .toList());
+        return item.map(catalogue::of).orElseGet(catalogue::base);
     }
 
     /** What is to say of the bonus, if nothing but that item is graded. */

@@ -68,13 +68,12 @@ public final class CheckCatalogue {
             if (check.hidden()) {
                 throw new GraderFault("the check " + check.id() + " is hidden, but a guarantee cannot be");
             }
-            // A card of release 1.1.0 has no guarantees, so none is checked.
-            if (lab.guarantee(check.id()).isEmpty() && !lab.guarantees().isEmpty()) {
-                throw new GraderFault("the check " + check.id() + " is about no guarantee in the lab.yaml of " + lab);
-            }
         }
+        // The card of an earlier release lacks the newer guarantees, which then do not run.
         return lab.guarantees().stream()
-                .flatMap(guarantee -> find(found, guarantee.check()).stream())
+                .flatMap(Guarantee::checks)
+                .sorted(Comparator.comparing(id -> lab.laterTask(id).isPresent()))
+                .flatMap(id -> find(found, id).stream())
                 .toList();
     }
 
@@ -90,10 +89,9 @@ public final class CheckCatalogue {
                 throw new GraderFault("the kit is damaged: no check for item " + item.id() + " of the lab " + lab);
             }
         }
-        for (Guarantee guarantee : lab.guarantees()) {
-            if (catalogue.check(guarantee.check()).isEmpty()) {
-                throw new GraderFault(
-                        "the lab.yaml of " + lab + " has a guarantee without a check: " + guarantee.check());
+        for (String id : lab.guarantees().stream().flatMap(Guarantee::checks).toList()) {
+            if (catalogue.check(id).isEmpty()) {
+                throw new GraderFault("the lab.yaml of " + lab + " has a guarantee without a check: " + id);
             }
         }
         return catalogue;
@@ -177,7 +175,7 @@ public final class CheckCatalogue {
                 : checks.stream().filter(check -> check.item().equals(item)).toList();
     }
 
-    /** Those of the guarantees, in the order of the card. */
+    /** Those of the guarantees, in the order of the card; first all that decide the pass. */
     public List<CheckInfo> guarantees() {
         return guarantees;
     }

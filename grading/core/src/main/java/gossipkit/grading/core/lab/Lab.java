@@ -110,7 +110,11 @@ public record Lab(
                 bonus.map(part -> part.with(points, others)),
                 simulation,
                 over,
-                others.drops(Item.GUARANTEES.id()) ? List.of() : guarantees,
+                others.drops(Item.GUARANTEES.id())
+                        ? List.of()
+                        : guarantees.stream()
+                                .map(one -> one.withoutDroppedTasks(others))
+                                .toList(),
                 mistakes,
                 essential,
                 hints,
@@ -165,7 +169,17 @@ public record Lab(
 
     /** The guarantee that the check with that id is about. */
     public Optional<Guarantee> guarantee(String checkId) {
-        return guarantees.stream().filter(one -> one.check().equals(checkId)).findFirst();
+        return guarantees.stream()
+                .filter(one -> one.checks().anyMatch(checkId::equals))
+                .findFirst();
+    }
+
+    /** The later task with which the check with that id runs a guarantee. Such a check does not decide the pass. */
+    public Optional<Item> laterTask(String checkId) {
+        return guarantee(checkId)
+                .flatMap(one -> one.laterTasks().stream()
+                        .filter(task -> one.checkWith(task).equals(checkId))
+                        .findFirst());
     }
 
     /** All rules, those of the bonus last. */

@@ -54,7 +54,7 @@ final class LabCard {
                 bonus,
                 card.find("simulation").map(node -> type(node, node.text())),
                 card.find("over").map(LabCard::types).orElse(Map.of()),
-                card.find("guarantees").map(this::guarantees).orElse(List.of()),
+                card.find("guarantees").map(all -> guarantees(all, exercise)).orElse(List.of()),
                 mistakes(exercise),
                 Collections.unmodifiableSet(essential),
                 Collections.unmodifiableMap(hints),
@@ -160,14 +160,34 @@ final class LabCard {
         }
     }
 
-    private List<Guarantee> guarantees(CardNode all) {
+    private List<Guarantee> guarantees(CardNode all, Part exercise) {
         List<Guarantee> guarantees = new ArrayList<>();
-        all.entries().forEach((name, guarantee) -> {
-            String check = Item.GUARANTEES.id() + "." + name;
-            guarantees.add(new Guarantee(check, guarantee.get("says").text()));
-            hints.put(check, guarantee.get("hints").texts());
+        all.entries().forEach((name, node) -> {
+            Guarantee guarantee = new Guarantee(
+                    Item.GUARANTEES.id() + "." + name,
+                    node.get("says").text(),
+                    node.find("with")
+                            .map(ids -> Prerequisites.tasks(ids, exercise.items()))
+                            .orElse(List.of()),
+                    node.find("dependsOn")
+                            .map(ids -> rulesOrClauses(ids, exercise))
+                            .orElse(List.of()));
+            guarantees.add(guarantee);
+            guarantee
+                    .checks()
+                    .forEach(check -> hints.put(check, node.get("hints").texts()));
         });
         return List.copyOf(guarantees);
+    }
+
+    private List<String> rulesOrClauses(CardNode ids, Part exercise) {
+        for (String id : ids.oneOrMoreTexts()) {
+            if (!clauses.containsKey(id)
+                    && exercise.rules().stream().map(Rule::id).noneMatch(id::equals)) {
+                throw ids.wrongKey("names \"" + id + "\", which is neither a rule nor a clause");
+            }
+        }
+        return ids.oneOrMoreTexts();
     }
 
     private List<ClassicMistake> mistakes(Part exercise) {

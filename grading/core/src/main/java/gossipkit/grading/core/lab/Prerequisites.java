@@ -22,7 +22,8 @@ public final class Prerequisites {
         lab.classicMistakes().forEach(mistake -> keys.add(mistake.letter()));
         card.find("needs")
                 .ifPresentOrElse(
-                        all -> all.entriesAmong(keys, "key").forEach((key, ids) -> needs.put(key, tasks(ids))),
+                        all -> all.entriesAmong(keys, "key")
+                                .forEach((key, ids) -> needs.put(key, tasks(ids, lab.items()))),
                         () -> lab.classicMistakes()
                                 .forEach(mistake -> needs.put(mistake.letter(), tasksUpTo(mistake))));
     }
@@ -41,9 +42,12 @@ public final class Prerequisites {
         return tasks.stream().limit(before + 1).toList();
     }
 
-    private List<Item> tasks(CardNode ids) {
+    static List<Item> tasks(CardNode ids, List<Item> known) {
         return ids.oneOrMoreTexts().stream()
-                .map(id -> lab.item(id).orElseThrow(() -> ids.wrongKey("names \"" + id + "\", which is no task")))
+                .map(id -> known.stream()
+                        .filter(task -> task.id().equals(id))
+                        .findFirst()
+                        .orElseThrow(() -> ids.wrongKey("names \"" + id + "\", which is no task")))
                 .sorted()
                 .toList();
     }

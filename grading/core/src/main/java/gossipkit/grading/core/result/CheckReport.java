@@ -144,6 +144,11 @@ public record CheckReport(
         return outcome == Outcome.FAILED || outcome == Outcome.CRASHED && !isUnwritten();
     }
 
+    /** Whether the run of a guarantee has measured the opposite. A run that is stopped for a flood names a rule. */
+    public boolean breaksGuarantee() {
+        return outcome == Outcome.FAILED && message.flatMap(Message::rule).isEmpty();
+    }
+
     /** The TODO that stopped it, if one did. */
     public Optional<Todo> todo() {
         return message.flatMap(told -> told.failure().todo());

@@ -254,7 +254,7 @@ public record GradeReport(
 
     /** Those failures, and the guarantees that written code does not meet, in the order in which to read them. */
     public List<CheckReport> withUnmetGuarantees(List<CheckReport> failures) {
-        Stream<CheckReport> unmet = unmetGuarantees().stream().filter(check -> !check.isUnwritten());
+        Stream<CheckReport> unmet = guaranteeFailures().stream();
         return (leadingGuarantee().isPresent()
                         ? Stream.concat(unmet, failures.stream())
                         : Stream.concat(failures.stream(), unmet))
@@ -303,11 +303,28 @@ public record GradeReport(
         return unmetGuarantees().isEmpty() && classicMistakes().isEmpty();
     }
 
+    /** The checks of guarantees that decide the pass: all but those with a later task. */
+    public List<CheckReport> decidingGuarantees() {
+        return guarantees.stream()
+                .filter(check -> lab.laterTask(check.id()).isEmpty())
+                .toList();
+    }
+
     /** The guarantees that are broken, and after them those that could not be judged. */
     public List<CheckReport> unmetGuarantees() {
-        return guarantees.stream()
+        return decidingGuarantees().stream()
                 .filter(check -> !check.passed())
-                .sorted(Comparator.comparing(check -> !check.isViolated()))
+                .sorted(Comparator.comparing(check -> !check.breaksGuarantee()))
+                .toList();
+    }
+
+    /** The unmet guarantees to tell of: the broken ones, and one whose run was stopped, since one bug stops many. */
+    public List<CheckReport> guaranteeFailures() {
+        return Stream.concat(
+                        unmetGuarantees().stream().filter(CheckReport::breaksGuarantee),
+                        unmetGuarantees().stream()
+                                .filter(check -> !check.breaksGuarantee() && !check.isUnwritten())
+                                .limit(1))
                 .toList();
     }
 

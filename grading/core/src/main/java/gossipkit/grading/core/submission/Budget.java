@@ -4,6 +4,7 @@ import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.Limits;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /**
  * What a subject may still use up in the grade under way. Its base and its bonus share it: whoever stays inside the
@@ -13,6 +14,7 @@ public final class Budget {
 
     private long steps;
     private long stepsOfCallMax;
+    private long stepsOfGradeMax;
     private long nanos;
 
     /** A whole one. */
@@ -24,7 +26,25 @@ public final class Budget {
     public synchronized void renew() {
         steps = Limits.STEPS_OF_GRADE;
         stepsOfCallMax = 0;
+        stepsOfGradeMax = 0;
         nanos = Limits.COMPUTING_OF_GRADE.toNanos();
+    }
+
+    /** Runs checks that get all the steps of a grade for themselves. They share the CPU time with the others. */
+    public <T> T withOwnSteps(Supplier<T> checks) {
+        long left = replaceSteps(Limits.STEPS_OF_GRADE);
+        try {
+            return checks.get();
+        } finally {
+            replaceSteps(left);
+        }
+    }
+
+    private synchronized long replaceSteps(long left) {
+        long before = steps;
+        stepsOfGradeMax = stepsOfGrade();
+        steps = left;
+        return before;
     }
 
     /** A call took so many steps. */
@@ -33,9 +53,9 @@ public final class Budget {
         stepsOfCallMax = Math.max(stepsOfCallMax, taken);
     }
 
-    /** The steps of all calls of this grade so far. */
+    /** The steps of all calls of this grade so far, or those of checks with their own steps if these took more. */
     public synchronized long stepsOfGrade() {
-        return Limits.STEPS_OF_GRADE - steps;
+        return Math.max(stepsOfGradeMax, Limits.STEPS_OF_GRADE - steps);
     }
 
     /** The steps of its longest call. A separate process reports a call together with the view that follows it. */

@@ -157,7 +157,7 @@ class PassTest {
                 Optional.empty(),
                 Optional.empty(),
                 Map.of(),
-                List.of(new Guarantee(GUARANTEE, "a crash is found")),
+                List.of(new Guarantee(GUARANTEE, "a crash is found", List.of(), List.of())),
                 List.of(mistakes),
                 Set.of(),
                 Map.of(),

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.Budget;
@@ -81,14 +82,16 @@ public record Soak(Lab lab, Optional<String> variant) {
 
     /** A variant need not have the bonus. */
     private boolean passes(GradeReport report) {
-        return variant.isEmpty()
+        boolean full = variant.isEmpty()
                 ? report.isPerfect()
                 : report.passed() && report.score().equals(Points.of(report.maxScore()));
+        return full && report.guarantees().stream().allMatch(CheckReport::passed);
     }
 
     /** Score and bonus, or why there is none, and what failed first. */
     static String told(GradeReport report) {
-        String failed = Stream.concat(report.allFailures().stream(), report.unmetGuarantees().stream())
+        String failed = Stream.concat(report.allFailures().stream(), report.guarantees().stream())
+                .filter(check -> !check.passed())
                 .findFirst()
                 .map(check -> ", " + check.id() + " " + check.outcome())
                 .orElse("");

@@ -4,6 +4,7 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Clause;
+import gossipkit.grading.core.lab.Guarantee;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
@@ -205,16 +206,21 @@ final class CardReview {
     }
 
     private void reviewGuarantees() {
-        if (lab.guarantees().isEmpty() && lab.item(Checks.GUARANTEES).isEmpty()) {
+        if (lab.item(Checks.GUARANTEES).isEmpty()) {
             CheckCatalogue.shownClasses(lab).stream()
                     .filter(type -> type.getAnnotation(Checks.class).value().equals(Checks.GUARANTEES))
-                    .forEach(type -> flaws.add(card.flaw(
-                            "it has no guarantees, so the checks of " + type.getSimpleName() + " do not run")));
+                    .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                    .filter(CheckCatalogue::isCheck)
+                    .map(method -> Checks.GUARANTEES + "." + CheckInfo.kebab(method.getName()))
+                    .filter(id -> lab.guarantee(id).isEmpty())
+                    .sorted()
+                    .forEach(id -> flaws.add(
+                            card.flaw("none of its guarantees has the check " + id + ", so that does not run")));
         }
-        for (CheckInfo check : checks.guarantees()) {
-            problemOfHints(check.hints())
-                    .ifPresent(what -> flaws.add(
-                            card.flaw(name(check.id()) + " " + what, "\nguarantees:", " " + name(check.id()) + ":")));
+        for (Guarantee guarantee : lab.guarantees()) {
+            String name = name(guarantee.check());
+            problemOfHints(lab.hints().get(guarantee.check()))
+                    .ifPresent(what -> flaws.add(card.flaw(name + " " + what, "\nguarantees:", " " + name + ":")));
         }
     }
 

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.GuaranteeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.FailureText;
@@ -74,6 +75,15 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, List
     /** How many points pass, or which share of them if only one item was asked for. */
     public String passMark() {
         return Result.passMark(report);
+    }
+
+    /** The colour of a guarantee's badge. */
+    public Tone tone(GuaranteeReport guarantee) {
+        return switch (guarantee.state()) {
+            case HOLDS -> Tone.GOOD;
+            case AT_RISK, IN_PART -> Tone.WARN;
+            case BROKEN, NOT_SHOWN -> Tone.BAD;
+        };
     }
 
     /** The classic mistake or the guarantee that prevents the pass, in a sentence. */

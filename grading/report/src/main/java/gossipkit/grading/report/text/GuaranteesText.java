@@ -1,11 +1,15 @@
 package gossipkit.grading.report.text;
 
-import gossipkit.grading.core.lab.Guarantee;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Prerequisites;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.GuaranteeReport;
+import gossipkit.grading.core.result.GuaranteeReport.LaterRun;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The guarantees of a report: a line for each, and for those that do not hold what was found instead. */
 public final class GuaranteesText {
@@ -18,17 +22,68 @@ public final class GuaranteesText {
         this.failures = failures;
     }
 
-    /** What the guarantee of that check says. */
-    public static String sentence(Lab lab, CheckReport check) {
-        return lab.guarantee(check.id()).map(Guarantee::sentence).orElseGet(check::inWords);
+    /** Which tasks the deciding runs use, to follow "all must hold for a pass"; empty if they may use all. */
+    public static String scope(Lab lab) {
+        int last = Prerequisites.of(lab).ofGuarantees().stream()
+                .mapToInt(Item::number)
+                .max()
+                .orElse(1);
+        return lab.guarantees().stream()
+                        .allMatch(guarantee -> guarantee.laterTasks().isEmpty())
+                ? ""
+                : ", in runs that need no task after task " + last;
     }
 
     /** What came of it, in a word or two. */
-    public static String word(CheckReport check) {
-        if (check.passed()) {
-            return "holds";
-        }
-        return check.isViolated() ? "BROKEN" : "not shown";
+    public static String word(GuaranteeReport guarantee) {
+        return switch (guarantee.state()) {
+            case HOLDS -> "holds";
+            case AT_RISK -> "at risk";
+            case IN_PART -> "in part";
+            case BROKEN -> "BROKEN";
+            case NOT_SHOWN -> "not shown";
+        };
+    }
+
+    /** What follows the sentence of a guarantee: what was run, or why it was not. */
+    public static String remark(GuaranteeReport guarantee) {
+        Optional<String> remark = switch (guarantee.state()) {
+            case HOLDS -> heldLater(guarantee);
+            case AT_RISK -> guarantee.brokenRule().map(rule -> "needs rule " + rule);
+            case IN_PART, BROKEN -> Optional.empty();
+            case NOT_SHOWN -> Optional.of(whyNotShown(guarantee.check()));
+        };
+        return remark.map(text -> " (" + text + ")").orElse("");
+    }
+
+    private static Optional<String> heldLater(GuaranteeReport guarantee) {
+        List<String> tasks = guarantee.laterRuns().stream()
+                .filter(run -> run.check().passed())
+                .map(run -> run.task().task())
+                .toList();
+        return Optional.of((tasks.size() == 1 ? "also with task " : "also with tasks ") + String.join(", ", tasks))
+                .filter(text -> !tasks.isEmpty());
+    }
+
+    private static String whyNotShown(CheckReport check) {
+        return check.todo().map(todo -> "waits for TODO " + todo.task()).orElseGet(() -> switch (check.outcome()) {
+            case CRASHED -> "your code crashed in the run";
+            case NOT_RUN -> "not run";
+            default -> "the run had to be stopped";
+        });
+    }
+
+    /** What a failed run with a later task means. */
+    public static String brokenWith(LaterRun run) {
+        return "broken with task " + run.task().task() + " (" + run.task().id() + "); this does not prevent a pass";
+    }
+
+    /** Explains "at risk", if the report uses these words. */
+    public static Optional<String> legend(GradeReport report) {
+        return Optional.of(
+                        "\"at risk\" does not prevent a pass: its runs went well, but a check found that rule broken")
+                .filter(text -> GuaranteeReport.of(report).stream()
+                        .anyMatch(guarantee -> guarantee.state() == GuaranteeReport.State.AT_RISK));
     }
 
     /** Whole lines, the first of them empty; none if no guarantee was judged. */
@@ -36,21 +91,39 @@ public final class GuaranteesText {
         if (report.guarantees().isEmpty()) {
             return "";
         }
-        List<String> lines =
-                new ArrayList<>(List.of("", "  " + paint.strong("Guarantees") + ": all must hold for a pass"));
-        for (CheckReport check : report.guarantees()) {
-            String word = String.format("%-9s", word(check));
-            String waiting = check.todo()
-                    .map(todo -> paint.weak(" (waits for TODO " + todo.task() + ")"))
-                    .orElse("");
-            lines.add("  " + (check.passed() ? paint.good(word) : paint.bad(word)) + "   "
-                    + sentence(report.lab(), check) + waiting);
-            if (!check.passed() && !check.isUnwritten()) {
-                check.message().ifPresent(message -> lines.addAll(Labelled.lines("found", message.found())));
+        List<String> lines = new ArrayList<>(
+                List.of("", "  " + paint.strong("Guarantees") + ": all must hold for a pass" + scope(report.lab())));
+        for (GuaranteeReport guarantee : GuaranteeReport.of(report)) {
+            CheckReport check = guarantee.check();
+            lines.add(head(guarantee));
+            if (report.guaranteeFailures().contains(check)) {
+                lines.addAll(found(check));
                 lines.addAll(showsHints(report, check) ? failures.advice(check) : failures.replay(check));
             }
+            for (LaterRun run : guarantee.brokenLater()) {
+                lines.addAll(Labelled.lines("note", brokenWith(run)));
+                lines.addAll(found(run.check()));
+                lines.addAll(failures.replay(run.check()));
+            }
         }
+        legend(report).ifPresent(text -> lines.add(paint.weak("  " + text)));
         return String.join("\n", lines) + "\n";
+    }
+
+    private String head(GuaranteeReport guarantee) {
+        String word = String.format("%-9s", word(guarantee));
+        String painted = switch (guarantee.state()) {
+            case HOLDS -> paint.good(word);
+            case AT_RISK, IN_PART -> paint.strong(word);
+            case BROKEN, NOT_SHOWN -> paint.bad(word);
+        };
+        return "  " + painted + "   " + guarantee.sentence() + paint.weak(remark(guarantee));
+    }
+
+    private static List<String> found(CheckReport check) {
+        return check.message()
+                .map(message -> Labelled.lines("found", message.found()))
+                .orElse(List.of());
     }
 
     /** A guarantee breaks for many reasons. So a reader who gets one hint gets that of the broken rule, if there is one. */

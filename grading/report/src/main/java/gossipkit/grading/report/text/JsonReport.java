@@ -10,6 +10,7 @@ import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.GuaranteeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
 import java.util.List;
@@ -79,16 +80,29 @@ public final class JsonReport {
                     .put("letter", mistake.letter())
                     .put("name", mistake.name());
         }
-        for (CheckReport check : report.guarantees()) {
+        for (GuaranteeReport guarantee : GuaranteeReport.of(report)) {
             ObjectNode node = root.withArray("guarantees").addObject();
-            node.put("id", check.id());
-            node.put("says", GuaranteesText.sentence(report.lab(), check));
-            node.put("holds", check.passed());
-            node.put("outcome", check.outcome().name());
-            putIfPresent(node, "found", check.message().map(Message::found));
-            putIfPresent(node, "hint", check.hints().stream().findFirst());
-            putIfPresent(node, "replay", check.replay());
+            node.put("id", guarantee.check().id());
+            node.put("says", guarantee.sentence());
+            putRun(node, guarantee.check());
+            node.put("state", guarantee.state().name());
+            putIfPresent(node, "brokenRule", guarantee.brokenRule());
+            for (GuaranteeReport.LaterRun run : guarantee.laterRuns()) {
+                putRun(
+                        node.withArray("laterTasks")
+                                .addObject()
+                                .put("task", run.task().id()),
+                        run.check());
+            }
         }
+    }
+
+    private static void putRun(ObjectNode node, CheckReport check) {
+        node.put("holds", check.passed());
+        node.put("outcome", check.outcome().name());
+        putIfPresent(node, "found", check.message().map(Message::found));
+        putIfPresent(node, "hint", check.hints().stream().findFirst());
+        putIfPresent(node, "replay", check.replay());
     }
 
     private static void putBonus(ObjectNode bonus, GradeReport report) {

@@ -4,6 +4,8 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.GuaranteeReport;
+import gossipkit.grading.core.result.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -57,15 +59,20 @@ public final class Result {
         return mistakes(report)
                 .map(mistakes -> "it makes " + mistakes)
                 .or(() -> report.leadingGuarantee()
-                        .map(check ->
-                                (check.isViolated() ? "it breaks " : "it has not shown ") + guarantees(report, check)));
+                        .map(check -> (check.breaksGuarantee()
+                                        ? "it breaks "
+                                        : isCrash(check) ? "it crashes in the run for " : "it has not shown ")
+                                + guarantees(report, check)));
     }
 
     /** The same as a noun: {@code a classic mistake: no indirect probe (A)}. */
     public static Optional<String> cause(GradeReport report) {
         return mistakes(report)
                 .or(() -> report.leadingGuarantee()
-                        .map(check -> (check.isViolated() ? "breaking " : "not showing ") + guarantees(report, check)));
+                        .map(check -> (check.breaksGuarantee()
+                                        ? "breaking "
+                                        : isCrash(check) ? "a crash in the run for " : "not showing ")
+                                + guarantees(report, check)));
     }
 
     private static Optional<String> mistakes(GradeReport report) {
@@ -75,13 +82,17 @@ public final class Result {
                 .filter(text -> !mistakes.isEmpty());
     }
 
-    /** The first by its sentence, and the others that ended like it by their number. */
+    /** The first by its sentence, and the others that ended like it by their number. A crash is one failure. */
     private static String guarantees(GradeReport report, CheckReport first) {
         long more = report.unmetGuarantees().stream()
-                        .filter(check -> check.isViolated() == first.isViolated())
+                        .filter(check -> check.breaksGuarantee() == first.breaksGuarantee())
                         .count()
                 - 1;
-        return "the guarantee \"" + GuaranteesText.sentence(report.lab(), first) + "\""
-                + (more == 0 ? "" : " and " + more + " more");
+        return "the guarantee \"" + GuaranteeReport.of(report, first).sentence() + "\""
+                + (more == 0 || isCrash(first) ? "" : " and " + more + " more");
+    }
+
+    private static boolean isCrash(CheckReport check) {
+        return check.outcome() == Outcome.CRASHED && !check.isUnwritten();
     }
 }

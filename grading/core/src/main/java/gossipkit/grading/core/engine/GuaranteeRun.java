@@ -1,0 +1,52 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.submission.LoadedSubject;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Runs the checks of the guarantees, after those of the tasks. */
+final class GuaranteeRun {
+
+    private final CheckCatalogue catalogue;
+    private final Suite suite;
+
+    GuaranteeRun(CheckCatalogue catalogue, Suite suite) {
+        this.catalogue = catalogue;
+        this.suite = suite;
+    }
+
+    /**
+     * The results of the tasks, followed by those of the guarantees. These have steps of their own: they must cost the
+     * bonus no points, and a slow later task must not cost the pass.
+     */
+    SuiteResult after(SuiteResult ofTasks, LoadedSubject subject, long seed, Progress progress) {
+        List<CheckInfo> checks = catalogue.guarantees().stream()
+                .filter(check -> catalogue
+                        .lab()
+                        .laterTask(check.id())
+                        .map(task -> isBegun(task, ofTasks, subject))
+                        .orElse(true))
+                .toList();
+        int all = ofTasks.checks().size() + catalogue.guarantees().size();
+        Progress onward = (done, total) -> progress.ended(all - total + done, all);
+        return SuiteResult.of(
+                List.of(ofTasks, subject.budget().withOwnSteps(() -> suite.runMore(subject, seed, checks, onward))));
+    }
+
+    /** Most TODOs of later tasks are comments, which throw nothing; and learners leave some in code that works. */
+    private static boolean isBegun(Item task, SuiteResult ofTasks, LoadedSubject subject) {
+        Pattern todo = Pattern.compile("TODO " + task.task() + "\\b");
+        boolean hasTodo = subject.origin().stream()
+                .flatMap(origin -> origin.sources().files().values().stream())
+                .anyMatch(todo.asPredicate());
+        return !hasTodo
+                || ofTasks.checks().stream()
+                        .filter(result -> result.check().item().equals(task)
+                                && result.check().essential())
+                        .allMatch(CheckResult::passed);
+    }
+}

@@ -1,0 +1,81 @@
+package gossipkit.grading.core.result;
+
+import gossipkit.grading.core.lab.Guarantee;
+import gossipkit.grading.core.lab.Item;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * All that a grade has found about one guarantee.
+ *
+ * @param sentence what the guarantee says
+ * @param check the check that decides the pass
+ * @param laterRuns its checks with the later tasks that are written
+ * @param brokenRule a rule that it depends on, and that a check of a task has found broken
+ */
+public record GuaranteeReport(
+        String sentence, CheckReport check, List<LaterRun> laterRuns, Optional<String> brokenRule) {
+
+    /** The check of a guarantee with the operations of a task that a pass does not need. */
+    public record LaterRun(Item task, CheckReport check) {}
+
+    /** What a report may say of a guarantee. The first three are enough for a pass. */
+    public enum State {
+        /** Nothing in the report speaks against it. */
+        HOLDS,
+        /** It held in its runs, but a rule that it depends on is broken. */
+        AT_RISK,
+        /** It is broken only with a later task. */
+        IN_PART,
+        /** A run has measured the opposite. */
+        BROKEN,
+        /** A TODO, an exception or a limit has stopped its run. */
+        NOT_SHOWN
+    }
+
+    /** One for each guarantee that was judged, in the order of the instructions. */
+    public static List<GuaranteeReport> of(GradeReport report) {
+        return report.decidingGuarantees().stream()
+                .map(check -> of(report, check))
+                .toList();
+    }
+
+    /** The guarantee that one of the report's deciding checks is about. */
+    public static GuaranteeReport of(GradeReport report, CheckReport check) {
+        // A stored grade may have a guarantee that the card has since lost.
+        Guarantee guarantee = report.lab()
+                .guarantee(check.id())
+                .orElseGet(() -> new Guarantee(check.id(), check.inWords(), List.of(), List.of()));
+        List<LaterRun> laterRuns = guarantee.laterTasks().stream()
+                .flatMap(task -> report.guarantees().stream()
+                        .filter(run -> run.id().equals(guarantee.checkWith(task)))
+                        .map(run -> new LaterRun(task, run)))
+                .toList();
+        Optional<String> brokenRule = report.mistakes().stream()
+                .flatMap(failed -> failed.message().map(Message::failure).stream())
+                .filter(failure -> Stream.concat(failure.rule().stream(), failure.clause().stream())
+                        .anyMatch(guarantee.dependsOn()::contains))
+                .findFirst()
+                .flatMap(Failure::rule);
+        return new GuaranteeReport(guarantee.sentence(), check, laterRuns, brokenRule);
+    }
+
+    /** The worst that was found. */
+    public State state() {
+        if (!check.passed()) {
+            return check.breaksGuarantee() ? State.BROKEN : State.NOT_SHOWN;
+        }
+        if (!brokenLater().isEmpty()) {
+            return State.IN_PART;
+        }
+        return brokenRule.isPresent() ? State.AT_RISK : State.HOLDS;
+    }
+
+    /** The later tasks that break it; none if it does not even hold without them. */
+    public List<LaterRun> brokenLater() {
+        return laterRuns.stream()
+                .filter(run -> check.passed() && run.check().breaksGuarantee())
+                .toList();
+    }
+}
