@@ -1526,6 +1526,9 @@ bonus:
 guarantees:
   every-join-is-noticed:
     says: all members learn of a member that joins
+    with: [metadata_propagation]
+    dependsOn: [J1.each-seed-once, J2, M1.new-member-is-stored, M4.winner-is-queued, G1.sync-has-own-claim,
+      G1.sync-has-whole-view, G2.news-spreads]
     hints:
       - All members ask node1 for its view. How does an early member hear of one that asks later?
       - Follow the claim of a newcomer from its SyncRequest (J1, J2) into your queue (M4), and into your Pings (G2).
@@ -1533,6 +1536,8 @@ guarantees:
         stays queued until it has been sent 3 x L(n) times.
   every-crash-is-noticed:
     says: all members declare a crashed member dead
+    dependsOn: [P5.silence-makes-suspect, P5.crash-is-suspected, T2.timer-is-scheduled, T3.suspect-dies,
+      T3.crash-is-noticed]
     hints:
       - The crashed member answers nothing. Who pings it, who suspects it, and what ends the suspicion?
       - Follow it from a Ping (P1) to the suspicion (P5), and from the timer (T2) to the death (T3). Then look for an
@@ -1541,13 +1546,18 @@ guarantees:
         makes the suspect DEAD. Only a higher incarnation makes it ALIVE again.
   false-suspicions-are-rare:
     says: lost messages rarely make a running member a suspect
+    dependsOn: [P4.relays-are-asked, P4.broken-link-is-bridged, P5.not-too-early, P5.only-after-failed-probe,
+      P5.no-suspect-without-loss, P6.ack-ends-probe, P6.ack-after-timeout, P7.relay-does-not-probe]
     hints:
-      - A Ping or its Ack is lost in one probe of five. Which other way can the answer take, and how long do you wait?
+      - On two links, each Ping or its Ack is lost. Which other way can the answer take, and how long do you wait?
       - Follow a probe from probeTimeout (P4) through a relay (P7) to the forwarded Ack (P6). When do you suspect (P5)?
       - At probeTimeout, ask the relays and keep the probe open. One Ack through any relay ends it. Suspect the target
         only if no valid Ack has come after a whole probeInterval.
   no-running-member-is-declared-dead:
     says: no running member is declared dead
+    with: [metadata_propagation, leave]
+    dependsOn: [T1, T3.not-too-early, T3.timer-of-one-suspicion, T3.no-death-without-loss, M6.only-dead-or-left,
+      S1.paused-member-comes-back, S1.refutation-reaches-all, S6]
     hints:
       - A member that pauses is suspected. How long does it have to refute, and who hears the refutation?
       - Follow the suspicion (T1, T2) to the suspect (T6), and its refutation (S1) to all others (M1, G2). What does the
@@ -1556,11 +1566,22 @@ guarantees:
         member DEAD only if it is still SUSPECT at that incarnation.
   a-restarted-member-comes-back:
     says: a member that restarts is taken back
+    with: [leave]
+    dependsOn: [L3, S4.restart-raises-incarnation]
     hints:
       - The new process starts at incarnation 0, and the others hold it DEAD. How does it learn that, and what wins?
       - Look at the Sync that answers it (J2, T7), at its refutation (S1), and at how the others merge that (M1, L3).
       - The Sync tells the member that it is DEAD. It refutes that like a suspicion, and ALIVE at the higher incarnation
         replaces DEAD in every view.
+  the-cluster-falls-quiet:
+    says: when nothing happens, the cluster falls quiet
+    with: [metadata_propagation, leave, fanout_limit]
+    dependsOn: [G6]
+    hints:
+      - Look at the end of the run. Which change or which message comes again and again, and what causes it?
+      - An old claim must cause nothing, about another member (M3) or about you (S3, S4). An Ack ends its probe (P6).
+      - Queue and report only a claim that wins. Raise your incarnation only against a wrong claim. From task 8 on,
+        retire each update after 3 x L(n) sends.
 
 # A submission that skips one of these tasks misses crashes, or declares running members dead.
 needs:

@@ -88,6 +88,46 @@ class SwimVerdictTest {
         assertThat(report.passed()).isEqualTo(broken.isEmpty());
     }
 
+    static Stream<Arguments> harms() {
+        String sends = "SENDS_PER_ROUND * others.sizeFactor()";
+        return Stream.of(
+                arguments(DEATH_DESPITE_REFUTATION, "no-running-member-is-declared-dead"),
+                arguments(
+                        new Slip("forgets the multiplier", "Membership", "config.suspicionMultiplier() * ", ""),
+                        "no-running-member-is-declared-dead"),
+                arguments(
+                        new Slip("forgets the living", "Membership", "!belief.isActive() && expired", "expired"),
+                        "no-running-member-is-declared-dead"),
+                arguments(
+                        new Slip("sends news too few times", "BroadcastQueue", sends, "others.sizeFactor()"),
+                        "every-join-is-noticed"),
+                arguments(
+                        new Slip(
+                                "probes for one pass",
+                                "ProbeOrder",
+                                "return order.isEmpty();",
+                                "return next >= order.size();"),
+                        "every-crash-is-noticed"),
+                arguments(
+                        new Slip(
+                                "reports each claim",
+                                "Membership",
+                                "!claim.supersedes(held.claim())) {",
+                                "!claim.supersedes(held.claim())) { queue.add(claim); report(null, claim, out);"),
+                        "the-cluster-falls-quiet"),
+                arguments(
+                        new Slip("retires no update", "BroadcastQueue", "entry.sends++;", ""),
+                        "the-cluster-falls-quiet-with-metadata-propagation"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("harms")
+    void aBugThatHarmsTheClusterBreaksTheGuaranteeAboutThatHarm(Slip slip, String guarantee) throws Ungradable {
+        assertThat(run(slip, ("guarantee." + guarantee)::equals))
+                .singleElement()
+                .matches(CheckReport::breaksGuarantee);
+    }
+
     static Stream<Arguments> letters() {
         String fill = "taken.size() < maxPiggyback";
         String renew = "self.renew(highest + 1);";
@@ -162,8 +202,9 @@ class SwimVerdictTest {
     }
 
     private List<CheckReport> run(Slip slip, Predicate<String> ids) throws Ungradable {
-        List<CheckInfo> checks =
-                catalogue.base().stream().filter(check -> ids.test(check.id())).toList();
+        List<CheckInfo> checks = Stream.concat(catalogue.base().stream(), catalogue.guarantees().stream())
+                .filter(check -> ids.test(check.id()))
+                .toList();
         return new Suite(catalogue, SuiteSettings.outcomesOnly())
                 .run(slip.load(subjects), 1, checks, Progress.NONE).checks().stream()
                         .map(CheckReport::of)

@@ -139,15 +139,17 @@ public final class Cluster {
 
     /** The same, but only until the run has reached that age. */
     public Cluster runUntilQuiet(Duration ageMax) {
-        long since;
+        boolean news;
         do {
-            since = simulation.nowMillis();
-            runForSeconds(QUIET_SECONDS);
-        } while (simulation.nowMillis() < ageMax.toMillis() && hasCarriedNews(since));
+            news = carriesNewsInNext(QUIET_SECONDS);
+        } while (news && simulation.nowMillis() < ageMax.toMillis());
         return this;
     }
 
-    private boolean hasCarriedNews(long sinceMillis) {
+    /** Lets so many seconds pass, and tells whether a message carried an update in that time. */
+    public boolean carriesNewsInNext(long seconds) {
+        long sinceMillis = simulation.nowMillis();
+        runForSeconds(seconds);
         return sent().anyMatch(sent -> sent.atMillis() > sinceMillis
                 && !((GossipMessage) sent.message()).updates().isEmpty());
     }

@@ -25,9 +25,11 @@ public final class WholeRuns {
     }
 
     /**
-     * Gossip is random, so even a correct class fails a run now and then. A broken class fails them all. So the run is
-     * repeated with other seeds until it measures 0, which a correct class nearly always does at once.
+     * Repeats a run with other seeds until it measures 0.
+     *
+     * @deprecated it passes a class that fails most runs. Choose the faults, or count the failed runs against a bound
      */
+    @Deprecated
     public static void demandOneWithNone(String purpose, int members, Function<Cluster, Measurement> run) {
         Measurement last;
         int runs = 0;

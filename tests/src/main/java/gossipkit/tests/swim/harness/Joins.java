@@ -1,0 +1,63 @@
+package gossipkit.tests.swim.harness;
+
+import gossipkit.sim.Simulation;
+import gossipkit.swim.GossipConfig;
+import gossipkit.tests.GuaranteeBroken;
+import java.util.Optional;
+
+/**
+ * Runs in which all members join at once. Even a correct class may retire an update before it has reached everybody, so
+ * the failed runs are counted. Each of them adds more runs, which tell bad luck from a class that fails one run in three.
+ */
+public final class Joins {
+
+    /** For up to 12 first runs, if a correct class fails one run in 700: 12 x 60^5 / 6! / 700^6. */
+    public static final double FALSE_ALARM = 1.2e-10;
+
+    private static final int FAILED_RUNS_MAX = 5;
+    private static final int RUNS_PER_FAILURE = 8;
+    private static final int MEMBERS = 7;
+
+    /** With one update in each tick, the seed needs 54 s to pass on all its news. */
+    private static final int SECONDS_MAX = 90;
+
+    private static final int QUIET_SECONDS = 7;
+
+    private Joins() {}
+
+    /** @throws GuaranteeBroken if too many runs end with a member that is missing in some view */
+    public static void demandCompleteViews(int firstRuns, GossipConfig config) {
+        int failed = 0;
+        for (int run = 1; run <= firstRuns + failed * RUNS_PER_FAILURE; run++) {
+            Optional<Opinion> gap = gapAtEnd(
+                    new Cluster(WholeRuns.settings("join " + run, MEMBERS).withConfig(config)));
+            if (gap.isPresent() && ++failed > FAILED_RUNS_MAX) {
+                String missing = "node" + gap.get().about();
+                throw new GuaranteeBroken(
+                        (MEMBERS - 1) + " members joined through node1, and no message was lost. Yet in " + failed
+                                + " of " + run
+                                + " such runs, a view stayed incomplete (a correct class: hardly ever; allowed: at most "
+                                + FAILED_RUNS_MAX
+                                + "). In the last one, node" + gap.get().viewer() + " does not count " + missing
+                                + " as a member",
+                        missing);
+            }
+        }
+    }
+
+    /** A run ends when the views are complete, the news has stopped, or the time is over. */
+    private static Optional<Opinion> gapAtEnd(Cluster cluster) {
+        cluster.act(Simulation::joinAll);
+        Optional<Opinion> gap;
+        int seconds = 0;
+        int quietSeconds = 0;
+        do {
+            seconds++;
+            quietSeconds = cluster.carriesNewsInNext(1) ? 0 : quietSeconds + 1;
+            gap = Opinion.all(cluster).stream()
+                    .filter(opinion -> !opinion.isActive())
+                    .findFirst();
+        } while (gap.isPresent() && seconds < SECONDS_MAX && quietSeconds < QUIET_SECONDS);
+        return gap;
+    }
+}

@@ -1,0 +1,71 @@
+package gossipkit.tests.swim.harness;
+
+import gossipkit.sim.SimulationSettings;
+import gossipkit.swim.GossipConfig;
+import gossipkit.tests.SharedRuns;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/**
+ * The runs that the guarantees judge. Their faults are chosen, and where a member must refute, its fanout reaches all
+ * others. So a correct class fails none of them, whatever it draws.
+ */
+public enum Scenario {
+    /** Members crash until one is left. */
+    CRASHES(5, ScenarioScripts::crashes),
+    /** Two links lose all messages. */
+    CUTS(5, ScenarioScripts::cuts),
+    /** A member pauses three times. */
+    PAUSES(4, ScenarioScripts::pauses),
+    /** A member crashes and restarts twice. */
+    RESTARTS(4, ScenarioScripts::restarts),
+    /** Task 8: a member changes its metadata, and pauses. */
+    METADATA(3, ScenarioScripts::metadata),
+    /** Task 9: a member leaves, and restarts. */
+    LEAVE(3, ScenarioScripts::leave),
+    /** Task 10: nothing happens. */
+    IDLE(3, ScenarioScripts::idle);
+
+    /** A suspicion lasts 15 s among four or five members, and 10 s among fewer. A short run outlasts the retention. */
+    static final GossipConfig CONFIG =
+            GossipConfig.defaults().withSuspicionMultiplier(10).withDeadRetention(Duration.ofSeconds(20));
+
+    /** What a guarantee rules out. */
+    public enum Harm {
+        /** A crashed member still counts as running. */
+        MISSED_CRASH,
+        /** Running members are suspected, although a relay could reach them. */
+        FALSE_SUSPICIONS,
+        /** A running member counts as gone. */
+        FALSE_DEATH,
+        /** A restarted member is not part of the cluster again. */
+        EXCLUSION,
+        /** Long after the last fault, the cluster is still busy. */
+        NOISE
+    }
+
+    private final int members;
+    private final Consumer<ScenarioScripts> script;
+
+    Scenario(int members, Consumer<ScenarioScripts> script) {
+        this.members = members;
+        this.script = script;
+    }
+
+    /** @throws gossipkit.tests.GuaranteeBroken at the first step of these scenarios that shows that harm */
+    public static void demandNo(Harm harm, Scenario... scenarios) {
+        for (Scenario scenario : scenarios) {
+            SharedRuns.judge(harm, scenario, () -> {
+                WatchedCluster watched = new WatchedCluster(scenario.settings(), harm);
+                scenario.script.accept(new ScenarioScripts(watched));
+                return watched.found();
+            });
+        }
+    }
+
+    /** Without latency, no pause falls between a Ping and its Ack, after which a correct class may suspect anybody. */
+    private SimulationSettings settings() {
+        SimulationSettings settings = WholeRuns.settings(name(), members).withConfig(CONFIG);
+        return this == PAUSES || this == METADATA ? settings.withLatency(Duration.ZERO, Duration.ZERO) : settings;
+    }
+}

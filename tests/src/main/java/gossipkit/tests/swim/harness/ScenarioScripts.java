@@ -1,0 +1,268 @@
+package gossipkit.tests.swim.harness;
+
+import gossipkit.sim.Simulation;
+import gossipkit.swim.Member;
+import gossipkit.swim.MemberId;
+import gossipkit.swim.MemberState;
+import gossipkit.swim.MemberUpdate;
+import gossipkit.swim.MembershipProtocol;
+import gossipkit.tests.swim.Active;
+import gossipkit.tests.swim.harness.Scenario.Harm;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** What happens in each {@link Scenario}, and what the cluster has to reach after each fault. */
+final class ScenarioScripts {
+
+    /** A member's own probes need 23 s for a crash: 7 ticks until the Ping, one until the suspicion, and 15 s more. */
+    private static final int PATIENCE_SECONDS = 60;
+
+    /** Longer than a suspicion, than the retention, and than several passes through the probe list. */
+    private static final int LONG_SECONDS = 22;
+
+    /** With one update in each tick, four members need 27 s to pass on what they know of each other. */
+    private static final Duration DRAINED = Duration.ofSeconds(32);
+
+    /** The accuser pings its suspect again within 5 s, so the suspect refutes as soon as it wakes up. */
+    private static final int SUSPECTED_SECONDS = 7;
+
+    /** Shorter than the retention: a member that is forgotten would come back as a stranger. */
+    private static final int RETURN_SECONDS = 15;
+
+    private static final int QUIET_SECONDS = 4;
+    private static final int SUSPICIONS_MAX = 2;
+
+    /** For each member and second. A class that never retires an update sends 4. */
+    private static final int LOAD_MAX = 10;
+
+    private final WatchedCluster watched;
+    private final Cluster cluster;
+    private final int last;
+
+    /** The members have ticked before they hear of each other, so their probe lists must take newcomers. */
+    ScenarioScripts(WatchedCluster watched) {
+        this.watched = watched;
+        this.cluster = watched.cluster().runForSeconds(1).introduceAll();
+        this.last = cluster.size();
+    }
+
+    void crashes() {
+        cluster.runForSeconds(LONG_SECONDS);
+        if (watched.belief(1, last).isEmpty()) {
+            watched.blame(Harm.MISSED_CRASH, id(last), belief(1, last) + ", so it cannot notice its crash");
+        }
+        crash(last);
+        cluster.runForSeconds(2);
+        tell(2, 1, Peer.number(last).alive(0));
+        demand(
+                Harm.MISSED_CRASH,
+                last,
+                unawareOf(last)
+                        .map(belief -> id(last)
+                                + " had crashed and was declared dead. Then a late message with its old claim arrived, and now "
+                                + belief));
+
+        // The accuser of node1 crashes too, so the others must end a suspicion that they have only heard of.
+        watched.crash(1);
+        tell(2, 3, Peer.number(1).suspect(0));
+        tell(2, 4, Peer.number(1).suspect(0));
+        crash(2);
+        crash(1);
+
+        // Now the sequence numbers pass 127, above which two equal Longs are not the same object.
+        cluster.runForSeconds(PATIENCE_SECONDS);
+        settle();
+        crash(4);
+    }
+
+    /** Each probe across a cut has three relays, of which two get through. */
+    void cuts() {
+        watched.inject("node1 and node3 could reach node2 only through others", simulation -> {
+            simulation.cut(1, 2);
+            simulation.cut(3, 2);
+        });
+        cluster.runForSeconds(LONG_SECONDS);
+        List<MemberId> all = watched.suspicions();
+        if (all.size() > SUSPICIONS_MAX) {
+            watched.blame(
+                    Harm.FALSE_SUSPICIONS,
+                    all.get(0),
+                    "the messages of node1 and node3 to node2 were lost, but node4 and node5 could relay. Running members were suspected "
+                            + all.size() + " times in " + LONG_SECONDS + " s (a correct class: 0; allowed: at most "
+                            + SUSPICIONS_MAX + ")");
+        }
+    }
+
+    /** The timer of one suspicion fires during the next. The last refutation reaches node1 only if it is passed on. */
+    void pauses() {
+        cluster.runUntilQuiet(DRAINED);
+        for (int pause = 1; pause <= 3; pause++) {
+            watched.await(PATIENCE_SECONDS, () -> allBelieveAlive(last));
+            pause();
+        }
+        watched.inject(
+                id(last) + " had paused, and then could reach node1 only through others",
+                simulation -> simulation.cut(last, 1));
+        watched.await(LONG_SECONDS, () -> allBelieveAlive(last));
+        cluster.act(Simulation::heal);
+        settle();
+    }
+
+    void restarts() {
+        cluster.runUntilQuiet(DRAINED);
+        for (int seed = 1; seed <= 2; seed++) {
+            crash(last);
+            restart(seed);
+        }
+        settle();
+    }
+
+    void metadata() {
+        for (String role : List.of("follower", "leader")) {
+            cluster.act(simulation -> simulation.updateMetadata(last, "role", role))
+                    .runForSeconds(2);
+        }
+        pause();
+        settle();
+        if (cluster.carriesNewsInNext(QUIET_SECONDS)) {
+            watched.blame(
+                    Harm.NOISE,
+                    id(last),
+                    "nothing had happened for " + (LONG_SECONDS + QUIET_SECONDS)
+                            + " s, but messages still carried old news");
+        }
+    }
+
+    void leave() {
+        cluster.runForSeconds(2);
+        watched.inject(
+                id(last) + " had called leave(), and its process still ran", simulation -> simulation.leave(last));
+        cluster.runForSeconds(RETURN_SECONDS);
+        watched.crash(last);
+        restart(1);
+        settle();
+    }
+
+    /** A Ping and an Ack for each member, and room for an Ack to a Ping from before the count. */
+    void idle() {
+        cluster.runForSeconds(LONG_SECONDS);
+        demandQuiet(last * (2L * QUIET_SECONDS + 1));
+    }
+
+    private void tell(int from, int to, MemberUpdate claim) {
+        cluster.act(simulation -> simulation.deliver(from, to, Peer.gossip(claim)));
+    }
+
+    private void crash(int node) {
+        watched.crash(node);
+        watched.await(PATIENCE_SECONDS, () -> unawareOf(node).isEmpty());
+        demand(
+                Harm.MISSED_CRASH,
+                node,
+                unawareOf(node)
+                        .map(belief -> id(node) + " crashed at least " + PATIENCE_SECONDS + " s ago, but " + belief));
+        int viewer = watched.running().get(0);
+        cluster.act(simulation -> {
+            MembershipProtocol member = simulation.node(viewer);
+            if (member.isAlive(id(node))
+                    || member.aliveMembers().stream().map(Member::id).anyMatch(id(node)::equals)) {
+                watched.blame(
+                        Harm.MISSED_CRASH,
+                        id(node),
+                        belief(viewer, node) + ", but its isAlive() or aliveMembers() still counts that member");
+            }
+        });
+    }
+
+    private void restart(int seed) {
+        watched.restart(last);
+        cluster.act(simulation -> simulation.join(last, seed));
+        Supplier<Optional<String>> anyGap = () -> watched.running().stream()
+                .flatMap(other -> gap(other, last).or(() -> gap(last, other)).stream())
+                .findFirst();
+        watched.await(RETURN_SECONDS, () -> anyGap.get().isEmpty());
+        demand(
+                Harm.EXCLUSION,
+                last,
+                anyGap.get()
+                        .map(belief ->
+                                id(last) + " restarted and joined again " + RETURN_SECONDS + " s ago, but " + belief));
+    }
+
+    /** Returns just before the member wakes up. */
+    private void pause() {
+        for (int tenths = 0; tenths < 10 * SUSPECTED_SECONDS && allBelieveAlive(last); tenths++) {
+            pauseFor(Duration.ofMillis(100));
+        }
+        pauseFor(Duration.ofSeconds(SUSPECTED_SECONDS));
+    }
+
+    private void pauseFor(Duration time) {
+        watched.inject(
+                "the only fault was that " + id(last) + " paused, always for less time than a suspect has to refute",
+                simulation -> simulation.pause(last, time.plusMillis(1)));
+        cluster.runFor(time);
+    }
+
+    private void settle() {
+        cluster.runForSeconds(LONG_SECONDS);
+        demandQuiet((long) last * LOAD_MAX * QUIET_SECONDS);
+    }
+
+    private void demandQuiet(long messagesMax) {
+        long changes = watched.changes();
+        long messages = watched.messages();
+        cluster.runForSeconds(QUIET_SECONDS);
+        long sent = watched.messages() - messages;
+        int members = watched.running().size();
+        String when = "nothing had happened for " + LONG_SECONDS + " s, but the " + members + " members still ";
+        if (watched.changes() > changes) {
+            watched.blame(Harm.NOISE, id(watched.running().get(0)), when + "changed their views, or reported changes");
+        } else if (sent > messagesMax) {
+            watched.blame(
+                    Harm.NOISE,
+                    id(watched.running().get(0)),
+                    when + "sent " + sent + " messages in " + QUIET_SECONDS + " s (a correct class: "
+                            + 2 * members * QUIET_SECONDS + "; allowed: at most " + messagesMax + ")");
+        }
+    }
+
+    private void demand(Harm harm, int node, Optional<String> wrong) {
+        wrong.ifPresent(sentence -> watched.blame(harm, id(node), sentence));
+    }
+
+    /** The first running member that believes that one ALIVE or SUSPECT, in words. */
+    private Optional<String> unawareOf(int node) {
+        return watched.running().stream()
+                .filter(viewer -> viewer != node
+                        && watched.belief(viewer, node).filter(Active::is).isPresent())
+                .findFirst()
+                .map(viewer -> belief(viewer, node));
+    }
+
+    private boolean allBelieveAlive(int node) {
+        return watched.running().stream()
+                .filter(viewer -> viewer != node)
+                .allMatch(viewer -> watched.belief(viewer, node).equals(Optional.of(MemberState.ALIVE)));
+    }
+
+    /** What the viewer believes of another member, unless that is ALIVE or SUSPECT. */
+    private Optional<String> gap(int viewer, int node) {
+        return viewer == node || watched.belief(viewer, node).filter(Active::is).isPresent()
+                ? Optional.empty()
+                : Optional.of(belief(viewer, node));
+    }
+
+    private String belief(int viewer, int node) {
+        return id(viewer)
+                + watched.belief(viewer, node)
+                        .map(state -> " believes " + id(node) + " " + state)
+                        .orElse(" does not know " + id(node));
+    }
+
+    private static MemberId id(int node) {
+        return Peer.number(node).id();
+    }
+}

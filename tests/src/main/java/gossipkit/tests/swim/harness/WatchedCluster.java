@@ -1,0 +1,175 @@
+package gossipkit.tests.swim.harness;
+
+import gossipkit.sim.Simulation;
+import gossipkit.sim.SimulationSettings;
+import gossipkit.swim.GossipAction.MembershipChange;
+import gossipkit.swim.MemberId;
+import gossipkit.swim.MemberState;
+import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.GuaranteeBroken;
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.swim.Active;
+import gossipkit.tests.swim.harness.Scenario.Harm;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** A cluster whose views and reported changes are read after every step, and compared with who really runs. */
+final class WatchedCluster {
+
+    /** A correct class sends less than a fifth of this in any scenario. */
+    private static final int MESSAGES_MAX = 15_000;
+
+    private static final Duration SLICE = Duration.ofMillis(100);
+
+    private final Harm judged;
+    private final Set<Harm> found = EnumSet.noneOf(Harm.class);
+    private final Cluster cluster;
+    private final Map<MemberId, Map<MemberId, MemberUpdate>> views = new TreeMap<>();
+    private final Set<MemberId> crashed = new TreeSet<>();
+    private final Set<MemberId> left = new TreeSet<>();
+    private final List<MemberId> suspicions = new ArrayList<>();
+    private String circumstances = "no message was lost";
+    private long messages;
+    private long changes;
+
+    /** @param judged the harm that ends the run with a {@link GuaranteeBroken}; the others are only noted */
+    WatchedCluster(SimulationSettings settings, Harm judged) {
+        this.judged = judged;
+        this.cluster = new Cluster(settings, Invariants.watching(this::watch));
+    }
+
+    private void watch(SwimStep step) {
+        Map<MemberId, MemberUpdate> before = views.getOrDefault(step.member(), Map.of());
+        Map<MemberId, MemberUpdate> after = new TreeMap<>();
+        step.protocol().allMembers().forEach(member -> after.put(member.id(), member.toUpdate()));
+        views.put(step.member(), after);
+        if (step.isLeave()) {
+            left.add(step.member());
+        }
+        before.forEach((id, claim) -> compare(step, claim, Optional.ofNullable(after.get(id))));
+
+        Actions actions = new Actions(step.actions());
+        for (MembershipChange change : actions.changes()) {
+            changes++;
+            if (change.oldState().filter(Active::is).isPresent() && !Active.is(change.newState())) {
+                watchRemoval(step, change.member(), Optional.of(change.newState()));
+            }
+        }
+        messages += actions.sends().size();
+        if (messages > MESSAGES_MAX) {
+            String flood = cluster.size() + " members sent more than " + MESSAGES_MAX + " messages in "
+                    + step.atMillis() + " ms";
+            blame(Harm.NOISE, step.member(), flood);
+            throw new RuleBroken("G6.no-flood", "a few messages for each member and period", flood);
+        }
+    }
+
+    private void compare(SwimStep step, MemberUpdate before, Optional<MemberUpdate> after) {
+        if (!Active.is(before.state()) || after.equals(Optional.of(before))) {
+            return;
+        }
+        changes++;
+        Optional<MemberState> state = after.map(MemberUpdate::state);
+        if (state.filter(Active::is).isEmpty()) {
+            watchRemoval(step, before.id(), state);
+        } else if (state.get() == MemberState.SUSPECT && !step.isMessage()) {
+            suspicions.add(before.id());
+        }
+    }
+
+    /** What a member believes after it has left is unspecified. */
+    private void watchRemoval(SwimStep step, MemberId removed, Optional<MemberState> state) {
+        boolean hasLeft = left.contains(removed) && !state.equals(Optional.of(MemberState.DEAD));
+        if (!crashed.contains(removed) && !hasLeft && !left.contains(step.member())) {
+            String deed =
+                    state.map(now -> "declared " + removed + " " + now).orElse("dropped " + removed + " from its view");
+            blame(
+                    Harm.FALSE_DEATH,
+                    removed,
+                    "at " + step.atMillis() + " ms, " + step.member() + " " + deed + ", but " + removed
+                            + " had not crashed; " + circumstances);
+        }
+    }
+
+    /** @throws GuaranteeBroken if that harm is the one that is judged */
+    void blame(Harm harm, MemberId about, String sentence) {
+        if (harm == judged) {
+            throw new GuaranteeBroken(sentence, about.value());
+        }
+        found.add(harm);
+    }
+
+    Set<Harm> found() {
+        return found;
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    /** Injects a fault, and notes the words in which a false death tells of it. */
+    void inject(String words, Consumer<Simulation> fault) {
+        circumstances = words;
+        cluster.act(fault);
+    }
+
+    void crash(int node) {
+        crashed.add(Peer.number(node).id());
+        cluster.act(simulation -> simulation.crash(node));
+    }
+
+    void restart(int node) {
+        MemberId id = Peer.number(node).id();
+        crashed.remove(id);
+        left.remove(id);
+        views.remove(id);
+        inject(id + " had restarted", simulation -> simulation.restart(node));
+    }
+
+    /** Lets time pass until the condition holds, but for no longer than that. */
+    void await(int secondsMax, BooleanSupplier condition) {
+        long slices = Duration.ofSeconds(secondsMax).dividedBy(SLICE);
+        for (long slice = 0; slice < slices && !condition.getAsBoolean(); slice++) {
+            cluster.runFor(SLICE);
+        }
+    }
+
+    /** The numbers of the members that have not crashed. */
+    List<Integer> running() {
+        return IntStream.rangeClosed(1, cluster.size())
+                .filter(node -> !crashed.contains(Peer.number(node).id()))
+                .boxed()
+                .toList();
+    }
+
+    /** What one member believed of another after its last step. */
+    Optional<MemberState> belief(int viewer, int about) {
+        return Optional.ofNullable(views.getOrDefault(Peer.number(viewer).id(), Map.of())
+                        .get(Peer.number(about).id()))
+                .map(MemberUpdate::state);
+    }
+
+    /** Who was suspected by a member's own probe, once for each time. Hearsay was counted where it began. */
+    List<MemberId> suspicions() {
+        return suspicions;
+    }
+
+    long messages() {
+        return messages;
+    }
+
+    /** How often a change was reported, or a belief about an ALIVE or SUSPECT member changed. */
+    long changes() {
+        return changes;
+    }
+}
