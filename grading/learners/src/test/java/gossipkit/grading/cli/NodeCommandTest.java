@@ -75,6 +75,7 @@ class NodeCommandTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void aClusterWhereThingsGoWrongAgreesAgain() {
         assertThat(kit(
                         "node",

@@ -42,6 +42,7 @@ class BatchKitTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void gradesAsGradeDoes() throws IOException {
         Path alice = Files.copy(DO_NOTHING, submissions.resolve("alice.java"));
         Files.writeString(submissions.resolve("bob.java"), "class {");

@@ -57,6 +57,7 @@ class CommandsTest {
     }
 
     @Test
+    @Tag("weekly")
     void gradeTestsGivesNothingForATestThatTheReferenceFails() throws IOException {
         String template = Files.readString(Path.of("src/test/resources/own-tests/ATest.java"));
         Files.writeString(

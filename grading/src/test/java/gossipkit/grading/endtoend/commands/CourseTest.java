@@ -194,6 +194,7 @@ class CourseTest {
     }
 
     @Test
+    @Tag("weekly")
     void eachReportNamesTheCourseAndOffersNoWithheldHint() throws Exception {
         write("course/course.yaml", "name: Gossip 101\nlabs: {versions: {hints: 1}}");
         new Subjects()

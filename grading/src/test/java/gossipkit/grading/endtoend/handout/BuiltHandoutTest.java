@@ -224,6 +224,7 @@ class BuiltHandoutTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"grade solution", "grade mutant:x", "mutants", "report --out x", "verify", "handout x"})
+    @Tag("weekly")
     void aCommandThatNeedsMoreSaysSoInALine(String command) throws Exception {
         Ran ran = run(Stream.concat(Stream.of("grading/kit"), Stream.of(command.split(" ")))
                 .toArray(String[]::new));

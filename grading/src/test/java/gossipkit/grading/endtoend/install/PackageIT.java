@@ -50,6 +50,7 @@ class PackageIT {
     }
 
     @Test
+    @Tag("weekly")
     void itWritesTheSameHandoutAsTheCheckout(@TempDir Path folder) throws Exception {
         Programs.require("git");
         String ofCheckout =
@@ -70,6 +71,7 @@ class PackageIT {
     }
 
     @Test
+    @Tag("weekly")
     void itCompilesTheHiddenCheckOfACourse() throws Exception {
         machine.kit(0, "course", "new", "ds");
         Path checks = machine.home().resolve("ds/checks");

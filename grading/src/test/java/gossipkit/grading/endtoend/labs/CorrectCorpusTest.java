@@ -40,6 +40,7 @@ class CorrectCorpusTest {
 
     @ParameterizedTest
     @MethodSource("submissions")
+    @Tag("weekly")
     void itPassesTheGateAndItsFirstTask(Path submission) throws Ungradable {
         try (LoadedSubject subject = subjects.load(new Subjects().find(submission.toString()))) {
             Lab lab = subject.lab();

@@ -47,6 +47,7 @@ class GateTest {
     @ParameterizedTest
     @MethodSource("implementations")
     @Tag("exhaustive")
+    @Tag("weekly")
     void nothingInItIsForbidden(String implementation) throws Ungradable {
         CompiledSubject compiled = Ungated.compile(subjects.find(implementation));
 

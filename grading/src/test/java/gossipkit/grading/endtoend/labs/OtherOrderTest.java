@@ -56,6 +56,7 @@ class OtherOrderTest {
     @ParameterizedTest
     @ValueSource(strings = {"updates-in-no-order", "the-object-is-the-number", "a-choice-by-luck", "numbers-by-chance"})
     @Tag("exhaustive")
+    @Tag("weekly")
     void identityHashCodesCostTheirRule(String mutant) throws Ungradable {
         onlyFailure(BOTH.grade(BOTH.find("mutant:" + mutant), Optional.empty()));
     }

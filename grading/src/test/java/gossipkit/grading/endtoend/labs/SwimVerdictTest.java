@@ -78,6 +78,7 @@ class SwimVerdictTest {
     @ParameterizedTest
     @MethodSource("brokenGuarantees")
     @Tag("exhaustive")
+    @Tag("weekly")
     void withEnoughPointsTheGuaranteesDecide(Slip slip, List<String> broken) throws Ungradable {
         GradeReport report =
                 new Grader(catalogue, SuiteSettings.outcomesOnly()).grade(slip.load(subjects), 1, Optional.empty());

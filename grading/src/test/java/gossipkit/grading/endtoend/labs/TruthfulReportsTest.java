@@ -37,6 +37,7 @@ class TruthfulReportsTest {
 
     /** {@code FailureRecordsOfKitTest} reads the reports of all labs, since it grades every mutant anyway. */
     @Test
+    @Tag("weekly")
     void ofTheKnownMistakesOfOneLab() throws Ungradable {
         Lab lab = Labs.of(System.getProperty("lab", "versions"));
         List<CompiledSubject> mistakes = new ArrayList<>();

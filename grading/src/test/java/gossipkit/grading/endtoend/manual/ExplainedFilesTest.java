@@ -42,6 +42,7 @@ class ExplainedFilesTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void thoseOfAKillMatrix() throws IOException {
         kit("mutants", "--only", "no-indirect-probe,syncs-after-leave", "--out", folder.toString());
 

@@ -46,6 +46,7 @@ class LinksTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void aHandoutOfAllLabsHasNoBrokenLink(@TempDir Path folder) throws IOException {
         assertThat(brokenLinks(handOut("all", folder))).isEmpty();
     }

@@ -27,6 +27,7 @@ import org.openqa.selenium.WebElement;
 
 /** The page in a real browser, with a run of the reference and with a hostile one. */
 @Tag("exhaustive")
+@Tag("weekly")
 class AnimationPageTest {
 
     private static final String HOSTILE =

@@ -42,6 +42,7 @@ class OldChecksTest {
     @ParameterizedTest
     @MethodSource(Release.EACH)
     @Tag("exhaustive")
+    @Tag("weekly")
     void itsOwnChecksPassTheReferenceAndFailItsMutants(Release release) throws Exception {
         try (CompiledCourse course = new CompiledCourse(courseWithChecksOf(release))) {
             List<String> passed = new ArrayList<>();

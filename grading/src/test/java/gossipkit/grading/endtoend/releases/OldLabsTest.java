@@ -32,6 +32,7 @@ class OldLabsTest {
     }
 
     @Test
+    @Tag("weekly")
     void aNewLabOfOneReleaseVerifiesInACourse() throws Exception {
         assertVerify(new Release("1.1.0"), "labs/waters/");
     }

@@ -43,6 +43,7 @@ class NumbersPageTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void aSampleMeasuredAgainAgreesWithThePage() throws Ungradable {
         List<LoadedSubject> references =
                 List.of(new Subjects().load("solution"), new Subjects().load("solution:rumour"));

@@ -72,6 +72,7 @@ class BonusSuiteTest {
     }
 
     @Test
+    @Tag("weekly")
     void theReferencePassesHereAndThere() throws Ungradable {
         Map<String, CheckResult> here = run(BONUS, HERE.load("solution"));
         Map<String, CheckResult> there = run(BONUS, THERE.load(HERE.find("solution")));

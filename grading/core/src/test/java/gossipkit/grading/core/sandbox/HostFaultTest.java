@@ -52,6 +52,7 @@ class HostFaultTest {
 
     /** As a host in a frozen container: it is not marked as stopped, and never says that a call waits. */
     @Test
+    @Tag("weekly")
     void aHostThatFallsSilentIsNoScore() throws Ungradable {
         String hello = String.format("\\0\\0\\0\\5\\%o\\0\\0\\0\\%o", Protocol.HELLO, Protocol.VERSION);
 

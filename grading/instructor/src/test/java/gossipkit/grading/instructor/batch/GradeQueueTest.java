@@ -130,6 +130,7 @@ class GradeQueueTest {
     }
 
     @Test
+    @Tag("weekly")
     void whatNoWorkerSurvivesIsTheGradersFaultAndTriedAgainByTheNextBatch() throws Exception {
         handIn("die");
         startWorker();

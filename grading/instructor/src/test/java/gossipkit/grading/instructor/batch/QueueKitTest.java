@@ -82,6 +82,7 @@ class QueueKitTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void aHiddenSeedStaysWithThoseWhoHaveTheSecret() throws Exception {
         Path file = Files.writeString(folder.resolve("seed.txt"), SECRET);
         file.toFile().setReadable(false, false);
@@ -142,6 +143,7 @@ class QueueKitTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void withoutAQueueNobodyNeedsADatabase() throws Exception {
         String classPath = Stream.of(System.getProperty("java.class.path").split(System.getProperty("path.separator")))
                 .filter(entry -> !entry.matches(".*(db-scheduler|HikariCP|postgres).*"))

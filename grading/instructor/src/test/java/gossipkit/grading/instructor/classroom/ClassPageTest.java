@@ -236,6 +236,7 @@ class ClassPageTest {
 
     /** Nobody passes any of two hundred checks, which are more than the kit has. */
     @Test
+    @Tag("weekly")
     void aClassOfTwoHundredFitsIntoFiveMegabytes() {
         GradeReport nothingPasses = Classes.graded(
                 Outcome.FAILED,

@@ -42,6 +42,7 @@ class HuntTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void eachBugBreaksTheItemOfItsMutant() {
         Grader grader = Equipment.ofKit().outcomes(Swim.LAB);
         CheckCatalogue checks = CheckCatalogue.of(Swim.LAB);

@@ -21,6 +21,7 @@ import org.openqa.selenium.WebElement;
 
 /** The instructor's pages in a real browser. */
 @Tag("exhaustive")
+@Tag("weekly")
 class InstructorPageTest {
 
     private static final List<String> SOME = List.of("no-indirect-probe", "hands-out-its-own-list");

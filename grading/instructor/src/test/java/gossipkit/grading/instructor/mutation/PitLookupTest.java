@@ -158,6 +158,7 @@ class PitLookupTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void pitMutatesAVariantOnceAndItsSurvivorsTakeProofs() throws IOException {
         String variant = removeVariants(1);
         update();

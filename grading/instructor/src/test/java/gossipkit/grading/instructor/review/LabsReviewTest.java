@@ -70,6 +70,7 @@ class LabsReviewTest {
     @ParameterizedTest
     @MethodSource(LABS)
     @Tag("exhaustive")
+    @Tag("weekly")
     void theReferencePrintsEachAnswerOfTheDebrief(Lab lab) {
         assertThat(new DebriefReview(Equipment.ofKit(), lab).review().flaws()).isEmpty();
     }
