@@ -40,7 +40,7 @@ public class CoolChecks {
     @Check(rules = "C1")
     void theThirdKnownEndsTheTelling() {
         Member ann = Member.start(ONE_PUSH);
-        ann.publish(CAKE);
+        ann.isGiven(CAKE);
         ann.pushTick(List.of(BOB));
         ann.learnsKnown(BOB, CAKE);
         ann.learnsKnown(CAT, CAKE);
@@ -56,7 +56,7 @@ public class CoolChecks {
     void theTellingEnds() {
         demandNotToldForEver();
         Member ann = Member.start(ONE_PUSH);
-        ann.publish(CAKE);
+        ann.isGiven(CAKE);
         for (int times = 0; times < OFTEN && ann.hot().contains("cake"); times++) {
             ann.learnsKnown(PEERS.get(times % PEERS.size()), CAKE);
         }
@@ -72,7 +72,7 @@ public class CoolChecks {
     /** Classic mistake A. A class that only counts too far stops long before the end. */
     private static void demandNotToldForEver() {
         Member ann = Member.start(PUSH_ONLY);
-        ann.publish(CAKE);
+        ann.isGiven(CAKE);
         Actions last = tellUntilCold(ann);
         demandNoSymptom(
                 "C1.cold-at-cool-after",
@@ -113,7 +113,7 @@ public class CoolChecks {
     void whatIsColdDoesNotComeBackAsNews() {
         demandColdIsNotForgotten();
         Member ann = Member.start(ONE_PUSH.withCoolAfter(1));
-        ann.hears(BOB, CAKE);
+        ann.isGiven(CAKE);
         demandEqual("C1.only-a-known-cools", "hot() before any Known", Set.of("cake"), ann.hot());
         ann.learnsKnown(CAT, CAKE);
         boolean forgotten = ann.held().isEmpty();
@@ -129,7 +129,7 @@ public class CoolChecks {
     @Check(rules = {"C1", "C2"})
     void whatIsColdIsStillHeld() {
         Member ann = Member.start(ONE_PUSH.withCoolAfter(1));
-        ann.hears(BOB, CAKE, SOUP);
+        ann.isGiven(CAKE, SOUP);
         ann.learnsKnown(CAT, CAKE);
         Set<String> hot = ann.hot();
         String clause = hot.contains("cake") ? "C1.cold-at-cool-after" : "C1.only-a-known-cools";

@@ -47,16 +47,16 @@ public class ExpireChecks {
     @Check(rules = "E2")
     void eachRumourIsToldUntilItsOwnEnd() {
         Member ann = Member.start(ONE_PUSH);
-        ann.publish(BUS);
-        demandTold(ann, "before bus expires at 3500 ms", BUS);
+        ann.isGiven(BUS);
+        demandTold(ann, "before bus expires at 3500 ms", BUS.id());
         ann.tick(List.of(CAT));
         ann.tick(List.of(CAT));
         demandTold(ann, "after bus expired at 3500 ms");
     }
 
-    private static void demandTold(Member ann, String when, Rumour... expected) {
-        List<Rumour> told = ann.pushTick(List.of(CAT)).messages(Push.class).stream()
-                .flatMap(push -> push.rumours().stream())
+    private static void demandTold(Member ann, String when, String... expected) {
+        List<String> told = ann.pushTick(List.of(CAT)).messages(Push.class).stream()
+                .flatMap(push -> push.rumours().stream().map(Rumour::id))
                 .toList();
         String clause = told.isEmpty() ? "E2.kept-until-over" : "E2.not-sent-when-over";
         demandEqual(clause, "pushed rumours " + when, Set.of(expected), new HashSet<>(told));
@@ -79,7 +79,7 @@ public class ExpireChecks {
     @Check(rules = "E2")
     void aTickForgetsEvenIfNobodyIsThere() {
         Member ann = Member.start(ONE_PUSH);
-        ann.hears(BOB, BUS, SOUP);
+        ann.isGiven(BUS, SOUP);
         for (int tick = 1; tick <= 4; tick++) {
             ann.tick(List.of());
         }

@@ -30,9 +30,10 @@ public class Guarantees {
     }
 
     /**
-     * Soon after the faults end, a rumour has two holders, because its publisher tells it until somebody knows it. From
-     * then on, each other member asks at least 60 times, and meets a holder in 2 of 5 cases. It needs two answers. That
-     * fails with a probability below 3 &times; 10<sup>-12</sup>, for each of 12 pairs of member and rumour.
+     * Only the run with six members leaves room for chance. When its partition ends, a rumour has two holders, because
+     * its publisher tells it until somebody knows it. From then on, each other member asks at least 60 times, and meets
+     * a holder in 2 of 5 cases. It needs two answers. That fails with a probability below 3 &times; 10<sup>-12</sup>,
+     * for each of 12 pairs of member and rumour.
      */
     @Example
     @Check(
@@ -49,8 +50,8 @@ public class Guarantees {
     }
 
     /**
-     * Once all have heard, each push tick of a member brings at least two Knowns, and nine cool all its rumours. So it
-     * is quiet after 8 s. Only a run in which somebody has not heard can fail by chance.
+     * Once all have heard, each push tick of a member brings a Known, and nine cool all its rumours. So it is quiet
+     * after 15 s. Only a run in which somebody has not heard in time can fail by chance.
      */
     @Example
     @Check(
@@ -68,8 +69,21 @@ public class Guarantees {
         Measurement.of(what, load.growth()).demandAtMost(Load.GROWTH_MAX, "0");
     }
 
+    @Example
+    @Check(rules = {})
+    void everybodyHearsWithExpire() {
+        demandNo(Harm.MISSING, "expiring spread", Spread::expiring);
+    }
+
+    @Example
+    @Check(rules = {})
+    void nobodyHearsTwiceWithExpire() {
+        demandNo(Harm.REPEATED, "expiring spread", Spread::expiring);
+    }
+
     private static void demandNo(Harm harm) {
         demandNo(harm, "calm spread", Spread::calm);
+        demandNo(harm, "spread in a pair", Spread::pair);
         demandNo(harm, "faulty spread", Spread::faulty);
     }
 

@@ -38,7 +38,7 @@ public class KnownChecks {
     @Check(rules = "K1")
     void newsGetsNoAnswerAndOwnNewsIsKnown() {
         Member ann = Member.start();
-        ann.publish(CAKE);
+        ann.isGiven(CAKE);
         ann.demand(ann.hears(BOB, SOUP), found -> demandNo("K1.news-is-not-known", Known.class, found), "K1");
         ann.demandSent(ann.hears(BOB, CAKE, SOUP), BOB, new Known(Set.of("cake", "soup")));
     }

@@ -43,7 +43,7 @@ public class PushChecks {
     @Check(rules = "P1")
     void newsIsToldToAFewPeers() {
         Member ann = Member.start(PUSH_ONLY);
-        ann.publish(CAKE);
+        ann.isGiven(CAKE);
         Actions actions = ann.pushTick(PEERS);
         Set<Address> told = new HashSet<>(actions.receivers(Push.class));
         ann.demandOfPushes(actions, told.size() == 3 && PEERS.containsAll(told), "a Push to 3 different peers");
@@ -60,7 +60,7 @@ public class PushChecks {
                 load.amongFew() + " with " + Load.FEW + " peers, and " + load.amongMany() + " with " + Load.MANY
                         + " peers");
         Member ann = Member.start(PUSH_ONLY);
-        ann.publish(CAKE);
+        ann.isGiven(CAKE);
         Actions actions = ann.pushTick(PEERS);
         ann.demandOfPushes(actions, actions.tell(CAKE), "a Push of cake");
         ann.demandOfPushes(actions, actions.sends(Push.class).size() <= 3, "at most 3 Pushes");
@@ -70,7 +70,7 @@ public class PushChecks {
     @Check(rules = "P1")
     void fewPeersAreToldOnceEach() {
         Member ann = Member.start(PUSH_ONLY);
-        ann.publish(CAKE);
+        ann.isGiven(CAKE);
         demandAllTold(ann, List.of(BOB));
         demandAllTold(ann, List.of());
     }
@@ -100,7 +100,7 @@ public class PushChecks {
     @Check(rules = "P2")
     void whatDoesNotFitStaysHot() {
         Member ann = Member.start(PUSH_ONLY.withMaxRumours(2));
-        ann.hears(BOB, CAKE, SOUP, RAIN);
+        ann.isGiven(CAKE, SOUP, RAIN);
         Actions actions = ann.pushTick(PEERS);
         List<Push> pushes = actions.messages(Push.class);
         ann.demandOfPushes(

@@ -435,8 +435,8 @@ exercise:
     Q2.cold-stays-cold:
       says: a cold rumour stays cold when a Pull asks for it
       hints:
-        - The rumour should be cold, but hot() has it after the Pull. Does your answer to a Pull change the hot rumours?
-        - If it does not, look at whether the Known before has cooled the rumour (C1).
+        - The rumour was cold, but hot() has it after the Pull. Does your answer to a Pull change the hot rumours?
+        - Look for a place that adds to the hot rumours, or resets a count, while you build the answer.
         - Only read your collections when you answer a Pull.
     Q2.a-newcomer-catches-up:
       says: a member that starts late gets old rumours by asking
@@ -563,6 +563,9 @@ exercise:
 guarantees:
   everybody-hears:
     says: every running member hears every rumour
+    with: [expire]
+    dependsOn: [H1.news-is-delivered, H1.delivered-as-it-came, H1.sent-as-it-came, Q1.everybody-hears,
+      Q2.a-newcomer-catches-up, E2.kept-until-over]
     hints:
       - Who has not delivered the rumour as it was published? Has a message with it ever reached that member?
       - A member that all Pushes miss has to ask (Q1), and is told cold rumours too (Q2). What arrives is delivered as
@@ -571,12 +574,17 @@ guarantees:
         Answer with what the Pull does not name, and apply maxRumours last.
   nobody-hears-twice:
     says: no member hears a rumour twice
+    with: [expire]
+    dependsOn: [H1.only-what-came, H2, C2.cold-is-still-held, E1.not-delivered-when-over]
     hints:
       - Find the second delivery. Why did the member take this copy for news?
       - What is held is not delivered again (H2), and a cold rumour is still held (C2).
       - Remember each rumour that you deliver by its id, also your own. Do not remove it when it cools.
   the-group-falls-quiet:
     says: when all have heard a rumour, it is no longer sent
+    dependsOn: [H3.messages-come-to-an-end, P1.silent-when-all-is-cold, P2.only-hot-rumours, C1.cold-at-cool-after,
+      C1.the-group-falls-quiet, C2.cold-stays-cold, Q2.not-what-the-pull-names, Q2.cold-stays-cold,
+      E2.not-sent-when-over]
     hints:
       - Look at the end of the run. Is the rumour sent in a tick, or as the answer to a message?
       - Ticks stop when Knowns arrive (K1) and are counted (C1). Answers stop when each Pull names all that is held (Q1,
@@ -585,6 +593,7 @@ guarantees:
         leave out of an answer what the Pull names.
   the-load-does-not-grow:
     says: a tick sends no more messages in a large group than in a small one
+    dependsOn: [P1.at-most-fanout, Q1.one-pull-and-nothing-else]
     hints:
       - What would one tick send in a group of a thousand?
       - A push tick tells fanout peers (P1), and a pull tick asks one (Q1), however many there are.

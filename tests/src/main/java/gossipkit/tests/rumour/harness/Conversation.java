@@ -3,7 +3,9 @@ package gossipkit.tests.rumour.harness;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.tests.Referee;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Trial;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +16,8 @@ public final class Conversation {
     private static final String[] ALL_RULES = {
         "H1", "H2", "H3", "V1", "K1", "P1", "P2", "C1", "C2", "Q1", "Q2", "E1", "E2"
     };
+
+    private static final List<Step.Kind> NEWS = List.of(Step.Kind.PUSH, Step.Kind.PUBLISH);
 
     /** The task that asks for all rules together. */
     public static final int SPREAD = 8;
@@ -27,9 +31,46 @@ public final class Conversation {
         this.referee = referee;
     }
 
-    /** Plays the steps, and looks at what those rules demand. */
+    /**
+     * Plays the steps, and looks at what those rules demand. Unless V1 is among them, a failure counts only if it remains
+     * without the steps whose news the submission fails to store: task 1 charges for these.
+     */
     public static void demand(List<Step> steps, RumourSettings settings, String... rules) {
-        play(steps, settings, Referee.ofRules(rules), rules);
+        try {
+            play(steps, settings, Referee.ofRules(rules), rules);
+        } catch (RuleBroken broken) {
+            if (List.of(rules).contains("V1")) {
+                throw broken;
+            }
+            play(withoutLostNews(steps), settings, Referee.ofRules(rules), rules);
+        }
+    }
+
+    private static List<Step> withoutLostNews(List<Step> steps) {
+        // A submission that stores nothing must not pass because no news is left.
+        if (stores(steps) || NEWS.stream().noneMatch(kind -> stores(List.of(new Step(kind, 0, 0, 0))))) {
+            return steps;
+        }
+        List<Step> kept = new ArrayList<>();
+        for (Step step : steps) {
+            kept.add(step);
+            if (!stores(kept)) {
+                kept.remove(kept.size() - 1);
+            }
+        }
+        return kept;
+    }
+
+    /** Whether the submission stores the news of those steps if nothing else happens, as in task 1. */
+    private static boolean stores(List<Step> steps) {
+        List<Step> news =
+                steps.stream().filter(step -> NEWS.contains(step.kind())).toList();
+        try {
+            demand(news, RumourSettings.defaults(), "V1");
+            return true;
+        } catch (RuleBroken lost) {
+            return false;
+        }
     }
 
     /** The steps, to be judged by all rules. Steps that choose a setting win over those that are given. */

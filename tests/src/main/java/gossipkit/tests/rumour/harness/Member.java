@@ -76,6 +76,16 @@ public final class Member {
         return judge(lone.call("publish(" + rumour + ")", ann -> ann.publish(rumour)));
     }
 
+    /** Sets up a check of a later task. The rumours come one by one, and in a Push if publish does not store them. */
+    public void isGiven(Rumour... rumours) {
+        for (Rumour rumour : rumours) {
+            publish(rumour);
+            if (!held().contains(rumour.id())) {
+                hears(Values.BOB, rumour);
+            }
+        }
+    }
+
     /** A peer tells it those rumours. */
     public Actions hears(Address from, Rumour... rumours) {
         return receive(from, new Push(List.of(rumours)));

@@ -8,17 +8,16 @@ import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.rumour.Rumours;
-import gossipkit.sim.BudgetExhausted;
 import gossipkit.sim.Cluster;
 import gossipkit.sim.Step;
 import gossipkit.tests.Measurement;
 import gossipkit.tests.Subject;
 import gossipkit.tests.protocol.Roles;
 import gossipkit.tests.protocol.SimulatedGroup;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** How news has spread in a group, seen from outside: who delivered what, and when rumours were sent. */
@@ -27,27 +26,33 @@ public final class Spread {
     private static final int HEARING_SECONDS_MAX = 200;
     private static final int TALKING_SECONDS_MAX = 30;
 
-    /** Each member has two pull ticks and four push ticks in this time. */
-    private static final int SILENCE_SECONDS = 6;
+    /** Each member has four pull ticks and eight push ticks in this time. */
+    private static final int SILENCE_SECONDS = 12;
 
-    /** A correct group needs fewer than 3,000, even if it takes all the time that it is given. */
+    /** Enough for a pull tick and two push ticks of each member, and for the answers. */
+    private static final int ROUND_SECONDS = 4;
+
+    private static final Rumour BUS = Values.rumour("bus", Duration.ofMillis(4_500));
+
+    /** A correct group needs fewer than 5,000, even if it takes all the time that it is given. */
     private static final long EVENTS_MAX = 20_000;
 
-    private static final double FAULTS = 0.2;
-
-    private record Delivery(String member, Rumour rumour) {}
-
-    private record Copy(long atMillis, Rumour rumour) {}
+    private record RumourAt(String member, Rumour rumour) {
+        String id() {
+            return rumour.id();
+        }
+    }
 
     private final String text;
+    private final SimulatedGroup<Rumours> group;
     private final Cluster<Rumours> cluster;
     private final List<Rumour> published = new ArrayList<>();
-    private final List<Delivery> deliveries = new ArrayList<>();
-    private final List<Copy> copies = new ArrayList<>();
+    private final List<RumourAt> deliveries = new ArrayList<>();
+    private final List<RumourAt> copies = new ArrayList<>();
 
     private Spread(String text, int members, RumourSettings settings, double duplication) {
         this.text = text;
-        this.cluster = new SimulatedGroup<>(
+        this.group = new SimulatedGroup<>(
                         RumourAdapter.of(
                                 (self, random, clock) -> Subject.make(Rumours.class, settings, random, clock),
                                 settings,
@@ -57,8 +62,9 @@ public final class Spread {
                                 .withDuplication(duplication)
                                 .withEventBudget(EVENTS_MAX),
                         Roles.honest())
-                .watch(this::observe)
-                .cluster();
+                .blameEndlessRunOn("H3.messages-come-to-an-end", "a run of at most " + EVENTS_MAX + " events")
+                .watch(this::observe);
+        this.cluster = group.cluster();
     }
 
     /** One rumour among three members, without faults. What goes wrong here is easy to follow. */
@@ -68,40 +74,60 @@ public final class Spread {
         return spread.play(() -> spread.publish(1, CAKE));
     }
 
-    /**
-     * More rumours than a Push holds. node1 is down for good. While the others talk, messages are lost, and node6 is cut
-     * off. So node6 can hear only by asking, and only of rumours that are cold.
-     */
+    /** All Knowns come from the same peer. The first Push that reaches node2 has old news between two new rumours. */
+    public static Spread pair() {
+        Spread spread = new Spread("2 members that lose messages at first", 2, RumourSettings.defaults(), 0);
+        return spread.play(() -> {
+            spread.cluster.cut(1, 2);
+            spread.publish(1, CAKE);
+            spread.publish(2, RAIN);
+            spread.runFor(ROUND_SECONDS);
+            spread.publish(1, SOUP);
+            spread.cluster.heal();
+            spread.cluster.cut(2, 1);
+            spread.runFor(ROUND_SECONDS);
+        });
+    }
+
+    /** More rumours than a Push holds, and each message arrives twice. node6 can hear only by asking for cold rumours. */
     public static Spread faulty() {
-        Spread spread = new Spread(
-                "6 members and 3 rumours; node1 is down, node6 is cut off at first",
-                6,
-                RumourSettings.defaults().withMaxRumours(2),
-                FAULTS);
+        RumourSettings settings = RumourSettings.defaults().withMaxRumours(2);
+        Spread spread = new Spread("6 members, of which node1 is down and node6 is cut off at first", 6, settings, 1);
         return spread.play(() -> {
             spread.cluster.crash(1);
             spread.cluster.partition(Set.of(6));
-            spread.cluster.setLoss(FAULTS);
             spread.publish(2, CAKE);
             spread.publish(2, SOUP);
-            spread.cluster.runFor(RumourAdapter.TICK.multipliedBy(SILENCE_SECONDS));
+            spread.runFor(SILENCE_SECONDS);
             spread.publish(5, RAIN);
-            spread.runUntilQuiet();
-            spread.cluster.heal();
-            spread.cluster.setLoss(0);
+            spread.runFor(TALKING_SECONDS_MAX);
+        });
+    }
+
+    /** One rumour expires while it is hot, and while only node1 has the other. Then a late copy of it arrives. */
+    public static Spread expiring() {
+        RumourSettings settings = RumourSettings.defaults().withCoolAfter(6);
+        Spread spread = new Spread("2 members, where bus expires after 4.5 s", 2, settings, 0);
+        return spread.play(() -> {
+            spread.publish(1, BUS);
+            spread.runFor(ROUND_SECONDS);
+            spread.cluster.cut(1, 2);
+            spread.publish(1, CAKE);
+            spread.runFor(ROUND_SECONDS);
+            spread.cluster.deliver(1, 2, new Push(List.of(BUS)));
         });
     }
 
     private Spread play(Runnable beginning) {
-        try {
-            beginning.run();
-            runUntil(() -> missing().isEmpty(), HEARING_SECONDS_MAX);
-            runUntilQuiet();
-            return this;
-        } catch (BudgetExhausted flood) {
-            // The run ends here, and is measured as it is.
-            return this;
+        beginning.run();
+        cluster.heal();
+        for (int second = 0; second < HEARING_SECONDS_MAX && !missing().isEmpty(); second++) {
+            runFor(1);
         }
+        runFor(TALKING_SECONDS_MAX);
+        copies.clear();
+        runFor(SILENCE_SECONDS);
+        return this;
     }
 
     private void publish(int node, Rumour rumour) {
@@ -109,64 +135,53 @@ public final class Spread {
         cluster.call(node, "publish(" + rumour + ")", member -> member.publish(rumour));
     }
 
-    private void runUntilQuiet() {
-        cluster.runFor(RumourAdapter.TICK.multipliedBy(SILENCE_SECONDS));
-        runUntil(() -> lastCopies().isEmpty(), TALKING_SECONDS_MAX - SILENCE_SECONDS);
-    }
-
-    private void runUntil(BooleanSupplier done, int secondsMax) {
-        for (int second = 0; second < secondsMax && !done.getAsBoolean(); second++) {
-            cluster.runFor(RumourAdapter.TICK);
-        }
+    private void runFor(int seconds) {
+        group.runFor(RumourAdapter.TICK.multipliedBy(seconds));
     }
 
     private void observe(Step<Rumours> step) {
         Actions actions = new Actions(step.actions());
-        actions.delivered().forEach(rumour -> deliveries.add(new Delivery(step.member(), rumour)));
+        actions.delivered().forEach(rumour -> deliveries.add(new RumourAt(step.member(), rumour)));
         actions.messages(Push.class)
-                .forEach(push -> push.rumours().forEach(rumour -> copies.add(new Copy(step.atMillis(), rumour))));
+                .forEach(push -> push.rumours().forEach(rumour -> copies.add(new RumourAt(step.member(), rumour))));
     }
 
     /** How often a running member has not delivered a rumour as it was published. */
     public Measurement missingDeliveries() {
-        return measure(
-                "missing deliveries", missing().stream().map(Delivery::rumour).toList());
+        return measure("%s never delivers %s as it was published", "Missing deliveries", missing());
     }
 
     /** How often a member has delivered a rumour again. */
     public Measurement repeatedDeliveries() {
-        List<Delivery> repeated = new ArrayList<>(deliveries);
+        List<RumourAt> repeated = new ArrayList<>(deliveries);
         deliveries.stream().distinct().forEach(repeated::remove);
-        return measure(
-                "repeated deliveries", repeated.stream().map(Delivery::rumour).toList());
+        return measure("%s delivers %s again", "Repeated deliveries", repeated);
     }
 
-    /** How many rumours were still sent at the end. */
+    /** How often a rumour that all have heard was still sent at the end. */
     public Measurement lateCopies() {
-        return measure("copies of rumours sent in the last " + SILENCE_SECONDS + " s", lastCopies());
+        List<RumourAt> late = new ArrayList<>(copies);
+        missing().forEach(due -> late.removeIf(copy -> copy.id().equals(due.id())));
+        return measure("%s keeps sending %s after all have heard it", "Copies at the end of the run", late);
     }
 
-    private List<Delivery> missing() {
+    private List<RumourAt> missing() {
         return IntStream.rangeClosed(1, cluster.size())
                 .filter(cluster::isRunning)
                 .mapToObj(cluster::name)
-                .flatMap(member -> published.stream().map(rumour -> new Delivery(member, rumour)))
+                .flatMap(member -> published.stream().map(rumour -> new RumourAt(member, rumour)))
                 .filter(due -> !deliveries.contains(due))
                 .toList();
     }
 
-    private List<Rumour> lastCopies() {
-        long since = cluster.nowMillis()
-                - RumourAdapter.TICK.multipliedBy(SILENCE_SECONDS).toMillis();
-        return copies.stream()
-                .filter(copy -> copy.atMillis() > since)
-                .map(Copy::rumour)
-                .toList();
-    }
-
-    private Measurement measure(String what, List<Rumour> cases) {
-        long seconds = cluster.nowMillis() / RumourAdapter.TICK.toMillis();
-        Measurement all = Measurement.of(what + ", in a run of " + seconds + " s with " + text, cases.size());
-        return cases.isEmpty() ? all : all.about(cases.get(0).id());
+    /** @param example describes the first case, with placeholders for its member and its rumour */
+    private Measurement measure(String example, String what, List<RumourAt> cases) {
+        if (cases.isEmpty()) {
+            return Measurement.of(what, 0);
+        }
+        String id = cases.get(0).id();
+        String first = example.formatted(cases.get(0).member(), id);
+        return Measurement.of(first + ", in a run with " + text + ". " + what, cases.size())
+                .about(id);
     }
 }
