@@ -1,6 +1,5 @@
 package gossipkit.tests.broadcast;
 
-import static gossipkit.tests.broadcast.harness.Messages.PRUNE;
 import static gossipkit.tests.broadcast.harness.Messages.gossip;
 import static gossipkit.tests.broadcast.harness.Messages.iHave;
 
@@ -33,7 +32,7 @@ public class AnnouncementsChecks {
     /** A member whose peer node3 is lazy. */
     private static Member member() {
         Member member = new Member(2, 3, 4);
-        member.hear(3, PRUNE);
+        member.makeLazy(3);
         return member;
     }
 

@@ -11,12 +11,12 @@ import net.jqwik.api.Example;
 
 /**
  * What a broadcast tree is for. The limits follow from F1 to F4. The only luck is in the numbers of a member's messages:
- * two of 30 are equal with a probability below 30² / 2^65.
+ * two of 1,100 are equal with a probability below 1,100² / 2^65.
  */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
 
-    private static final double EQUAL_NUMBERS = 3e-17;
+    private static final double EQUAL_NUMBERS = 4e-14;
 
     /** Enough for a message to go through the tree, and to be announced. Too short for a Graft. */
     private static final Duration SOON = Duration.ofMillis(250);
@@ -27,7 +27,11 @@ public class Guarantees {
     /** Ids of several messages travel together, and one is waiting when the first Graft arrives, after 560 ms. */
     private static final Duration BUSY = Duration.ofMillis(45);
 
-    private static final int BUSY_MESSAGES = 14;
+    /** The speaker makes no pause for several times as long as a repair takes. */
+    private static final int BUSY_MESSAGES = 60;
+
+    /** If their numbers are drawn from 65,536 or fewer, two are almost surely equal. */
+    private static final int MANY_MESSAGES = 1_000;
 
     /** node5 has three ways to node1: through node2, through node3, and through node4. Each is slower than the last. */
     private static final Graph THREE_WAYS =
@@ -41,15 +45,10 @@ public class Guarantees {
         ObservedCluster.after(Graph.ring(3), cluster -> {
                     cluster.broadcast(1, REPAIRED);
                     cluster.repeat(1, REPAIRED);
-                })
-                .wrongDeliveries("when one of 3 members says the same thing twice")
-                .demandNone();
-        ObservedCluster.after(Graph.line(3), cluster -> {
-                    cluster.broadcast(1, SOON);
                     cluster.restart(1);
                     cluster.broadcast(1, REPAIRED);
                 })
-                .wrongDeliveries("when one of 3 members speaks before and after a restart")
+                .wrongDeliveries("when one of 3 members says the same thing twice, restarts, and speaks again")
                 .demandNone();
         ObservedCluster.after(Graph.complete(4), cluster -> {
                     List.of(1, 2, 3, 4).forEach(speaker -> cluster.broadcast(speaker, Duration.ZERO));
@@ -58,6 +57,9 @@ public class Guarantees {
                 })
                 .wrongDeliveries("when 4 members speak at once")
                 .demandNone();
+        ObservedCluster.after(Graph.line(2), cluster -> speak(cluster, MANY_MESSAGES, Duration.ZERO, REPAIRED))
+                .wrongDeliveries("when one of 2 members speaks " + MANY_MESSAGES + " times")
+                .demandNone();
     }
 
     @Example
@@ -65,12 +67,6 @@ public class Guarantees {
             rules = {},
             falseAlarm = EQUAL_NUMBERS)
     void aCrashLosesNoMessage() {
-        ObservedCluster.after(THREE_WAYS, cluster -> {
-                    cutTheTree(cluster);
-                    cluster.broadcast(1, REPAIRED);
-                })
-                .missingDeliveries("when node2 crashes, through which node5 gets its messages")
-                .demandNone();
         for (int holder : List.of(3, 4)) {
             ObservedCluster.after(THREE_WAYS, cluster -> {
                         cutTheTree(cluster);
@@ -81,14 +77,16 @@ public class Guarantees {
                     .missingDeliveries("when node2 crashes, and node" + holder + " crashes before node5 can ask it")
                     .demandNone();
         }
-        ObservedCluster.after(Graph.complete(3), cluster -> {
-                    cluster.broadcast(2, SOON);
-                    cluster.crash(2);
-                    for (int message = 0; message < BUSY_MESSAGES; message++) {
-                        cluster.broadcast(1, BUSY);
-                    }
+        ObservedCluster.after(THREE_WAYS, cluster -> {
+                    cutTheTree(cluster);
+                    cluster.pause(4, REPAIRED.dividedBy(2));
+                    cluster.broadcast(1, SOON);
+                    cluster.crash(3);
                     cluster.pass(REPAIRED);
                 })
+                .missingDeliveries("when node2 and node3 crash, and node4 announces the message late")
+                .demandNone();
+        busyAfterACrash(REPAIRED)
                 .missingDeliveries("when node2 crashes, and node1 speaks " + BUSY_MESSAGES + " times in a row")
                 .demandNone();
     }
@@ -98,14 +96,9 @@ public class Guarantees {
             rules = {},
             falseAlarm = EQUAL_NUMBERS)
     void theTreeIsMended() {
-        ObservedCluster.after(THREE_WAYS, cluster -> {
-                    cutTheTree(cluster);
-                    cluster.broadcast(1, REPAIRED);
-                    cluster.broadcast(1, REPAIRED);
-                    cluster.broadcast(1, SOON);
-                })
-                .membersWaiting("members that lack the third message after a crash " + SOON.toMillis()
-                        + " ms after it was sent")
+        busyAfterACrash(SOON)
+                .membersWaiting("members that wait more than " + SOON.toMillis() + " ms for the last of "
+                        + BUSY_MESSAGES + " messages in a row after a crash")
                 .demandNone();
     }
 
@@ -123,6 +116,33 @@ public class Guarantees {
         String last = "the last broadcast among 6 members that are all linked";
         settled.payloads(last).demandAtMost(10, "5");
         settled.overhead(last).demandAtMost(60, "at most 20");
+    }
+
+    @Example
+    @Check(
+            rules = {},
+            falseAlarm = EQUAL_NUMBERS)
+    void everyMessageIsDeliveredOnceWithPeers() {
+        ObservedCluster.after(Graph.line(3), cluster -> {
+                    cluster.peerDown(2, 1);
+                    cluster.broadcast(1, REPAIRED);
+                })
+                .wrongDeliveries("when a message of node1 reaches node2 after peerDown(node1)")
+                .demandNone();
+    }
+
+    private static ObservedCluster busyAfterACrash(Duration then) {
+        return ObservedCluster.after(Graph.complete(3), cluster -> {
+            cluster.broadcast(2, SOON);
+            cluster.crash(2);
+            speak(cluster, BUSY_MESSAGES, BUSY, then);
+        });
+    }
+
+    private static void speak(ObservedCluster cluster, int messages, Duration gap, Duration then) {
+        for (int message = 1; message <= messages; message++) {
+            cluster.broadcast(1, message < messages ? gap : then);
+        }
     }
 
     private static void cutTheTree(ObservedCluster cluster) {

@@ -45,7 +45,7 @@ public class PeersChecks {
     @Check(rules = "P1")
     void whoIsUpAlreadyStaysAsItIsAndNobodyIsItsOwnPeer() {
         Member member = new Member(2, 3);
-        member.hear(3, PRUNE);
+        member.makeLazy(3);
         member.up(3);
         member.up(Member.SELF);
         member.demandPeers("P1.known-peer-stays", Set.of(2), Set.of(3));
@@ -95,8 +95,8 @@ public class PeersChecks {
     @Check(rules = "P3")
     void theDeadAreToldNothing() {
         Member member = new Member(2, 3, 4);
-        member.hear(3, PRUNE);
-        member.hear(4, PRUNE);
+        member.makeLazy(3);
+        member.makeLazy(4);
         member.hear(2, gossip(1));
         member.down(3);
         Actions found = member.pass(SETTINGS.announceDelay());
@@ -116,7 +116,7 @@ public class PeersChecks {
         Member member = new Member(2, 3);
         Set<Address> eager = member.protocol().eagerPeers();
         Set<Address> lazy = member.protocol().lazyPeers();
-        member.hear(3, PRUNE);
+        member.makeLazy(3);
         demandEqual(
                 "R2",
                 "eager peers returned before the Prune",

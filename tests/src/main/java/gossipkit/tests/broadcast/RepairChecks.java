@@ -118,7 +118,7 @@ public class RepairChecks {
     @Check(rules = "G2")
     void whoIsAskedBecomesEager() {
         Member member = new Member(2, 3);
-        member.hear(2, PRUNE);
+        member.makeLazy(2);
         member.hear(2, iHave(gossip(1)));
         member.demandPeers("G1.links-stay", Set.of(3), Set.of(2));
         member.pass(FIRST_WAIT);
@@ -154,7 +154,7 @@ public class RepairChecks {
     void aGraftIsAnsweredAndMakesItsSenderEager() {
         Member member = new Member(2, 3);
         member.hear(2, gossip(1));
-        member.hear(3, PRUNE);
+        member.makeLazy(3);
         Actions found = member.hear(3, graft(gossip(1)));
         member.demandActions("G4.answered-with-the-message", Actions.NONE.send(gossip(1), 3), found);
         member.demandPeers("G4.sender-becomes-eager", Set.of(2, 3), Set.of());
@@ -164,7 +164,7 @@ public class RepairChecks {
     @Check(rules = "G4")
     void aGraftForAnUnknownMessageMakesItsSenderEagerToo() {
         Member member = new Member(2, 3);
-        member.hear(3, PRUNE);
+        member.makeLazy(3);
         member.demandActions("G4.only-if-remembered", Actions.NONE, member.hear(3, graft(gossip(1))));
         member.demandPeers("G4.sender-becomes-eager", Set.of(2, 3), Set.of());
     }

@@ -542,6 +542,10 @@ exercise:
 guarantees:
   every-message-is-delivered-once:
     says: every member delivers every message once
+    with: [peers]
+    dependsOn: [B1.new-number, B1.new-after-restart, B2.unknown-id-is-new, B3.delivered, B3.unchanged,
+      B3.to-every-eager-peer, B3.nothing-else, B3.all-deliver, B3.nobody-twice, B4.not-new-again,
+      P2.handled-like-any-other, M1.newest-are-remembered, F1]
     hints:
       - Which member misses a message, or delivers it again? What did it do with the copies and ids that reached it?
       - Each broadcast needs an id of its own (B1). A new message is remembered, delivered and passed on (B3). Where the
@@ -550,6 +554,8 @@ guarantees:
         lazy peer, and ask for what is announced and does not come.
   a-crash-loses-no-message:
     says: if members crash, the others still deliver every message
+    dependsOn: [B3.delivered, B3.all-deliver, B3.announced-to-lazy-peers, A1.announced-every-time, A2,
+      G2.a-holder-is-asked, G2.next-holder-is-asked, G3, G4.answered-with-the-message, P3.others-stay, M1.newest-are-remembered, F1.all-deliver]
     hints:
       - Follow the member that misses a message. Was it told the id? Did it ask? Was it answered?
       - Every member announces every new message (B3, A1, A2). Every holder is noted (G1), asked in its turn (G2), and
@@ -558,6 +564,7 @@ guarantees:
         each Graft start a timer for the next holder.
   the-tree-is-mended:
     says: after a crash, the tree is mended, and messages are fast again
+    dependsOn: [G2.holder-becomes-eager, G4.sender-becomes-eager, F1.all-deliver, F3, F4]
     hints:
       - Follow the last message. Which member sends it to nobody, although a peer needs it?
       - A Graft makes its link eager at both ends (G2, G4). Only a duplicate may make a link lazy (B4).
@@ -565,6 +572,9 @@ guarantees:
         one that it came from.
   a-broadcast-is-cheap:
     says: once the tree has formed, a broadcast costs about one payload for each member
+    dependsOn: [B3.not-back-to-the-sender, B3.only-to-eager-peers, B3.comes-to-rest, B4.sender-gets-prune,
+      B4.sender-becomes-lazy, B5.sender-becomes-lazy, A1.no-payload, G1.no-answer, G1.only-missing-messages,
+      G2.not-after-it-came, F3, F4]
     hints:
       - Look at the last broadcast of the run. Which of its messages tell the receiver nothing new?
       - A duplicate takes its link out of the tree (B4, B5). A lazy peer gets each id once, and no payload (B3, A1).

@@ -94,6 +94,17 @@ public final class Member {
         return act(() -> cluster.deliver(from, SELF, message));
     }
 
+    /** Sets up a check of a later task. If a Prune does not make the peer lazy, a duplicate does. */
+    public void makeLazy(int peer) {
+        hear(peer, Messages.PRUNE);
+        Set<Address> lazy = protocol().lazyPeers();
+        if (lazy != null && !lazy.contains(address(peer))) {
+            up(peer);
+            hear(peer, Messages.gossip(0));
+            hear(peer, Messages.gossip(0));
+        }
+    }
+
     /** A timer of that name runs out, whether or not it has asked for one. */
     public Actions timer(String name) {
         return act(() -> cluster.call(SELF, "handleTimer(\"" + name + "\")", member -> member.handleTimer(name)));

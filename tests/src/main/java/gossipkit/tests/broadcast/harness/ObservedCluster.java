@@ -1,5 +1,7 @@
 package gossipkit.tests.broadcast.harness;
 
+import static gossipkit.tests.Demands.demand;
+
 import gossipkit.broadcast.BroadcastProtocol;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.net.Bytes;
@@ -10,6 +12,7 @@ import gossipkit.tests.Measurement;
 import gossipkit.tests.Subject;
 import gossipkit.tests.broadcast.harness.Traffic.Cost;
 import gossipkit.tests.protocol.Roles;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,7 +22,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** A cluster for the guarantees. It demands nothing, and only counts what is delivered and sent. */
+/** A cluster for the guarantees. It knows no rules, and only counts what is delivered and sent. */
 public final class ObservedCluster {
 
     private static final Duration LATENCY = Duration.ofMillis(5);
@@ -60,7 +63,7 @@ public final class ObservedCluster {
 
     /** A member says something new, and that much time passes. */
     public void broadcast(int node, Duration then) {
-        broadcast(node, Bytes.of((byte) (said.size() + 1)), then);
+        broadcast(node, Bytes.of(BigInteger.valueOf(said.size() + 1).toByteArray()), then);
     }
 
     /** A member says once more what was said last, and that much time passes. */
@@ -85,6 +88,16 @@ public final class ObservedCluster {
         cluster.crash(node);
     }
 
+    /** A member handles nothing for that long, and then catches up. */
+    public void pause(int node, Duration howLong) {
+        cluster.pause(node, howLong);
+    }
+
+    /** A member is told that its peer is gone. */
+    public void peerDown(int node, int peer) {
+        BroadcastAdapter.down(cluster, node, peer);
+    }
+
     /** A new process takes the place of a member, and is told of its peers. */
     public void restart(int node) {
         cluster.restart(node);
@@ -95,26 +108,24 @@ public final class ObservedCluster {
         }
     }
 
-    /** How many deliveries the living members lack, and how many they have made too often. */
+    /** How many deliveries the living members have repeated or, if none, how many they lack. */
     public Measurement wrongDeliveries(String when) {
-        return measure("missing or repeated deliveries, " + when, Math::abs);
+        long repeated = count(lack -> Math.max(0, -lack));
+        return repeated > 0 ? Measurement.of("repeated deliveries, " + when, repeated) : missingDeliveries(when);
     }
 
     /** How many deliveries the living members lack. */
     public Measurement missingDeliveries(String when) {
-        return measure("missing deliveries, " + when, lack -> Math.max(0, lack));
+        return measurement("missing deliveries, " + when, count(lack -> Math.max(0, lack)));
     }
 
-    private Measurement measure(String what, IntUnaryOperator wrong) {
-        return measurement(
-                what,
-                living().stream()
-                        .flatMap(member -> said.stream()
-                                .distinct()
-                                .map(payload ->
-                                        Collections.frequency(said, payload) - traffic.deliveries(member, payload)))
-                        .mapToInt(wrong::applyAsInt)
-                        .sum());
+    private long count(IntUnaryOperator wrong) {
+        return living().stream()
+                .flatMap(member -> said.stream()
+                        .distinct()
+                        .map(payload -> Collections.frequency(said, payload) - traffic.deliveries(member, payload)))
+                .mapToInt(wrong::applyAsInt)
+                .sum();
     }
 
     /** How many living members have not delivered the last message yet. */
@@ -132,10 +143,11 @@ public final class ObservedCluster {
         return measurement("payloads sent for " + when, traffic.cost().gossips());
     }
 
-    /** How many ids and Prunes were sent since the last broadcast began. */
+    /** How many ids, Grafts and Prunes were sent since the last broadcast began. */
     public Measurement overhead(String when) {
         Cost cost = traffic.cost();
-        return measurement("ids and Prunes sent for " + when, cost.announcedIds() + cost.grafts() + cost.prunes());
+        return measurement(
+                "ids, Grafts and Prunes sent for " + when, cost.announcedIds() + cost.grafts() + cost.prunes());
     }
 
     private List<String> living() {
@@ -145,7 +157,9 @@ public final class ObservedCluster {
                 .toList();
     }
 
+    /** A run that was stopped cannot show that something never happens. */
     private Measurement measurement(String what, long value) {
-        return Measurement.of(what + (flooded ? " (the run was stopped early: it does not come to rest)" : ""), value);
+        demand("F4.comes-to-rest", !flooded, "a cluster that comes to rest", "more than " + EVENTS_MAX + " events");
+        return Measurement.of(what, value);
     }
 }
