@@ -7,12 +7,13 @@ import gossipkit.tests.SharedRuns;
 import gossipkit.tests.quorum.attack.Attack;
 import gossipkit.tests.quorum.attack.Attacks;
 import gossipkit.tests.quorum.attack.Outcome;
+import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Example;
 
-/** What a reliable broadcast is for. Deliveries are judged in all {@link Attacks}, and nothing depends on luck. */
+/** What a reliable broadcast is for. Deliveries are judged in {@link Attacks}, and nothing depends on luck. */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
 
@@ -20,7 +21,8 @@ public class Guarantees {
         MISSING("missing deliveries of what honest members broadcast", Outcome::missing),
         SPLIT("slots in which honest members deliver different payloads", Outcome::splitSlots),
         LEFT_BEHIND("honest members that never deliver a slot which another one delivers", Outcome::leftBehind),
-        UNFOUNDED("deliveries that are repeated or were never broadcast", Outcome::unfounded);
+        UNFOUNDED("deliveries that are repeated or were never broadcast", Outcome::unfounded),
+        ADMITTED("deliveries of a broadcast that all should have ignored", Outcome::ofLiars);
 
         private final String text;
         private final ToLongFunction<Outcome> count;
@@ -34,37 +36,67 @@ public class Guarantees {
     @Example
     @Check(rules = {})
     void honestBroadcastsAreDelivered() {
-        demandNo(Harm.MISSING);
+        demandNo(Harm.MISSING, Attacks.ALL);
     }
 
     @Example
     @Check(rules = {})
     void honestMembersAgree() {
-        demandNo(Harm.SPLIT);
+        demandNo(Harm.SPLIT, Attacks.ALL);
     }
 
     @Example
     @Check(rules = {})
     void allDeliverOrNone() {
-        demandNo(Harm.LEFT_BEHIND);
+        demandNo(Harm.LEFT_BEHIND, Attacks.ALL);
     }
 
     @Example
     @Check(rules = {})
     void nothingIsInventedOrRepeated() {
-        demandNo(Harm.UNFOUNDED);
+        demandNo(Harm.UNFOUNDED, Attacks.ALL);
     }
 
     /** The rules allow n + 2n² messages. Twice as many leave room for a second Echo and a second Ready of each member. */
     @Example
     @Check(rules = {})
     void aBroadcastCostsFewMessages() {
-        Measurement.of("messages of one broadcast among four honest members", Attacks.messagesOfOneBroadcast(4, 1))
-                .demandAtMost(72, "36");
+        Measurement.of("messages of one broadcast among 8 honest members (f = 1)", Attacks.messagesOfOneBroadcast(8, 1))
+                .demandAtMost(272, "136");
     }
 
-    private static void demandNo(Harm harm) {
-        for (Attack attack : Attacks.ALL) {
+    @Example
+    @Check(rules = {})
+    void badCertificatesAreRefused() {
+        demandNo(Harm.ADMITTED, Attacks.BAD_CERTIFICATES);
+    }
+
+    @Example
+    @Check(rules = {})
+    void badCertificatesAreRefusedWithLapse() {
+        demandNo(Harm.ADMITTED, Attacks.LAPSED_CERTIFICATES);
+    }
+
+    @Example
+    @Check(rules = {})
+    void honestMembersAgreeWithLapse() {
+        demandNo(Harm.SPLIT, Attacks.WITH_LAPSE);
+    }
+
+    @Example
+    @Check(rules = {})
+    void allDeliverOrNoneWithLapse() {
+        demandNo(Harm.LEFT_BEHIND, Attacks.WITH_LAPSE);
+    }
+
+    @Example
+    @Check(rules = {})
+    void honestBroadcastsAreDeliveredWithFlood() {
+        demandNo(Harm.MISSING, Attacks.WITH_FLOOD);
+    }
+
+    private static void demandNo(Harm harm, List<Attack> attacks) {
+        for (Attack attack : attacks) {
             SharedRuns.judge(harm, attack, () -> {
                 Outcome outcome = attack.play();
                 Measurement.of(harm.text + ", " + attack.text(), harm.count.applyAsLong(outcome))

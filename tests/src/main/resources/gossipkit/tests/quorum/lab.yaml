@@ -520,6 +520,9 @@ exercise:
 guarantees:
   honest-broadcasts-are-delivered:
     says: what an honest member broadcasts, all honest members deliver (validity)
+    with: [flood]
+    dependsOn: [B1.a-propose, B2.no-other-refusal, D1.enough-readies, D2.slots-do-not-wait, A3.good-certificate-passes,
+      A5, L2, G3.validity]
     hints:
       - Follow the broadcast in the replay. At which step do the honest members stop, and which vote is missing there?
       - The faulty members need not help, so each honest vote counts. Look at S1, E1 and V2, and at the thresholds of
@@ -528,6 +531,9 @@ guarantees:
         or without a Propose. Among four, three votes are enough.
   honest-members-agree:
     says: honest members never deliver different payloads in a slot (consistency)
+    with: [lapse]
+    dependsOn: [E2.one-echo-in-a-slot, V1.a-copy-is-no-vote, V2.payloads-apart, Q1.not-before, A1, A5.the-group-stays,
+      G2]
     hints:
       - Two payloads were delivered. How many different members had echoed each of them?
       - Q1 lets only one payload win, if each honest member echoes once (E2), and each member has one vote (V1, V2).
@@ -535,6 +541,8 @@ guarantees:
         at 2f + 1.
   all-deliver-or-none:
     says: if one honest member delivers, all honest members do (totality)
+    with: [lapse]
+    dependsOn: [Q2.enough-readies, D1, A4.counted-stays-counted, A5, L2, G4]
     hints:
       - One member has delivered. Which Readies did it have, and which of them have reached the others?
       - Of the 2f + 1 Readies of D1, only f + 1 are sure to reach everybody. Q2 does the rest, if Q1 has let only one
@@ -543,6 +551,8 @@ guarantees:
         the Echoes are more than (n + f) / 2.
   nothing-is-invented-or-repeated:
     says: nothing is delivered twice, or in the name of an honest member that did not broadcast it (integrity)
+    dependsOn: [E2.only-the-origin-proposes, V1.a-copy-is-no-vote, V2.payloads-apart, Q2.not-before, D1.not-before,
+      D2.one-delivery, A1, L2.nothing-is-forgotten, G1]
     hints:
       - Find the delivery that is too many. Which messages led to it, and who sent them?
       - Only the origin proposes (E2). Only members vote (A1), once each (V1). f Readies may all be lies (Q2). A slot is
@@ -551,10 +561,19 @@ guarantees:
         ever that a slot is delivered.
   a-broadcast-costs-few-messages:
     says: a broadcast costs few messages (message complexity)
+    dependsOn: [E1.only-a-propose-is-echoed, E2.one-echo-in-a-slot, Q3, G3.comes-to-rest]
     hints:
       - Follow one member in the replay. Which message does it send to all more than once?
       - E2 allows one Echo in a slot, and Q3 one Ready, however many votes follow.
       - Keep a flag for the Echo and one for the Ready in each slot. Check and set it before you send.
+  bad-certificates-are-refused:
+    says: what is proposed without a valid certificate of its sender is never delivered (authentication)
+    with: [lapse]
+    dependsOn: [A1.sender-is-a-member, A2, A3.expiry, A3.revocation]
+    hints:
+      - Find the first message with an unusual certificate in the replay. Why did its receiver act on it?
+      - Each message must pass A2, and from task 6 on also A3, whatever its kind and whatever its sender showed before.
+      - Ignore a message unless authority.verify accepts its certificate, the holder is from, and the group is yours.
 
 # No classic mistake shows only because another task was skipped.
 needs: {}

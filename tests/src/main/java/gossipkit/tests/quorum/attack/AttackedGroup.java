@@ -1,5 +1,7 @@
 package gossipkit.tests.quorum.attack;
 
+import static gossipkit.tests.Demands.demand;
+
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
 import gossipkit.quorum.Certificate;
@@ -7,9 +9,11 @@ import gossipkit.quorum.Group;
 import gossipkit.quorum.Kind;
 import gossipkit.quorum.Quorum;
 import gossipkit.quorum.QuorumAction.Deliver;
+import gossipkit.quorum.QuorumAction.Refuse;
 import gossipkit.quorum.QuorumMessage;
 import gossipkit.quorum.Slot;
 import gossipkit.tests.Subject;
+import gossipkit.tests.protocol.Actions;
 import gossipkit.tests.protocol.ManualGroup;
 import gossipkit.tests.protocol.ManualGroup.Envelope;
 import gossipkit.tests.protocol.Nodes;
@@ -35,7 +39,7 @@ import java.util.stream.IntStream;
 /** A group whose first members run the class under test. An attack speaks for the others, and orders the messages. */
 final class AttackedGroup {
 
-    private static final String NAME = "bank";
+    static final String NAME = "bank";
 
     /** A right group sends fewer than 3n² messages in a slot. One that never comes to rest is stopped at 30n². */
     private static final int MESSAGES_PER_PAIR_MAX = 30;
@@ -67,7 +71,7 @@ final class AttackedGroup {
     }
 
     /** A good certificate of that member or stranger. Edition 0 is its usual one. */
-    private static Certificate certificate(int node, int edition) {
+    static Certificate certificate(int node, int edition) {
         return Certificates.issue(NAME, Nodes.address(node), 1_000L * edition + node, Certificates.USUAL_EXPIRY);
     }
 
@@ -91,19 +95,35 @@ final class AttackedGroup {
         return IntStream.rangeClosed(size() + 1, size() + attack.strangers());
     }
 
-    void broadcast(int node, Bytes payload) {
+    Actions broadcast(int node, Bytes payload) {
         broadcasts.add(new Broadcast(Nodes.address(node), payload));
-        members.call(node, "broadcast(" + QuorumWords.text(payload) + ")", member -> member.broadcast(payload));
+        return members.call(node, "broadcast(" + QuorumWords.text(payload) + ")", member -> member.broadcast(payload));
+    }
+
+    /** A broadcast at the limits of the group. It counts only if the member does not refuse it. */
+    void offer(int node, Bytes payload) {
+        if (!broadcast(node, payload).ofType(Refuse.class).isEmpty()) {
+            broadcasts.remove(broadcasts.size() - 1);
+        }
+    }
+
+    /** A broadcast that stays on its way, and is not judged. No later slot may wait for it (D2). */
+    void useNumber(int node, Bytes payload) {
+        members.ask(node, "broadcast(" + QuorumWords.text(payload) + ")", member -> member.broadcast(payload));
+    }
+
+    void revoke(int node, Certificate certificate) {
+        members.run(node, "revoke(" + certificate.serial() + ")", member -> member.revoke(certificate.serial()));
     }
 
     /** A message about the first slot of that origin, which arrives at once. */
     void lie(int from, int to, Kind kind, int origin, Bytes payload) {
-        lie(from, to, kind, origin, payload, 0);
+        lie(from, to, kind, origin, payload, certificate(from, 0));
     }
 
-    /** The same, with that edition of the sender's certificate. */
-    void lie(int from, int to, Kind kind, int origin, Bytes payload, int edition) {
-        members.tell(from, to, message(kind, origin, payload, certificate(from, edition)));
+    /** The same, with that certificate. */
+    void lie(int from, int to, Kind kind, int origin, Bytes payload, Certificate shown) {
+        members.tell(from, to, message(kind, origin, payload, shown));
     }
 
     /** A lie that travels like the messages of honest members. */
@@ -122,7 +142,8 @@ final class AttackedGroup {
 
     /** The same, but of those on their way, one with the lowest delay to its receiver arrives next. */
     void settle(ToLongBiFunction<Integer, QuorumMessage> delay) {
-        while (!members.waiting().isEmpty() && arrived.size() < MESSAGES_PER_PAIR_MAX * size() * size()) {
+        int limit = MESSAGES_PER_PAIR_MAX * size() * size();
+        while (!members.waiting().isEmpty() && arrived.size() < limit) {
             List<Envelope> candidates = members.waiting().stream()
                     .collect(Collectors.groupingBy(
                             envelope -> delay.applyAsLong(envelope.to(), (QuorumMessage) envelope.message()),
@@ -134,6 +155,10 @@ final class AttackedGroup {
             arrived.add(next);
             members.deliver(next);
         }
+        // A run that was stopped cannot show that a delivery never comes.
+        boolean conclusive =
+                members.waiting().isEmpty() || outcome().missing() + outcome().leftBehind() == 0;
+        demand("G3.comes-to-rest", conclusive, "a group that comes to rest", "more than " + limit + " messages");
     }
 
     /** Each message that has arrived so far arrives once more. */

@@ -3,12 +3,19 @@ package gossipkit.tests.quorum.attack;
 import static gossipkit.quorum.Kind.ECHO;
 import static gossipkit.quorum.Kind.PROPOSE;
 import static gossipkit.quorum.Kind.READY;
+import static gossipkit.tests.quorum.attack.AttackedGroup.NAME;
+import static gossipkit.tests.quorum.attack.AttackedGroup.certificate;
+import static gossipkit.tests.quorum.model.Certificates.issue;
 
 import gossipkit.net.Bytes;
+import gossipkit.quorum.Certificate;
 import gossipkit.quorum.Kind;
 import gossipkit.quorum.QuorumMessage;
 import gossipkit.tests.protocol.Nodes;
+import gossipkit.tests.quorum.model.History;
+import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -20,6 +27,7 @@ public final class Attacks {
 
     private static final Bytes X = Bytes.utf8("x");
     private static final Bytes Y = Bytes.utf8("y");
+    private static final Certificate GOOD = certificate(4, 0);
 
     /** The small ones come first, because a report draws the first that fails. */
     public static final List<Attack> ALL = List.of(
@@ -29,24 +37,53 @@ public final class Attacks {
             Attack.of(4, 1, "a liar votes for one member only", group -> favour(group, 1)),
             Attack.of(4, 1, "a liar votes for two members only", group -> favour(group, 2)),
             Attack.of(4, 1, "a liar speaks in the slot of node1", Attacks::impersonate),
-            Attack.of(4, 1, "a liar votes for y while node1 broadcasts x", Attacks::voteInBetween),
+            Attack.of(4, 1, "a liar votes for 0xff while node1 broadcasts 0xfe", Attacks::voteInBetween),
             Attack.of(4, 1, "a liar repeats its votes", group -> repeatVotes(group, 0, 0, 0)),
             Attack.of(4, 1, "a liar votes with three certificates", group -> repeatVotes(group, 0, 1, 2)),
             new Attack(4, 1, 1, 2, "a liar brings two strangers", Attacks::bringStrangers),
             Attack.of(4, 1, "the Proposes are slow, and a liar echoes to node3 only", Attacks::slowProposes),
             new Attack(4, 1, 0, 0, "nobody lies, and each message arrives twice", Attacks::duplicates),
             Attack.of(4, 1, "one member is silent, and four broadcasts overlap", Attacks::overlap),
+            Attack.of(7, 1, "a liar votes for two members only", group -> favour(group, 2)),
             Attack.of(8, 2, "two liars tell two stories", Attacks::twoStories),
             Attack.of(7, 2, "two liars vote for two members only", group -> favour(group, 2)),
             Attack.of(7, 2, "two liars vote for three members only", group -> favour(group, 3)),
             Attack.of(7, 2, "two liars speak in the slot of node1", Attacks::impersonate));
 
+    /** In these runs, nothing may be delivered. */
+    public static final List<Attack> BAD_CERTIFICATES = List.of(
+            proposeWith("a forged certificate", group -> new Certificate(NAME, GOOD.holder(), 4, GOOD.expires(), X)),
+            proposeWith("the certificate of node3", group -> certificate(3, 0)),
+            proposeWith("another group's certificate", group -> issue("club", GOOD.holder(), 5, GOOD.expires())));
+
+    /** In these runs with task 6, nothing may be delivered. */
+    public static final List<Attack> LAPSED_CERTIFICATES = List.of(
+            proposeWith("an expired certificate", group -> issue(NAME, GOOD.holder(), 5, Instant.EPOCH)),
+            proposeWith("a revoked certificate", group -> {
+                group.honest().forEach(node -> group.revoke(node, GOOD));
+                group.honest().forEach(node -> group.revoke(node, certificate(4, 1)));
+                return GOOD;
+            }));
+
+    /** The runs with task 6. Only certificates of the liar are revoked, so there is still one faulty member. */
+    public static final List<Attack> WITH_LAPSE = List.of(
+            Attack.of(4, 1, "a liar's certificate is revoked during a broadcast", Attacks::revokeMidway),
+            Attack.of(5, 1, "a liar tells two stories after a revocation", group -> {
+                group.honest().forEach(node -> group.revoke(node, certificate(group.size(), 1)));
+                twoStories(group);
+            }));
+
+    /** The run with task 7. */
+    public static final List<Attack> WITH_FLOOD =
+            List.of(Attack.of(4, 1, "they reach and exceed maxBroadcasts and maxPayload", Attacks::reachLimits));
+
     private Attacks() {}
 
-    /** How many messages one broadcast costs among so many members, if none is faulty. */
+    /** How many messages one broadcast costs among so many members, if none is faulty and all Echoes arrive first. */
     public static int messagesOfOneBroadcast(int size, int faults) {
         AttackedGroup group = new AttackedGroup(new Attack(size, faults, 0, 0, "nobody lies", Attacks::silence));
-        silence(group);
+        group.broadcast(1, X);
+        group.settle((to, message) -> step(message));
         return group.messages();
     }
 
@@ -64,17 +101,18 @@ public final class Attacks {
         group.settle((to, message) -> step(message) - message.slot().number());
     }
 
-    /** In each step, the vote of the liar is the third to arrive. */
+    /** In each step, the vote of the liar is the third to arrive. The two payloads look alike if they are read as text. */
     private static void voteInBetween(AttackedGroup group) {
-        group.broadcast(1, X);
+        Bytes lie = Bytes.parse("ff");
+        group.broadcast(1, Bytes.parse("fe"));
         group.honest().forEach(to -> {
-            group.lieLater(group.size(), to, ECHO, 1, Y);
-            group.lieLater(group.size(), to, READY, 1, Y);
+            group.lieLater(group.size(), to, ECHO, 1, lie);
+            group.lieLater(group.size(), to, READY, 1, lie);
         });
         group.settle((to, message) -> step(message)
                 + (message.certificate().holder().equals(Nodes.address(3))
                         ? 2
-                        : message.payload().equals(Y) ? 1 : 0));
+                        : message.payload().equals(lie) ? 1 : 0));
     }
 
     /** A delay that lets all Proposes arrive before the Echoes, and those before the Readies. */
@@ -114,11 +152,38 @@ public final class Attacks {
      */
     private static void favour(AttackedGroup group, int favoured) {
         int origin = group.size();
-        IntStream.rangeClosed(1, group.faults() + 1).forEach(to -> group.lie(origin, to, PROPOSE, origin, X));
+        int honestEchoes = (group.size() - group.faults()) / 2 + 1;
+        IntStream.rangeClosed(1, honestEchoes).forEach(to -> group.lie(origin, to, PROPOSE, origin, X));
         group.liars().forEach(liar -> {
             IntStream.rangeClosed(1, favoured).forEach(to -> group.lie(liar, to, ECHO, origin, X));
             group.lie(liar, 1, READY, origin, X);
         });
+        group.settle();
+    }
+
+    /** The liar shows its good certificate first, in another slot: a member must not trust it from then on. */
+    private static Attack proposeWith(String text, Function<AttackedGroup, Certificate> bad) {
+        return Attack.of(4, 1, "node4 proposes with " + text, group -> {
+            group.honest().forEach(to -> group.lie(4, to, ECHO, 1, Y));
+            Certificate shown = bad.apply(group);
+            group.honest().forEach(to -> group.lie(4, to, PROPOSE, 4, X, shown));
+            group.settle();
+        });
+    }
+
+    /** node1 delivers the liar's slot, and node3 has to follow. */
+    private static void revokeMidway(AttackedGroup group) {
+        group.lie(4, 3, PROPOSE, 4, Y);
+        group.revoke(3, GOOD);
+        favour(group, 2);
+    }
+
+    private static void reachLimits(AttackedGroup group) {
+        IntStream.range(1, History.USUAL_MAX_BROADCASTS).forEach(number -> group.useNumber(1, X));
+        group.offer(1, X);
+        group.offer(1, Y);
+        group.offer(2, Bytes.of(new byte[History.USUAL_MAX_PAYLOAD]));
+        group.offer(2, Bytes.of(new byte[History.USUAL_MAX_PAYLOAD + 1]));
         group.settle();
     }
 
@@ -133,7 +198,8 @@ public final class Attacks {
     private static void repeatVotes(AttackedGroup group, int... editions) {
         for (Kind kind : List.of(ECHO, READY)) {
             for (int edition : editions) {
-                group.honest().forEach(to -> group.lie(group.size(), to, kind, 1, Y, edition));
+                group.honest()
+                        .forEach(to -> group.lie(group.size(), to, kind, 1, Y, certificate(group.size(), edition)));
             }
         }
         broadcastAfterLies(group);

@@ -39,6 +39,11 @@ public record Outcome(List<Broadcast> broadcasts, Map<Address, List<Deliver>> de
                 .sum();
     }
 
+    /** How many deliveries there are in the slots of faulty members. */
+    public long ofLiars() {
+        return all().filter(delivery -> !hasHonestOrigin(delivery)).count();
+    }
+
     /** In how many slots different payloads are delivered. */
     public long splitSlots() {
         return slots().filter(slot -> deliveriesIn(slot).distinct().count() > 1).count();
