@@ -131,9 +131,11 @@ public class Guarantees {
                 .demandNone();
     }
 
+    /** The first two messages overlap, so node1 gets a Prune from node3 while it has that peer as eager. */
     private static ObservedCluster busyAfterACrash(Duration then) {
         return ObservedCluster.after(Graph.complete(3), cluster -> {
-            cluster.broadcast(2, SOON);
+            cluster.broadcast(2, Duration.ofMillis(6));
+            cluster.broadcast(3, SOON);
             cluster.crash(2);
             speak(cluster, BUSY_MESSAGES, BUSY, then);
         });

@@ -49,10 +49,7 @@ public class Guarantees {
         demandNo(Harm.REPEATED);
     }
 
-    /**
-     * Once all have heard, each push tick of a member brings a Known, and nine cool all its rumours. So it is quiet
-     * after 15 s. Only a run in which somebody has not heard in time can fail by chance.
-     */
+    /** Each push tick brings a Known, and nine cool all rumours. Only a run with a late delivery can fail by chance. */
     @Example
     @Check(
             rules = {},

@@ -552,7 +552,7 @@ guarantees:
   nothing-is-invented-or-repeated:
     says: nothing is delivered twice, or in the name of an honest member that did not broadcast it (integrity)
     dependsOn: [E2.only-the-origin-proposes, V1.a-copy-is-no-vote, V2.payloads-apart, Q2.not-before, D1.not-before,
-      D2.one-delivery, A1, L2.nothing-is-forgotten, G1]
+      D2.one-delivery, A1, A5.the-member-goes-on, L2.nothing-is-forgotten, G1]
     hints:
       - Find the delivery that is too many. Which messages led to it, and who sent them?
       - Only the origin proposes (E2). Only members vote (A1), once each (V1). f Readies may all be lies (Q2). A slot is

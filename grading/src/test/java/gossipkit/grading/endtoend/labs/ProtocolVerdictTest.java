@@ -26,6 +26,7 @@ class ProtocolVerdictTest {
     @CsvSource({
         "rumour, one-peer-counts-once, the-group-falls-quiet",
         "rumour, a-late-copy-is-news, nobody-hears-twice-with-expire",
+        "broadcast, a-prune-removes-the-peer, a-crash-loses-no-message the-tree-is-mended",
         "broadcast, gives-up-for-good, a-crash-loses-no-message",
         "broadcast, each-id-restarts-the-timer, the-tree-is-mended",
         "broadcast, numbers-of-two-bytes, every-message-is-delivered-once",
@@ -34,11 +35,11 @@ class ProtocolVerdictTest {
         "quorum, admitted-for-ever, bad-certificates-are-refused-with-lapse",
         "quorum, shuns-a-revoked-origin, all-deliver-or-none-with-lapse"
     })
-    void aHarmfulBugBreaksOnlyTheGuaranteeThatItDefeats(String lab, String mutant, String check) throws Ungradable {
+    void aHarmfulBugBreaksOnlyTheGuaranteesThatItDefeats(String lab, String mutant, String checks) throws Ungradable {
         assertThat(grade(lab, mutant, Optional.of(Item.GUARANTEES)).guarantees())
                 .filteredOn(CheckReport::breaksGuarantee)
-                .map(CheckReport::id)
-                .containsExactly("guarantee." + check);
+                .map(check -> check.id().replace("guarantee.", ""))
+                .containsExactly(checks.split(" "));
     }
 
     @ParameterizedTest

@@ -15,11 +15,12 @@ import gossipkit.tests.protocol.Roles;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A cluster for the guarantees. It knows no rules, and only counts what is delivered and sent. */
@@ -120,10 +121,9 @@ public final class ObservedCluster {
     }
 
     private long count(IntUnaryOperator wrong) {
+        Map<Bytes, Integer> due = said.stream().collect(Collectors.toMap(payload -> payload, once -> 1, Integer::sum));
         return living().stream()
-                .flatMap(member -> said.stream()
-                        .distinct()
-                        .map(payload -> Collections.frequency(said, payload) - traffic.deliveries(member, payload)))
+                .flatMap(name -> due.keySet().stream().map(text -> due.get(text) - traffic.deliveries(name, text)))
                 .mapToInt(wrong::applyAsInt)
                 .sum();
     }

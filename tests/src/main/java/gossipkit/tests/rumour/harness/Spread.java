@@ -37,11 +37,8 @@ public final class Spread {
     /** A correct group needs fewer than 5,000, even if it takes all the time that it is given. */
     private static final long EVENTS_MAX = 20_000;
 
-    private record RumourAt(String member, Rumour rumour) {
-        String id() {
-            return rumour.id();
-        }
-    }
+    /** A rumour, and the member that delivers it or sends it. */
+    private record RumourAt(String member, Rumour rumour) {}
 
     private final String text;
     private final SimulatedGroup<Rumours> group;
@@ -160,8 +157,9 @@ public final class Spread {
 
     /** How often a rumour that all have heard was still sent at the end. */
     public Measurement lateCopies() {
+        List<String> unheard = missing().stream().map(due -> due.rumour().id()).toList();
         List<RumourAt> late = new ArrayList<>(copies);
-        missing().forEach(due -> late.removeIf(copy -> copy.id().equals(due.id())));
+        late.removeIf(copy -> unheard.contains(copy.rumour().id()));
         return measure("%s keeps sending %s after all have heard it", "Copies at the end of the run", late);
     }
 
@@ -179,9 +177,8 @@ public final class Spread {
         if (cases.isEmpty()) {
             return Measurement.of(what, 0);
         }
-        String id = cases.get(0).id();
-        String first = example.formatted(cases.get(0).member(), id);
-        return Measurement.of(first + ", in a run with " + text + ". " + what, cases.size())
-                .about(id);
+        String id = cases.get(0).rumour().id();
+        String found = example.formatted(cases.get(0).member(), id) + ", in a run with " + text + ". " + what;
+        return Measurement.of(found, cases.size()).about(id);
     }
 }
