@@ -53,7 +53,7 @@ public class AnnouncementsChecks {
     @Check(rules = {"B3", "A1"})
     void aLazyPeerGetsTheIdInTimeAndNoPayload() {
         Member member = member();
-        member.demandSpread(2, gossip(1), 4);
+        member.demandSpread(2, gossip(1), member.hearNew(2, gossip(1)), 4);
         demandAnnounced(member, DELAY, "B3.announced-to-lazy-peers", gossip(1));
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.tests.broadcast;
 
+import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.broadcast.harness.Graph;
@@ -33,9 +34,12 @@ public class Guarantees {
     /** If their numbers are drawn from 65,536 or fewer, two are almost surely equal. */
     private static final int MANY_MESSAGES = 1_000;
 
+    private static final BroadcastSettings SMALL_MEMORY =
+            BroadcastSettings.defaults().withMaxRemembered(3);
+
     /** node5 has three ways to node1: through node2, through node3, and through node4. Each is slower than the last. */
-    private static final Graph THREE_WAYS =
-            new Graph(List.of(0, 0, 0, 1), List.of(new Link(3, 5), new Link(4, 5)), List.of(0, 0, 1, 2));
+    private static final Graph THREE_WAYS = new Graph(
+            List.of(0, 0, 0, 1), List.of(new Link(3, 5), new Link(4, 5), new Link(2, 4)), List.of(0, 0, 1, 2));
 
     @Example
     @Check(
@@ -118,6 +122,25 @@ public class Guarantees {
         settled.overhead(last).demandAtMost(60, "at most 20");
     }
 
+    /** node4 learns of a crash while an id waits there, and node5 while it waits for the message. */
+    @Example
+    @Check(
+            rules = {},
+            falseAlarm = EQUAL_NUMBERS)
+    void aCrashLosesNoMessageWithPeers() {
+        ObservedCluster.after(THREE_WAYS, cluster -> {
+                    cutTheTree(cluster);
+                    cluster.broadcast(1, BUSY);
+                    List.of(1, 4, 5).forEach(node -> cluster.peerDown(node, 2));
+                    cluster.pass(SOON);
+                    cluster.crash(3);
+                    List.of(1, 5).forEach(node -> cluster.peerDown(node, 3));
+                    cluster.pass(REPAIRED);
+                })
+                .missingDeliveries("when node2 and node3 crash, and peerDown tells their peers")
+                .demandNone();
+    }
+
     @Example
     @Check(
             rules = {},
@@ -128,6 +151,35 @@ public class Guarantees {
                     cluster.broadcast(1, REPAIRED);
                 })
                 .wrongDeliveries("when a message of node1 reaches node2 after peerDown(node1)")
+                .demandNone();
+    }
+
+    /** The restart makes the links of node2 eager, so that duplicates reach members whose memory is full. */
+    @Example
+    @Check(
+            rules = {},
+            falseAlarm = EQUAL_NUMBERS)
+    void everyMessageIsDeliveredOnceWithMemory() {
+        ObservedCluster.after(Graph.ring(3), SMALL_MEMORY, cluster -> {
+                    speak(cluster, 3, SOON, SOON);
+                    cluster.restart(2);
+                    cluster.broadcast(2, REPAIRED);
+                })
+                .wrongDeliveries("when maxRemembered is 3, and the fourth message takes two ways")
+                .demandNone();
+    }
+
+    @Example
+    @Check(
+            rules = {},
+            falseAlarm = EQUAL_NUMBERS)
+    void aCrashLosesNoMessageWithMemory() {
+        ObservedCluster.after(THREE_WAYS, SMALL_MEMORY, cluster -> {
+                    speak(cluster, 3, SOON, SOON);
+                    cluster.crash(2);
+                    speak(cluster, 2, BUSY, REPAIRED);
+                })
+                .missingDeliveries("when maxRemembered is 3, and node2 crashes after 3 messages")
                 .demandNone();
     }
 

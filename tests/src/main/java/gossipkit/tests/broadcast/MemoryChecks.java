@@ -37,7 +37,7 @@ public class MemoryChecks {
         member.demandPruned(2, gossip(1));
         member.hear(2, gossip(2));
         member.hear(2, gossip(3));
-        member.demandActions("M1.oldest-is-forgotten", Actions.NONE.deliver(gossip(1)), member.hear(2, gossip(1)));
+        member.demandActions("M1.oldest-is-forgotten", Actions.NONE.deliver(gossip(1)), member.hearNew(2, gossip(1)));
     }
 
     @Example

@@ -58,7 +58,7 @@ public class PeersChecks {
         member.hear(2, gossip(1));
         member.demandActions("P1.nothing-is-sent", Actions.NONE, member.up(4));
         member.demandActions("P1.nothing-is-sent", Actions.NONE, member.pass(SETTINGS.announceDelay()));
-        member.demandSpread(2, gossip(2), 3, 4);
+        member.demandSpread(2, gossip(2), member.hearNew(2, gossip(2)), 3, 4);
     }
 
     @Example

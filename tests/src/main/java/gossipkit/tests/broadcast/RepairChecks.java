@@ -49,7 +49,7 @@ public class RepairChecks {
         member.hear(2, iHave(gossip(1)));
         member.demandActions("G1.first-wait", Actions.NONE, member.pass(FIRST_WAIT.minus(MOMENT)));
         member.demandActions("G2.a-holder-is-asked", Actions.NONE.send(graft(gossip(1)), 2), member.pass(MOMENT));
-        member.demandSpread(2, gossip(1), 3);
+        member.demandSpread(2, gossip(1), member.hearNew(2, gossip(1)), 3);
     }
 
     @Example

@@ -79,6 +79,12 @@ public class Guarantees {
 
     @Example
     @Check(rules = {})
+    void honestBroadcastsAreDeliveredWithLapse() {
+        demandNo(Harm.MISSING, Attacks.WITH_LAPSE);
+    }
+
+    @Example
+    @Check(rules = {})
     void honestMembersAgreeWithLapse() {
         demandNo(Harm.SPLIT, Attacks.WITH_LAPSE);
     }
@@ -87,6 +93,12 @@ public class Guarantees {
     @Check(rules = {})
     void allDeliverOrNoneWithLapse() {
         demandNo(Harm.LEFT_BEHIND, Attacks.WITH_LAPSE);
+    }
+
+    @Example
+    @Check(rules = {})
+    void nothingIsInventedOrRepeatedWithLapse() {
+        demandNo(Harm.UNFOUNDED, Attacks.WITH_LAPSE);
     }
 
     @Example

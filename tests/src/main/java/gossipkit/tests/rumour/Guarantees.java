@@ -78,6 +78,12 @@ public class Guarantees {
         demandNo(Harm.REPEATED, "expiring spread", Spread::expiring);
     }
 
+    @Example
+    @Check(rules = {})
+    void theGroupFallsQuietWithExpire() {
+        demandNo(Harm.ENDLESS, "expiring spread", Spread::expiring);
+    }
+
     private static void demandNo(Harm harm) {
         demandNo(harm, "calm spread", Spread::calm);
         demandNo(harm, "spread in a pair", Spread::pair);

@@ -542,7 +542,7 @@ exercise:
 guarantees:
   every-message-is-delivered-once:
     says: every member delivers every message once
-    with: [peers]
+    with: [peers, memory]
     dependsOn: [B1.new-number, B1.new-after-restart, B2.unknown-id-is-new, B3.delivered, B3.unchanged,
       B3.to-every-eager-peer, B3.nothing-else, B3.all-deliver, B3.nobody-twice, B4.not-new-again,
       P2.handled-like-any-other, M1.newest-are-remembered, F1]
@@ -554,8 +554,9 @@ guarantees:
         lazy peer, and ask for what is announced and does not come.
   a-crash-loses-no-message:
     says: if members crash, the others still deliver every message
+    with: [peers, memory]
     dependsOn: [B3.delivered, B3.all-deliver, B3.announced-to-lazy-peers, A1.announced-every-time, A2,
-      G2.a-holder-is-asked, G2.next-holder-is-asked, G3, G4.answered-with-the-message, P3.others-stay, M1.newest-are-remembered, F1.all-deliver]
+      G2.a-holder-is-asked, G2.next-holder-is-asked, G3, G4.answered-with-the-message, P3.others-stay, F1.all-deliver]
     hints:
       - Follow the member that misses a message. Was it told the id? Did it ask? Was it answered?
       - Every member announces every new message (B3, A1, A2). Every holder is noted (G1), asked in its turn (G2), and

@@ -520,7 +520,7 @@ exercise:
 guarantees:
   honest-broadcasts-are-delivered:
     says: what an honest member broadcasts, all honest members deliver (validity)
-    with: [flood]
+    with: [lapse, flood]
     dependsOn: [B1.a-propose, B2.no-other-refusal, D1.enough-readies, D2.slots-do-not-wait, A3.good-certificate-passes,
       A5, L2, G3.validity]
     hints:
@@ -551,6 +551,7 @@ guarantees:
         the Echoes are more than (n + f) / 2.
   nothing-is-invented-or-repeated:
     says: nothing is delivered twice, or in the name of an honest member that did not broadcast it (integrity)
+    with: [lapse]
     dependsOn: [E2.only-the-origin-proposes, V1.a-copy-is-no-vote, V2.payloads-apart, Q2.not-before, D1.not-before,
       D2.one-delivery, A1, A5.the-member-goes-on, L2.nothing-is-forgotten, G1]
     hints:

@@ -582,9 +582,9 @@ guarantees:
       - Remember each rumour that you deliver by its id, also your own. Do not remove it when it cools.
   the-group-falls-quiet:
     says: when all have heard a rumour, it is no longer sent
+    with: [expire]
     dependsOn: [H3.messages-come-to-an-end, P1.silent-when-all-is-cold, P2.only-hot-rumours, C1.cold-at-cool-after,
-      C1.the-group-falls-quiet, C2.cold-stays-cold, Q2.not-what-the-pull-names, Q2.cold-stays-cold,
-      E2.not-sent-when-over]
+      C1.the-group-falls-quiet, C2.cold-stays-cold, Q2.not-what-the-pull-names, Q2.cold-stays-cold]
     hints:
       - Look at the end of the run. Is the rumour sent in a tick, or as the answer to a message?
       - Ticks stop when Knowns arrive (K1) and are counted (C1). Answers stop when each Pull names all that is held (Q1,

@@ -1,5 +1,6 @@
 package gossipkit.tests.broadcast.harness;
 
+import gossipkit.broadcast.BroadcastAction.Send;
 import gossipkit.broadcast.BroadcastMessage;
 import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastMessage.Prune;
@@ -192,6 +193,14 @@ public final class Member {
                 takenForOld ? "B2.unknown-id-is-new" : Clauses.ofNewMessage(address(from), expected, found),
                 expected,
                 found);
+    }
+
+    /** Hears a new message in a check of a later task. A copy back to the sender is left out: task 1 charges for it. */
+    public Actions hearNew(int from, Gossip message) {
+        Send back = new Send(address(from), message);
+        return new Actions(hear(from, message).all().stream()
+                .filter(action -> !action.equals(back))
+                .toList());
     }
 
     /** It should answer a duplicate from that peer with Prune, and with nothing else. */

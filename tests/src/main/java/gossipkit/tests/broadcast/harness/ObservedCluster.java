@@ -37,13 +37,12 @@ public final class ObservedCluster {
     private final List<Bytes> said = new ArrayList<>();
     private boolean flooded;
 
-    private ObservedCluster(Graph graph) {
+    private ObservedCluster(Graph graph, BroadcastSettings settings) {
         this.graph = graph;
         SimulationSettings network = SimulationSettings.of(graph.members(), Subject.seedFor("observed cluster"))
                 .withLatency(LATENCY, LATENCY)
                 .withEventBudget(EVENTS_MAX);
-        cluster = BroadcastAdapter.group(
-                        BroadcastSettings.defaults(), network, Roles.honest(), UnaryOperator.identity())
+        cluster = BroadcastAdapter.group(settings, network, Roles.honest(), UnaryOperator.identity())
                 .watch(traffic::count)
                 .cluster();
         Subject.began(new BroadcastWords(cluster).run());
@@ -51,7 +50,12 @@ public final class ObservedCluster {
 
     /** Links the members, and plays the script. A flood of messages ends it early. */
     public static ObservedCluster after(Graph graph, Consumer<ObservedCluster> script) {
-        ObservedCluster observed = new ObservedCluster(graph);
+        return after(graph, BroadcastSettings.defaults(), script);
+    }
+
+    /** Links members that have those settings, and plays the script. */
+    public static ObservedCluster after(Graph graph, BroadcastSettings settings, Consumer<ObservedCluster> script) {
+        ObservedCluster observed = new ObservedCluster(graph, settings);
         try {
             graph.links().forEach(link -> BroadcastAdapter.link(observed.cluster, link.one(), link.other()));
             graph.slowDown(observed.cluster);

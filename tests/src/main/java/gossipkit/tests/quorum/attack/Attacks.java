@@ -171,11 +171,15 @@ public final class Attacks {
         });
     }
 
-    /** node1 delivers the liar's slot, and node3 has to follow. */
+    /** node1 delivers the liar's slot, and node3 has to follow. Copies of all messages come after the last revocation. */
     private static void revokeMidway(AttackedGroup group) {
+        group.broadcast(1, X);
         group.lie(4, 3, PROPOSE, 4, Y);
         group.revoke(3, GOOD);
         favour(group, 2);
+        group.revoke(1, GOOD);
+        group.repeatAll();
+        group.settle();
     }
 
     private static void reachLimits(AttackedGroup group) {
