@@ -1,6 +1,7 @@
 package gossipkit.grading.start;
 
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.start.LabBuild.Result;
 import java.io.File;
@@ -100,7 +101,7 @@ final class LabCompiler {
             classPath.add(jars.current(checks.module()));
             classPath.addAll(jars.named(LIBRARY_OF_CHECKS));
         }
-        List<String> arguments = ThisJava.compilerOptions();
+        List<String> arguments = ThisJava.compilerOptions(JavaRelease.DEFAULT);
         arguments.addAll(List.of("-d", classes.toString(), "-cp"));
         arguments.add(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
         arguments.addAll(files);

@@ -2,12 +2,14 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseBuild;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.lab.JavaSetting;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.File;
@@ -98,7 +100,11 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
         List<Path> classPath = new ArrayList<>(kitAlone());
         CourseFolder course = new CourseFolder(Path.of(folder).toAbsolutePath().normalize());
         CourseBuild.Kit kit = new CourseBuild.Kit(List.copyOf(classPath), Labs.namesOfKit(), Fingerprint.ofKit());
-        classPath.addAll(CourseBuild.jars(course, kit, UserCache.folder().resolve("courses")));
+        classPath.addAll(CourseBuild.jars(
+                course,
+                kit,
+                UserCache.folder().resolve("courses"),
+                lab -> javaOf(course).of(lab)));
         System.setProperty(
                 CLASS_PATH, classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
         System.setProperty(UNCHECKED, "true");
@@ -117,6 +123,10 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
         } catch (ReflectiveOperationException e) {
             throw new GraderFault("the kit cannot be started with the course: " + e, e);
         }
+    }
+
+    private static JavaSetting javaOf(CourseFolder course) {
+        return new JavaSetting(course.settings().toString(), TextFile.read(course.settings()));
     }
 
     private String command() {

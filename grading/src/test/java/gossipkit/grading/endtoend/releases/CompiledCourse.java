@@ -1,5 +1,6 @@
 package gossipkit.grading.endtoend.releases;
 
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.course.CourseBuild;
 import gossipkit.grading.core.course.CourseFolder;
@@ -31,7 +32,7 @@ final class CompiledCourse implements AutoCloseable {
                 .toList();
         CourseBuild.Kit kit = new CourseBuild.Kit(classPath, Labs.namesOfKit(), "");
         List<URL> jars = new ArrayList<>();
-        for (Path jar : CourseBuild.jars(course, kit, root.resolveSibling("cache"))) {
+        for (Path jar : CourseBuild.jars(course, kit, root.resolveSibling("cache"), lab -> JavaRelease.DEFAULT)) {
             jars.add(jar.toUri().toURL());
         }
         loader = new URLClassLoader(jars.toArray(URL[]::new), getClass().getClassLoader());

@@ -31,13 +31,10 @@ public final class ThisJava {
     }
 
     /** What its compiler needs for labs: the options of the root pom, so that the same sources give the same classes. */
-    public static List<String> compilerOptions() {
+    public static List<String> compilerOptions(JavaRelease release) {
         List<String> options = new ArrayList<>(
                 List.of("-g", "-parameters", "-proc:none", "-XDstringConcat=inline", "-encoding", "UTF-8", "-nowarn"));
-        // If Java 17 is told to compile for its own release, it is only slower.
-        if (Runtime.version().feature() != 17) {
-            options.addAll(List.of("--release", "17"));
-        }
+        options.addAll(release.compilerOptions());
         return options;
     }
 

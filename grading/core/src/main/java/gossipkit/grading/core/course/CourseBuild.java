@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.JarBytes;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.TemporaryFolder;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Turns a course into three jars: its vocabularies, its checks, and its settings. Each is named by a hash of what it is
@@ -55,10 +57,11 @@ public final class CourseBuild {
      * @param cache where to keep them. If it cannot be written, they last as long as this process
      * @throws UsageError if a file of the course is out of place or does not compile
      */
-    public static List<Path> jars(CourseFolder course, Kit kit, Path cache) {
+    public static List<Path> jars(
+            CourseFolder course, Kit kit, Path cache, Function<String, JavaRelease> releaseOfLab) {
         CourseLayout.check(course, kit.labs());
         try {
-            return new CourseBuild(course, writable(cache)).jars(kit);
+            return new CourseBuild(course, writable(cache)).jars(kit, releaseOfLab);
         } catch (IOException e) {
             throw new GraderFault("the course cannot be compiled into " + cache + ": " + FileErrors.reason(e), e);
         }
@@ -83,22 +86,26 @@ public final class CourseBuild {
         return folder.path();
     }
 
-    private List<Path> jars(Kit kit) throws IOException {
+    private List<Path> jars(Kit kit, Function<String, JavaRelease> releaseOfLab) throws IOException {
         CourseSources sources = new CourseSources(course);
         Sha256 key = new Sha256()
                 .addPart(kit.hash())
                 .addPart(Runtime.version().toString())
                 .addPart(sources.hash());
+        sources.all()
+                .forEach(source -> key.addPart(releaseOfLab.apply(source.lab()).name()));
         String stem = key.hex().substring(0, DIGITS);
         Path vocabularies = cache.resolve(stem + "-exercise.jar");
         if (!Files.exists(vocabularies)) {
-            write(vocabularies, CourseCompiler.compile(sources.vocabularies(), List.of(CodeSources.of(Bytes.class))));
+            write(
+                    vocabularies,
+                    CourseCompiler.compile(sources.vocabularies(), List.of(CodeSources.of(Bytes.class)), releaseOfLab));
         }
         Path checks = cache.resolve(stem + "-tests.jar");
         if (!Files.exists(checks)) {
             List<Path> classPath = new ArrayList<>(kit.classPath());
             classPath.add(vocabularies);
-            write(checks, CourseCompiler.compile(sources.checks(), classPath));
+            write(checks, CourseCompiler.compile(sources.checks(), classPath, releaseOfLab));
         }
         return List.of(vocabularies, checks, settings(index(sources, vocabularies, checks)));
     }

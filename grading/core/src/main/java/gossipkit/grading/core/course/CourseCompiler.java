@@ -3,6 +3,7 @@ package gossipkit.grading.core.course;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.base.UsageError;
@@ -12,12 +13,14 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -38,14 +41,23 @@ final class CourseCompiler {
      *
      * @throws UsageError with the file and the line of the first error
      */
-    static SortedMap<String, byte[]> compile(List<Source> sources, List<Path> classPath) throws IOException {
+    static SortedMap<String, byte[]> compile(
+            List<Source> sources, List<Path> classPath, Function<String, JavaRelease> releaseOfLab) throws IOException {
         SortedMap<String, byte[]> entries = new TreeMap<>();
         sources.stream().filter(one -> !one.isJava()).forEach(one -> entries.put(one.name(), one.content()));
-        List<Unit> units =
-                sources.stream().filter(Source::isJava).map(Unit::new).toList();
+        SortedMap<JavaRelease, List<Unit>> units = sources.stream()
+                .filter(Source::isJava)
+                .map(Unit::new)
+                .collect(Collectors.groupingBy(
+                        unit -> releaseOfLab.apply(unit.source.lab()), TreeMap::new, Collectors.toList()));
         if (!units.isEmpty()) {
             try (TemporaryFolder classes = TemporaryFolder.create("course")) {
-                javac(units, classPath, classes.path());
+                // Oldest first, so a lab can use the classes of a lab with an older release.
+                List<Path> visible = new ArrayList<>(classPath);
+                visible.add(classes.path());
+                for (JavaRelease release : units.keySet()) {
+                    javac(units.get(release), release, visible, classes.path());
+                }
                 for (Map.Entry<String, Path> file :
                         CodeSources.filesIn(classes.path()).entrySet()) {
                     entries.put(file.getKey(), Files.readAllBytes(file.getValue()));
@@ -55,7 +67,8 @@ final class CourseCompiler {
         return entries;
     }
 
-    private static void javac(List<Unit> units, List<Path> classPath, Path classes) throws IOException {
+    private static void javac(List<Unit> units, JavaRelease release, List<Path> classPath, Path classes)
+            throws IOException {
         JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
         if (javac == null) {
             throw new UsageError("this Java has no compiler, which the sources of the course need: install a JDK");
@@ -66,7 +79,7 @@ final class CourseCompiler {
             files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
             files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
             JavacTask task = (JavacTask)
-                    javac.getTask(Writer.nullWriter(), files, messages, ThisJava.compilerOptions(), null, units);
+                    javac.getTask(Writer.nullWriter(), files, messages, ThisJava.compilerOptions(release), null, units);
             Iterable<? extends CompilationUnitTree> trees = task.parse();
             requireNoError(messages, units);
             trees.forEach(tree -> requirePackage(tree, sourceOf(tree.getSourceFile(), units)));
@@ -78,7 +91,7 @@ final class CourseCompiler {
         if (rewritten.equals(units)) {
             requireNoError(messages, units);
         } else {
-            javac(rewritten, classPath, classes);
+            javac(rewritten, release, classPath, classes);
         }
     }
 

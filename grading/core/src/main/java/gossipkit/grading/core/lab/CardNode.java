@@ -138,6 +138,10 @@ public final class CardNode {
         return scalar.getValue();
     }
 
+    boolean is(String text) {
+        return node instanceof ScalarNode scalar && scalar.getValue().strip().equals(text);
+    }
+
     int number() {
         try {
             return Integer.parseInt(text());

@@ -15,7 +15,7 @@ import java.util.function.Function;
 public final class CourseSettings {
 
     private static final String NAME = "name";
-    private static final String LABS = "labs";
+    static final String LABS = "labs";
     private static final int NAME_CHARS_MAX = 100;
 
     private final Optional<String> name;
@@ -49,12 +49,12 @@ public final class CourseSettings {
     /** The usual slip is a line that is not indented. */
     private static Map<String, CardNode> top(CardNode root, List<String> labs) {
         root.entriesIfAny().forEach((key, node) -> {
-            if (labs.contains(key) || LabSettings.KEYS.contains(key)) {
+            if (labs.contains(key) || LabSettings.KEYS.contains(key) && !key.equals(JavaSetting.KEY)) {
                 throw node.wrongKey("belongs below " + (labs.contains(key) ? "\"labs:\"" : "a lab in \"labs:\"")
                         + ", and further to the right");
             }
         });
-        return root.entriesAmong(List.of(NAME, LABS), "key");
+        return root.entriesAmong(List.of(NAME, JavaSetting.KEY, LABS), "key");
     }
 
     private static String name(CardNode node) {

@@ -2,6 +2,7 @@ package gossipkit.grading.core.lab;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import gossipkit.grading.core.base.JavaRelease;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * @param hints of the checks that have their own, by the check's id
  * @param clauses the single demands of the rules, by their ids
  * @param terms what else a course says of it. Its points and its pass mark are the course's already
+ * @param java the release that submissions, learners' tests and the course's own sources are compiled for
  */
 public record Lab(
         String id,
@@ -45,7 +47,8 @@ public record Lab(
         Set<String> essential,
         Map<String, List<String>> hints,
         Map<String, Clause> clauses,
-        CourseTerms terms) {
+        CourseTerms terms,
+        JavaRelease java) {
 
     /** One as its card has it. */
     public Lab(
@@ -78,7 +81,8 @@ public record Lab(
                 essential,
                 hints,
                 clauses,
-                CourseTerms.NONE);
+                CourseTerms.NONE,
+                JavaRelease.DEFAULT);
     }
 
     /**
@@ -100,6 +104,20 @@ public record Lab(
 
     /** The same as a course sets it. What is dropped is not in it. */
     Lab with(int mark, ToIntFunction<Item> points, List<ClassicMistake> mistakes, CourseTerms others) {
+        return with(mark, points, mistakes, others, java);
+    }
+
+    /** This lab, compiled for that release. */
+    public Lab with(JavaRelease release) {
+        return with(passMark, Item::points, classicMistakes, terms, release);
+    }
+
+    private Lab with(
+            int mark,
+            ToIntFunction<Item> points,
+            List<ClassicMistake> mistakes,
+            CourseTerms others,
+            JavaRelease release) {
         return new Lab(
                 id,
                 place,
@@ -115,7 +133,8 @@ public record Lab(
                 essential,
                 hints,
                 clauses,
-                others);
+                others,
+                release);
     }
 
     /** The same without those items, for a worker: the batch that it works for awards the points. */

@@ -24,7 +24,8 @@ final class LabSettings {
     private static final String LATE = "late";
     private static final String PARTS = "parts";
 
-    static final List<String> KEYS = List.of(DEADLINE, PASS_MARK, POINTS, HINTS, GUARANTEES, MISTAKES, LATE, PARTS);
+    static final List<String> KEYS =
+            List.of(DEADLINE, PASS_MARK, POINTS, HINTS, GUARANTEES, MISTAKES, LATE, PARTS, JavaSetting.KEY);
 
     private static final int FULL = 100;
     private static final int HINTS_MAX = 3;
@@ -143,6 +144,7 @@ final class LabSettings {
         if (!terms.parts().isEmpty()) {
             terms.parts().forEach(settings.putObject(PARTS)::put);
         }
+        settings.put(JavaSetting.KEY, lab.java().number());
         terms.hints().ifPresent(hints -> settings.put(HINTS, hints));
         settings.put(PASS_MARK, lab.passMark()).put(GUARANTEES, !terms.drops(Item.GUARANTEES.id()));
         ArrayNode letters = settings.putArray(MISTAKES);

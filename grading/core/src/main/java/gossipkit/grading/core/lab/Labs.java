@@ -2,6 +2,7 @@ package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -36,6 +37,7 @@ public final class Labs {
 
     private static final Map<String, Lab> SET = new ConcurrentHashMap<>();
     private static CourseSettings settings;
+    private static JavaSetting java;
 
     private Labs() {}
 
@@ -84,14 +86,23 @@ public final class Labs {
     }
 
     private static CourseSettings parse(Optional<String> text) {
-        String file = ActiveCourse.folder()
-                .map(course -> course.settings().toString())
-                .orElse(CourseFolder.SETTINGS);
-        return CourseSettings.read(file, text.orElse(""), text.isEmpty() ? List.of() : names(), Labs::whole);
+        return CourseSettings.read(settingsFile(), text.orElse(""), text.isEmpty() ? List.of() : names(), Labs::whole);
+    }
+
+    private static String settingsFile() {
+        return ActiveCourse.folder().map(course -> course.settings().toString()).orElse(CourseFolder.SETTINGS);
+    }
+
+    /** The Java releases that the course set when this process started. */
+    public static synchronized JavaSetting java() {
+        if (java == null) {
+            java = new JavaSetting(settingsFile(), ActiveCourse.settings().orElse(""));
+        }
+        return java;
     }
 
     /**
-     * The lab of that name as its card has it, with all its tasks.
+     * The lab of that name as its card has it, with all its tasks, but with the course's Java release.
      *
      * @throws UsageError if there is none, or its card is wrong
      */
@@ -99,7 +110,8 @@ public final class Labs {
         if (!has(id)) {
             throw new UsageError("no lab \"" + id + "\": there are " + String.join(", ", names()));
         }
-        return READ.computeIfAbsent(id, name -> LabCard.read(card(name)));
+        JavaRelease release = java().of(id);
+        return READ.computeIfAbsent(id, name -> LabCard.read(card(name)).with(release));
     }
 
     /** The parsed card of a lab that exists. */

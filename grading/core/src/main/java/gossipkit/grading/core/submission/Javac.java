@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.Verdict;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -17,10 +18,6 @@ import javax.tools.StandardJavaFileManager;
 final class Javac {
 
     private static final List<String> OPTIONS = List.of("-proc:none", "-implicit:none", "-nowarn", "-Xmaxerrs", "1000");
-
-    /** Java 17 is that release anyway. If it is told so, it opens its table of all releases for each subject. */
-    private static final List<String> RELEASE =
-            Runtime.version().feature() == 17 ? List.of() : List.of("--release", "17");
 
     private final JavaCompiler compiler;
     private final String available;
@@ -34,9 +31,7 @@ final class Javac {
     Javac(JavaCompiler compiler, String available, String... debug) {
         this.available = available;
         this.compiler = compiler;
-        this.options = Stream.of(RELEASE, OPTIONS, List.of(debug))
-                .flatMap(List::stream)
-                .toList();
+        this.options = Stream.of(OPTIONS, List.of(debug)).flatMap(List::stream).toList();
     }
 
     /** What javac sees, and where it writes. */
@@ -69,6 +64,7 @@ final class Javac {
                     sources.name(),
                     "this Java has no compiler: run the grader with a JDK (17 or newer) instead of a JRE");
         }
+        sources.lab().java().requireAvailable();
         try (StandardJavaFileManager files =
                 compiler.getStandardFileManager(messages, Locale.ENGLISH, StandardCharsets.UTF_8)) {
             return compileIn(sources, world.around(files), inspection, messages);
@@ -83,7 +79,9 @@ final class Javac {
         List<SourceText> texts = sources.files().entrySet().stream()
                 .map(file -> new SourceText(file.getKey(), file.getValue()))
                 .toList();
-        JavacTask task = (JavacTask) compiler.getTask(Writer.nullWriter(), files, messages, options, null, texts);
+        List<String> all = new ArrayList<>(options);
+        all.addAll(sources.lab().java().compilerOptions());
+        JavacTask task = (JavacTask) compiler.getTask(Writer.nullWriter(), files, messages, all, null, texts);
         Iterable<? extends CompilationUnitTree> units = task.parse();
         stopAtErrors(sources, messages);
         inspection.inspect(units);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.tests.Check;
@@ -41,7 +42,7 @@ class CourseBuildTest {
 
     private List<Path> jars() {
         CourseBuild.Kit kit = new CourseBuild.Kit(List.of(CodeSources.of(Check.class)), List.of("sets", "swim"), "1");
-        return CourseBuild.jars(new CourseFolder(course), kit, cache);
+        return CourseBuild.jars(new CourseFolder(course), kit, cache, lab -> JavaRelease.DEFAULT);
     }
 
     private static List<String> classesIn(Path jar) throws IOException {

@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.URL;
@@ -109,7 +110,8 @@ final class ExerciseFolder implements AutoCloseable {
         if (javac == null) {
             throw new UsageError("this Java has no compiler: install a JDK");
         }
-        List<String> options = new ArrayList<>(ThisJava.compilerOptions());
+        List<String> options =
+                new ArrayList<>(ThisJava.compilerOptions(Labs.java().ofCourse()));
         options.addAll(
                 List.of("-cp", System.getProperty("java.class.path"), "-sourcepath", "", "-d", classes.toString()));
         DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();

@@ -1,0 +1,54 @@
+package gossipkit.grading.core.base;
+
+import java.util.List;
+
+/** The Java release that a lab is compiled for. The course chooses it, so a newer JDK does not change a grade. */
+public enum JavaRelease {
+    JAVA_17(17),
+    JAVA_21(21),
+    JAVA_25(25);
+
+    /** The release of the kit itself, and of a course that names none. */
+    public static final JavaRelease DEFAULT = JAVA_17;
+
+    private static final int RUNNING = Runtime.version().feature();
+
+    private final int number;
+
+    JavaRelease(int number) {
+        this.number = number;
+    }
+
+    /** The number that {@code course.yaml} and javac use, such as 21. */
+    public int number() {
+        return number;
+    }
+
+    /** Whether the running JDK is new enough for this release. */
+    public boolean isAvailable() {
+        return number <= RUNNING;
+    }
+
+    /**
+     * Stops a command whose JDK is too old.
+     *
+     * @throws UsageError that says which JDK to install
+     */
+    public void requireAvailable() {
+        if (!isAvailable()) {
+            throw new UsageError("the course uses Java " + number + ", but the kit runs on Java " + RUNNING
+                    + ": install a JDK, " + number + " or newer, and set JAVA_HOME to it");
+        }
+    }
+
+    /**
+     * The options that make javac compile for this release.
+     *
+     * @throws UsageError if the running JDK is too old
+     */
+    public List<String> compilerOptions() {
+        requireAvailable();
+        // If javac is told to compile for its own release, it is only slower.
+        return number == RUNNING ? List.of() : List.of("--release", Integer.toString(number));
+    }
+}

@@ -1,0 +1,42 @@
+package gossipkit.grading.core.lab;
+
+import gossipkit.grading.core.base.JavaRelease;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The key {@code java} of {@code course.yaml}. It is read apart from the others, which need the compiled course. */
+public final class JavaSetting {
+    static final String KEY = "java";
+
+    private final Optional<CardNode> root;
+
+    /** Parses the text of a {@code course.yaml}; errors name that file. */
+    public JavaSetting(String file, String text) {
+        root = CardNode.readIfAny(file, text, "the file");
+    }
+
+    /** The release of the labs that set none of their own. */
+    public JavaRelease ofCourse() {
+        return find(KEY).map(JavaSetting::release).orElse(JavaRelease.DEFAULT);
+    }
+
+    /** The release of the lab with that name, which need not exist yet. */
+    public JavaRelease of(String lab) {
+        return find(CourseSettings.LABS, lab, KEY).map(JavaSetting::release).orElse(ofCourse());
+    }
+
+    private Optional<CardNode> find(String... path) {
+        Optional<CardNode> node = root;
+        for (String key : path) {
+            node = node.map(parent -> parent.entriesIfAny().get(key));
+        }
+        return node;
+    }
+
+    private static JavaRelease release(CardNode node) {
+        return Stream.of(JavaRelease.values())
+                .filter(release -> node.is(Integer.toString(release.number())))
+                .findFirst()
+                .orElseThrow(() -> node.wrongKey("must be 17, 21 or 25"));
+    }
+}
