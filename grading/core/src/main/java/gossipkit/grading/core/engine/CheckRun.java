@@ -17,6 +17,7 @@ final class CheckRun {
     private final List<Sample> passed = new ArrayList<>();
     private int satisfied;
     private int triesSinceFailure;
+    private boolean tooCostlyToShrink;
     private Diagnosis firstFailure;
     private TimedOut timeOut;
     private List<Object> lastSample = List.of();
@@ -30,13 +31,15 @@ final class CheckRun {
 
     /** One try, or none any more once the tries for shrinking are used up. */
     TryExecutionResult tryOnce(Stopwatch stopwatch, TryExecutor executor, List<Object> sample) {
-        if (firstFailure != null && (firstFailure.isCostly() || triesSinceFailure++ >= settings.shrinkTriesMax())) {
+        if (firstFailure != null && (tooCostlyToShrink || triesSinceFailure++ >= settings.shrinkTriesMax())) {
             return TryExecutionResult.satisfied();
         }
         lastSample = sample;
         long callsBefore = GuardedObject.calls();
         DiagnosedTry tried = stopwatch.timed(() -> DiagnosedTry.of(executor, sample));
-        tried.diagnosis().ifPresent(diagnosis -> failed(diagnosis, sample));
+        if (tried.diagnosis().isPresent()) {
+            return acceptFailure(tried.diagnosis().get(), sample) ? tried.result() : TryExecutionResult.satisfied();
+        }
         if (tried.result().isSatisfied()) {
             satisfied++;
             if (settings.explain()) {
@@ -46,13 +49,20 @@ final class CheckRun {
         return tried.result();
     }
 
-    private void failed(Diagnosis diagnosis, List<Object> sample) {
+    /**
+     * Whether the try fails as the first one did. jqwik would shrink towards any failure, even a crash of the check: it
+     * moves elements from one list argument to another, whose generator may never give them.
+     */
+    private boolean acceptFailure(Diagnosis diagnosis, List<Object> sample) {
         if (firstFailure == null) {
             firstFailure = diagnosis;
         }
-        if (diagnosis.kind().equals(firstFailure.kind())) {
-            smallestSample = sample;
+        tooCostlyToShrink |= diagnosis.isCostly();
+        if (!firstFailure.isSameMistake(diagnosis)) {
+            return false;
         }
+        smallestSample = sample;
+        return true;
     }
 
     /** The last try never came back, and took the rest of this check with it. */

@@ -33,27 +33,7 @@ record DiagnosedTry(TryExecutionResult result, Optional<Diagnosis> diagnosis) {
 
     /** What jqwik is told of a try that failed in that way. */
     static TryExecutionResult falsified(Diagnosis diagnosis) {
-        return TryExecutionResult.falsified(new CheckFailed(diagnosis));
-    }
-
-    /**
-     * jqwik shrinks towards failures of the same class and the same newest stack frame only. The frame here is the kind
-     * of failure, so that shrinking never slips from one broken rule to another.
-     */
-    private static final class CheckFailed extends AssertionError {
-
-        private static final long serialVersionUID = 1L;
-
-        CheckFailed(Diagnosis diagnosis) {
-            super(diagnosis.failure().found());
-            setStackTrace(new StackTraceElement[] {
-                new StackTraceElement(diagnosis.kind(), diagnosis.outcome().name(), null, -1)
-            });
-        }
-
-        @Override
-        public synchronized Throwable fillInStackTrace() {
-            return this;
-        }
+        return TryExecutionResult.falsified(
+                new AssertionError(diagnosis.failure().found()));
     }
 }

@@ -69,6 +69,18 @@ class SuiteTest {
     }
 
     @Test
+    void aRunThatFailsForAnotherReasonIsNoSmallerCounterexample() {
+        CheckCatalogue checks = Swim.checks(ShrinkingSpecimens.class);
+
+        SuiteResult result =
+                new Suite(checks, SuiteSettings.explaining()).run(Specimen.idle(), 1, checks.checks(), Progress.NONE);
+
+        assertThat(result.checks())
+                .extracting(check -> check.failure().orElseThrow().found())
+                .containsExactly("size 2", "size 2");
+    }
+
+    @Test
     void aShrinkBudgetOfZeroKeepsTheOutcomes() {
         Suite brief = new Suite(catalogue, SuiteSettings.outcomesOnly());
 
