@@ -20,10 +20,10 @@
 @endif
 </dl>
 <figure>
-<figcaption class="soft">Only submissions with a grade count here. The pass mark is ${page.passMark()}.</figcaption>
+<figcaption class="soft">Only submissions with a grade count here. The pass mark is ${page.passMark()}. Green, at the bottom: passed. Red: not passed.</figcaption>
 <ol class="histogram">
 @for(var bin : scores.histogram())
-<li><span class="hidden">${bin.label()} points:</span><span class="number count" data-bin="${bin.from()}">${bin.count()}</span><span class="column ${page.tone(bin).css()}" aria-hidden="true"><span style="height: ${page.height(bin)}%"></span></span><span class="soft number from" aria-hidden="true">${bin.from()}</span></li>
+<li><span class="hidden">${bin.label()} points:</span><span class="number count" data-bin="${bin.from()}">${bin.count()}</span><span class="hidden">, of which ${bin.passed()} passed</span><span class="column" aria-hidden="true"><span style="height: ${page.height(bin)}%"><span class="passed" style="height: ${page.passedHeight(bin)}%"></span></span></span><span class="soft number from" aria-hidden="true">${bin.from()}</span></li>
 @endfor
 </ol>
 </figure>

@@ -7,14 +7,14 @@
 @if(page.report().shared().isEmpty())
 <p class="soft">None.</p>
 @else
-<p class="soft">Each group fails the same check. Write one comment for a group, and all of them find it in their reports.</p>
+<p class="soft">Each group breaks the same clause of a rule, makes the same classic mistake, or fails the same check. Write one comment for a group, and all of them find it in their reports.</p>
 <ol class="shared">
 @for(var one : page.report().shared())
-<li>@template.piece.fold(id = "shared-" + one.check(), open = one == page.report().shared().get(0) || !one.comment().isEmpty(), summary = @`<span><strong>${one.title()}</strong> <span class="mono soft">${one.check()}</span></span>`, content = @`
+<li>@template.piece.fold(id = "shared-" + one.id().replace(' ', '-'), open = one == page.report().shared().get(0) || !one.comment().isEmpty(), summary = @`<span><strong>${one.title()}</strong> <span class="mono soft">${one.id()}</span></span>`, content = @`
 <div class="example stack">
 <p class="quoted said">${one.message()}</p>
 <p class="soft quoted">${page.names(one.submissions())}</p>
-<label>Your comment<textarea rows="2" data-check="${one.check()}">${one.comment()}</textarea></label>
+<label>Your comment<textarea rows="2" data-check="${one.id()}">${one.comment()}</textarea></label>
 </div>
 `)</li>
 @endfor

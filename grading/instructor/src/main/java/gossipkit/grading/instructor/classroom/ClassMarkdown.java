@@ -61,8 +61,8 @@ final class ClassMarkdown {
 
     private void writeShared() {
         section("Shared mistakes");
-        table("check", "submissions", "who");
-        report.shared().forEach(one -> row(code(one.check()), one.submissions().size(), code(one.submissions())));
+        table("mistake", "submissions", "who");
+        report.shared().forEach(one -> row(code(one.id()), one.submissions().size(), code(one.submissions())));
     }
 
     private void writeItems() {

@@ -74,9 +74,9 @@ public record ClassPage(ClassReport report) {
         return Share.percent(bin.count(), Math.max(1, report.scores().highest()));
     }
 
-    /** Whether scores of that bin pass. */
-    public Tone tone(Scores.Bin bin) {
-        return bin.from() >= passMark() ? Tone.GOOD : Tone.BAD;
+    /** How much of the column of a bin stands for submissions that passed, in percent. */
+    public String passedHeight(Scores.Bin bin) {
+        return Share.percent(bin.passed(), Math.max(1, bin.count()));
     }
 
     /** What an item's bar says: by the pass mark, as if it were the whole. */

@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.instructor.classroom.table.Column;
 import gossipkit.grading.instructor.classroom.table.Layout;
@@ -16,9 +15,9 @@ import java.util.TreeMap;
 /**
  * What an instructor says to all who make the same mistake.
  *
- * @param byCheck each comment, safe to print, by the id of the check that shows the mistake
+ * @param byMistake each comment, safe to print, by the id of a {@link SharedMistake}
  */
-public record Comments(SortedMap<String, String> byCheck) {
+public record Comments(SortedMap<String, String> byMistake) {
 
     /** Nothing is said. */
     public static final Comments NONE = new Comments(Collections.emptySortedMap());
@@ -30,19 +29,20 @@ public record Comments(SortedMap<String, String> byCheck) {
     public static final Layout LAYOUT = Layout.of(CHECK, COMMENT);
 
     /**
-     * @param checks the ids that reports use
-     * @throws UsageError if a row names no check
+     * @param keys see {@link SharedMistake#possibleKeys}
+     * @throws UsageError if a row names none of them
      */
-    public static Comments of(Table table, Collection<String> checks) {
+    public static Comments of(Table table, Collection<String> keys) {
         int check = table.indexOf(CHECK);
         int comment = table.indexOf(COMMENT);
         SortedMap<String, String> comments = new TreeMap<>();
-        for (Row row : table.rows(above -> checks.contains(above.cell(check)))) {
-            String id = checks.stream()
+        for (Row row : table.rows(above -> keys.contains(above.cell(check)))) {
+            String id = keys.stream()
                     .filter(row.cell(check)::equalsIgnoreCase)
                     .findFirst()
                     .orElseThrow(() -> row.wrong(
-                            check, "is no check of this lab: class.html names the check of each shared mistake"));
+                            check,
+                            "is no check or clause of this lab: copy the name of a shared mistake from class.html"));
             if (!row.cell(comment).isEmpty()) {
                 comments.merge(id, Harmless.block(row.cell(comment)), (one, more) -> one + "\n" + more);
             }
@@ -52,10 +52,9 @@ public record Comments(SortedMap<String, String> byCheck) {
 
     /** Those for the author of that report. */
     public List<String> on(GradeReport report) {
-        return report.mistakes().stream()
-                .map(CheckReport::id)
-                .filter(byCheck::containsKey)
-                .map(check -> "on " + check + ": " + byCheck.get(check))
+        return SharedMistake.keysOf(report).stream()
+                .filter(byMistake::containsKey)
+                .map(key -> "on " + key + ": " + byMistake.get(key))
                 .toList();
     }
 }

@@ -28,7 +28,7 @@ import java.util.TreeSet;
  * @param score all points but those of the bonus
  * @param items the points of each item, in the rubric's order, with those of the bonus if it was tried
  * @param failed the ids of the checks that did not pass, in the catalogue's order
- * @param mistakes its classic mistakes by name, then the failed checks that did not stop at a TODO; the one that its report shows first at the beginning
+ * @param mistakes its keys of {@link SharedMistake}s, starting with that of its first failure
  * @param rules the rules that the failed checks are about
  * @param sources what of its sources can be compared, if they could be read
  * @param millis how long grading it took, if that is known

@@ -56,7 +56,7 @@ public final class Gathering {
     public synchronized void add(Entry entry, GradeReport report) {
         entries.add(entry);
         for (CheckReport failure : report.mistakes()) {
-            mistakes.merge(failure.id(), Example.of(failure), SMALLER);
+            SharedMistake.keysOf(failure).forEach(key -> mistakes.merge(key, Example.of(failure), SMALLER));
             failure.classicMistake()
                     .ifPresent(name -> mistakes.merge(name, Example.ofClassicMistake(failure), SMALLER));
         }
@@ -91,7 +91,7 @@ public final class Gathering {
         return Collections.unmodifiableMap(new TreeMap<>(examples));
     }
 
-    /** The smallest failure of each check by its id, and of each classic mistake by its name. */
+    /** The smallest failure for each key of a {@link SharedMistake}. */
     synchronized Map<String, Example> mistakes() {
         return new TreeMap<>(mistakes);
     }

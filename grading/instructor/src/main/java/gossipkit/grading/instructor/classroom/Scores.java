@@ -23,8 +23,9 @@ public record Scores(int count, int passed, Optional<Spread> spread, List<Bin> h
      *
      * @param from the least score in it
      * @param count how many scores are in it
+     * @param passed how many of these submissions passed
      */
-    public record Bin(int from, int count) {
+    public record Bin(int from, int count, int passed) {
 
         /** As it is written: {@code 70-79.9}. */
         public String label() {
@@ -35,15 +36,21 @@ public record Scores(int count, int passed, Optional<Spread> spread, List<Bin> h
     static Scores of(List<Entry> graded) {
         List<Points> sorted = graded.stream().map(Entry::score).sorted().toList();
         int passed = (int) graded.stream().filter(Entry::passed).count();
-        return new Scores(sorted.size(), passed, Spread.of(sorted), histogram(sorted));
+        return new Scores(sorted.size(), passed, Spread.of(sorted), histogram(graded));
     }
 
-    private static List<Bin> histogram(List<Points> scores) {
+    private static List<Bin> histogram(List<Entry> graded) {
         return IntStream.rangeClosed(0, MAX / WIDTH)
-                .mapToObj(bin -> new Bin(bin * WIDTH, (int) scores.stream()
-                        .filter(score -> score.tenths() / Points.of(WIDTH).tenths() == bin)
-                        .count()))
+                .mapToObj(index -> bin(index, graded))
                 .toList();
+    }
+
+    private static Bin bin(int index, List<Entry> graded) {
+        List<Entry> entries = graded.stream()
+                .filter(entry -> entry.score().tenths() / Points.of(WIDTH).tenths() == index)
+                .toList();
+        return new Bin(index * WIDTH, entries.size(), (int)
+                entries.stream().filter(Entry::passed).count());
     }
 
     /** The count of the fullest bin. */

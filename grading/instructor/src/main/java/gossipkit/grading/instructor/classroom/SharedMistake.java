@@ -1,8 +1,11 @@
 package gossipkit.grading.instructor.classroom;
 
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Outcome;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -12,23 +15,45 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Submissions that make the same classic mistake, or fail the same check. One mistake fails many checks, so only those make a group that some report
- * shows first. {@code class.json} has the components as they are.
+ * Submissions that make the same classic mistake, or break the same clause. One bug can break several clauses, so only
+ * a clause that some report shows first makes a group. {@code class.json} has the components as they are.
  *
- * @param check its id
+ * @param id the {@linkplain #keysOf key} that the submissions share
+ * @param check the id of the check with the smallest of these failures
  * @param message what the smallest of these failures says
  * @param submissions their names
  * @param comment what the instructor says to all of them; empty if nothing yet
  */
-public record SharedMistake(String check, String message, List<String> submissions, String comment) {
+public record SharedMistake(String id, String check, String message, List<String> submissions, String comment) {
 
-    /** What a submission may share with others: names of classic mistakes, then ids of checks. */
+    /** What a submission may share with others, starting with the best description of its first failure. */
     static List<String> keysOf(GradeReport report) {
-        return Stream.concat(
-                        report.mistakes().stream().flatMap(failure -> failure.classicMistake().stream()),
-                        report.mistakes().stream().map(CheckReport::id))
+        return report.mistakes().stream()
+                .flatMap(failure -> Stream.concat(failure.classicMistake().stream(), keysOf(failure)))
                 .distinct()
                 .toList();
+    }
+
+    /** The clause, or else how the check ended; then the check, since a comment may be for all who fail it. */
+    static Stream<String> keysOf(CheckReport failure) {
+        Optional<String> clause =
+                failure.message().flatMap(message -> message.failure().clause());
+        return Stream.of(clause.orElse(key(failure.id(), failure.outcome())), failure.id());
+    }
+
+    /** Every key that a submission of that lab can have. */
+    public static List<String> possibleKeys(Lab lab, Collection<String> checks) {
+        List<String> keys = new ArrayList<>(lab.clauses().keySet());
+        lab.rules().forEach(rule -> keys.add(rule.id()));
+        lab.classicMistakes().forEach(mistake -> keys.add(mistake.toString()));
+        for (Outcome outcome : List.of(Outcome.FAILED, Outcome.CRASHED, Outcome.TIMED_OUT)) {
+            checks.forEach(check -> keys.add(key(check, outcome)));
+        }
+        return keys;
+    }
+
+    private static String key(String check, Outcome outcome) {
+        return outcome == Outcome.FAILED ? check : check + " " + outcome;
     }
 
     /**
@@ -37,17 +62,12 @@ public record SharedMistake(String check, String message, List<String> submissio
      * @param examples by {@linkplain #keysOf key}
      */
     static List<SharedMistake> of(List<Entry> graded, Map<String, Example> examples, Comments comments) {
-        List<String> shownFirst = graded.stream()
+        Stream<String> shownFirst = graded.stream()
                 .flatMap(entry -> entry.mistakes().stream().limit(1))
-                .sorted()
-                .toList();
-        Stream<String> classic =
-                shownFirst.stream().filter(key -> !examples.get(key).check().equals(key));
+                .sorted();
         Set<List<String>> seen = new HashSet<>();
-        Set<List<Object>> commented = new HashSet<>();
         List<SharedMistake> shared = new ArrayList<>();
-        for (String key : Stream.of(classic, comments.byCheck().keySet().stream(), shownFirst.stream())
-                .flatMap(keys -> keys)
+        for (String key : Stream.concat(comments.byMistake().keySet().stream(), shownFirst)
                 .distinct()
                 .toList()) {
             List<String> names = graded.stream()
@@ -56,16 +76,15 @@ public record SharedMistake(String check, String message, List<String> submissio
                     .toList();
             Optional<Example> example = Optional.ofNullable(examples.get(key)).filter(any -> !names.isEmpty());
             String check = example.map(Example::check).orElse(key);
-            String comment = comments.byCheck().getOrDefault(check, "");
+            String comment = comments.byMistake().getOrDefault(key, "");
             boolean isNewGroup = seen.add(names) && names.size() > 1;
-            boolean isNewComment = !comment.isEmpty() && commented.add(List.of(check, names));
-            if (isNewGroup || isNewComment) {
-                shared.add(
-                        new SharedMistake(check, example.map(Example::message).orElse(""), names, comment));
+            if (isNewGroup || !comment.isEmpty()) {
+                shared.add(new SharedMistake(
+                        key, check, example.map(Example::message).orElse(""), names, comment));
             }
         }
         shared.sort(Comparator.comparing((SharedMistake one) -> -one.submissions.size())
-                .thenComparing(SharedMistake::check));
+                .thenComparing(SharedMistake::id));
         return shared;
     }
 

@@ -13,6 +13,7 @@ import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.batch.Unpacked;
 import gossipkit.grading.instructor.classroom.Comments;
 import gossipkit.grading.instructor.classroom.MarkingScheme;
+import gossipkit.grading.instructor.classroom.SharedMistake;
 import gossipkit.grading.instructor.mutation.Samples;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ final class CourseOptions {
         Lab lab = order.lab();
         Comments said = opened.terms()
                 .table("comments", comments, Comments.LAYOUT)
-                .map(table -> Comments.of(table, checks))
+                .map(table -> Comments.of(table, SharedMistake.possibleKeys(lab, checks)))
                 .orElse(Comments.NONE);
         List<SubjectSources> known = new ArrayList<>(Samples.right(lab, kit));
         earlier.forEach(folder -> addEarlier(folder, order, known, opened.terms()::tell));

@@ -143,7 +143,10 @@ class ClassPageTest {
                 .split(",", 2)[1];
         Table table =
                 Table.read(Files.writeString(folder.resolve("comments.csv"), saved), Comments.LAYOUT, warning -> {});
-        assertThat(Comments.of(table, List.of("leave.check")).byCheck()).isEqualTo(Map.of("leave.check", comment));
+        String mistake = browser.find(".shared summary .mono").getText();
+        assertThat(Comments.of(table, SharedMistake.possibleKeys(Swim.LAB, List.of()))
+                        .byMistake())
+                .isEqualTo(Map.of(mistake, comment));
     }
 
     @Test

@@ -11,6 +11,7 @@ import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Subjects;
@@ -224,6 +225,19 @@ class ClassReportTest {
                         all.withSource(one.name(), String.join("\n", one.files().values())));
 
         assertThat(all.report().alike()).isEmpty();
+    }
+
+    @Test
+    void theHistogramDoesNotCountAHighScoreWithABrokenGuaranteeAsPassed() {
+        GradeReport passing = Classes.graded(
+                Outcome.FAILED,
+                check -> Messages.broken(Swim.rule("L1"), "1", "2"),
+                Diagrams.of("sent"),
+                Swim.item("leave"));
+        all.with("alice", passing, "").with("bob", passing.withGuarantees(passing.failures()), "");
+
+        assertThat(all.report().scores().histogram()).contains(new Scores.Bin(90, 2, 1));
+        assertThat(ClassFiles.of(all.report()).get("class.html")).containsOnlyOnce("\"passed\" style=\"height: 50");
     }
 
     @Test

@@ -1,0 +1,63 @@
+package gossipkit.grading.instructor.classroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import gossipkit.grading.core.diagram.Diagrams;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Message;
+import gossipkit.grading.core.result.Outcome;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class SharedMistakeTest {
+
+    private static final String TOO_FEW = "G3.fanout-is-used";
+    private static final String TOO_MANY = "G3.at-most-fanout";
+
+    @Test
+    void aGroupSharesAClauseWhicheverCheckFindsIt() {
+        ClassReport report = new Classes()
+                .with("ada", breaking(TOO_FEW, "fanout_limit"), "")
+                .with("bob", breaking(TOO_MANY, "fanout_limit"), "")
+                .with("eve", breaking(TOO_FEW, "leave"), "")
+                .report();
+
+        assertThat(report.shared())
+                .extracting(SharedMistake::id, SharedMistake::submissions)
+                .containsExactly(tuple(TOO_FEW, List.of("ada", "eve")));
+    }
+
+    @Test
+    void anExceptionIsNotTheSameMistakeAsABrokenClause() {
+        GradeReport crashed = report(Outcome.CRASHED, Failure.of("threw"), "leave");
+        Classes all = new Classes().with("ada", crashed, "").with("bob", breaking(TOO_FEW, "leave"), "");
+
+        assertThat(all.report().shared()).isEmpty();
+        assertThat(SharedMistake.possibleKeys(Swim.LAB, List.of("leave.check")))
+                .containsAll(SharedMistake.keysOf(crashed));
+    }
+
+    @Test
+    void aCommentOnAClauseReachesItsGroupAndOneOnACheckAllWhoFailIt() {
+        Comments comments = new Comments(new TreeMap<>(Map.of(TOO_FEW, "Send more", "leave.check", "Read G3")));
+
+        assertThat(comments.on(breaking(TOO_FEW, "leave")))
+                .containsExactly("on " + TOO_FEW + ": Send more", "on leave.check: Read G3");
+        assertThat(comments.on(breaking(TOO_MANY, "leave"))).containsExactly("on leave.check: Read G3");
+    }
+
+    private static GradeReport breaking(String clause, String task) {
+        return report(Outcome.FAILED, Failure.ofRule(clause, "3", "another number", Optional.empty()), task);
+    }
+
+    private static GradeReport report(Outcome outcome, Failure failure, String task) {
+        Message message = new Message(failure.rule().map(Swim::rule), failure);
+        return Classes.graded(outcome, check -> message, Diagrams.of("sent"), Swim.item(task));
+    }
+}
