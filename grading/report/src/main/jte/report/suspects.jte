@@ -6,12 +6,16 @@
 <div class="suspects"><p class="eyebrow">Suspect lines</p>
 <p>${SuspectsText.GUESS}</p>
 <ol class="hints">
-@for(var place : view.suspects().lines())
+@for(var method : view.suspects().byMethod().entrySet())
+<li>in <strong class="quoted">${method.getKey()}</strong>:
+@for(var place : method.getValue())
 @if(view.files().isEmpty())
-<li class="mono">${SuspectsText.name(place)}</li>
+<span class="mono">${SuspectsText.name(place)}</span>
 @else
-<li><a class="mono quoted" href="#suspect-${view.rank(place)}">${SuspectsText.name(place)}</a></li>
+<a class="mono quoted" href="#suspect-${view.rank(place)}">${SuspectsText.name(place)}</a>
 @endif
+@endfor
+</li>
 @endfor
 </ol>
 @for(var file : view.files())

@@ -63,6 +63,21 @@ class SuspectLinesTest {
     }
 
     @Test
+    void theyAreGroupedUnderTheirMethods() {
+        assertThat(report.suspects().byMethod().get("Events.covers()")).contains(wrongLine);
+        assertThat(ReportFiles.of(report, "versions", 2).get("report.txt"))
+                .containsOnlyOnce("in Events.covers()")
+                .containsSubsequence("in Events.covers()", wrongLine.toString());
+    }
+
+    @Test
+    void aCachedGradeWithoutMethodsGroupsThemByFile() throws Exception {
+        String cached = "{\"lines\":[" + WireText.of(wrongLine) + "],\"source\":[]}";
+
+        assertThat(WireText.read(cached, Suspects.class).byMethod()).isEqualTo(Map.of(HELPER, List.of(wrongLine)));
+    }
+
+    @Test
     void theyAreTheSameAtHomeAndInTheSandbox() throws Ungradable {
         try (BothIsolations both = new BothIsolations()) {
             assertThat(both.grade(slip, Optional.of("merge")).suspects().lines())
@@ -79,7 +94,7 @@ class SuspectLinesTest {
         assertThat(second.get("report.txt")).contains("a guess", wrongLine + "  return event.number() <=");
         assertThat(second.get("report.html")).contains("a guess", "<mark>        return event.number() &lt;=");
         assertThat(first.get("report.json").replaceAll("\\s", ""))
-                .contains("{\"file\":\"Events.java\",\"line\":" + wrongLine.line() + "}");
+                .contains("{\"file\":\"Events.java\",\"line\":" + wrongLine.line() + ",\"method\":\"Events.");
     }
 
     @Test

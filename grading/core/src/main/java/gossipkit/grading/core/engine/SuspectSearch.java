@@ -19,6 +19,7 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.core.suspects.Listing;
 import gossipkit.grading.core.suspects.Probes;
 import gossipkit.grading.core.suspects.Spectrum;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,40 +35,58 @@ final class SuspectSearch {
 
     private final KillSwitch killSwitch;
 
+    /** The runs to repeat. The failed ones start with the run that the report shows for that group. */
+    private record Evidence(FailureGroup group, List<CheckResult> failed, List<Sample> passed) {
+
+        CheckResult shown() {
+            return failed.get(0);
+        }
+
+        boolean hasSameCause(CheckResult result) {
+            return group.repeats().stream()
+                    .map(CheckReport::id)
+                    .anyMatch(result.check().id()::equals);
+        }
+    }
+
     SuspectSearch(SuiteSettings settings) {
         this.killSwitch = new KillSwitch(settings.tryLimit());
     }
 
     /**
-     * The same report, with suspects at its first failure if any line stands out.
+     * The same report, with suspects at its first failure if that has a run to show.
      *
      * @param results those that the report was made from
      * @param passed runs that have held
      */
     GradeReport addTo(GradeReport report, LoadedSubject subject, List<CheckResult> results, List<Sample> passed) {
-        List<CheckReport> group = firstPublicFailure(report);
-        List<CheckResult> failed = group.stream()
+        List<FailureGroup> groups = publicFailures(report);
+        List<CheckResult> failed = FailureGroup.checksOf(groups).stream()
                 .flatMap(check ->
                         results.stream().filter(result -> result.check().id().equals(check.id())))
                 .filter(result -> result.run().isPresent())
                 .limit(FAILING_RUNS_MAX)
                 .toList();
         if (failed.isEmpty()
+                || !failed.get(0).check().id().equals(groups.get(0).first().id())
                 || subject.origin().isEmpty()
                 || !report.lab().terms().allowsHint(Suspects.FROM_HINT)) {
             return report;
         }
-        Suspects suspects = find(subject.origin().get(), failed, passed);
+        FailureGroup group = groups.get(0);
+        Suspects suspects = find(subject.origin().get(), new Evidence(group, failed, passed))
+                .orElse(Suspects.NONE);
         return report.with(
-                with(report.items(), group.get(0), suspects), with(report.bonusItems(), group.get(0), suspects));
+                with(report.items(), group.first(), suspects), with(report.bonusItems(), group.first(), suspects));
     }
 
-    private static List<CheckReport> firstPublicFailure(GradeReport report) {
-        return FailureGroup.checksOf(Stream.of(report.items(), report.bonusItems())
-                .map(items -> items.stream().map(SuspectSearch::withoutHidden).toList())
-                .flatMap(items -> FailureGroup.of(items).stream())
-                .limit(1)
-                .toList());
+    private static List<FailureGroup> publicFailures(GradeReport report) {
+        return Stream.of(report.items(), report.bonusItems())
+                .map(items -> FailureGroup.of(
+                        items.stream().map(SuspectSearch::withoutHidden).toList()))
+                .filter(groups -> !groups.isEmpty())
+                .findFirst()
+                .orElse(List.of());
     }
 
     private static ItemReport withoutHidden(ItemReport item) {
@@ -88,20 +107,19 @@ final class SuspectSearch {
                 .toList();
     }
 
-    private Suspects find(Origin origin, List<CheckResult> failed, List<Sample> passed) {
+    private static Suspects best(Spectrum spectrum, Probes probes, Origin origin) {
         Listing listing = new Listing(origin.sources().files());
-        List<Place> lines = spectrum(origin, failed, passed)
-                .map(spectrum -> spectrum.rank(listing::isCandidate).stream()
-                        .limit(Suspects.LINES_MAX)
-                        .toList())
-                .orElse(List.of());
+        List<Place> lines = spectrum.rank(listing::isCandidate).stream()
+                .limit(Suspects.LINES_MAX)
+                .toList();
+        List<String> methods = lines.stream().map(probes.methods()::get).toList();
         boolean secret = SubjectFinder.isReferenceOrMutant(origin.sources().name());
-        return new Suspects(lines, secret ? List.of() : listing.around(lines));
+        return new Suspects(lines, methods, secret ? List.of() : listing.around(lines));
     }
 
     /** Empty if the subject cannot run with probes. */
-    private Optional<Spectrum> spectrum(Origin origin, List<CheckResult> failed, List<Sample> passed) {
-        boolean bonus = failed.get(0).check().item().bonus();
+    private Optional<Suspects> find(Origin origin, Evidence evidence) {
+        boolean bonus = evidence.shown().check().item().bonus();
         CompiledSubject classes = bonus ? origin.compiled().bonus().subject().orElseThrow() : origin.compiled();
         Optional<Probes> probes = Probes.in(classes, origin.sources().files().keySet());
         if (probes.isEmpty()) {
@@ -116,10 +134,9 @@ final class SuspectSearch {
             if (bonus && copy.bonus().instances().isEmpty()) {
                 return Optional.empty();
             }
-            long seed = failed.get(0).token().orElseThrow().seed();
-            Spectrum spectrum = new Spectrum(probes.get().places());
-            fill(spectrum, new CoverageRuns(copy, seed, killSwitch), failed, Sample.fairShare(passed, bonus));
-            return Optional.of(spectrum);
+            long seed = evidence.shown().token().orElseThrow().seed();
+            return spectrum(probes.get(), new CoverageRuns(copy, seed, killSwitch), evidence)
+                    .map(spectrum -> best(spectrum, probes.get(), origin));
         } catch (Ungradable | CopyLostException tooLargeOrTooSlow) {
             return Optional.empty();
         } catch (GraderFault fault) {
@@ -129,17 +146,27 @@ final class SuspectSearch {
         }
     }
 
-    private static void fill(Spectrum spectrum, CoverageRuns runs, List<CheckResult> failed, List<Sample> passed)
+    /** Empty if the shown run does not fail on the copy. */
+    private static Optional<Spectrum> spectrum(Probes probes, CoverageRuns runs, Evidence evidence)
             throws CopyLostException {
-        for (CheckResult result : failed) {
-            runs.of(result.check(), result.sample(), result.outcome()).ifPresent(spectrum::addFailing);
-            if (result.outcome() == Outcome.TIMED_OUT) {
-                // Each further endless call would cost all the steps that a call may take.
-                break;
+        CheckResult shown = evidence.shown();
+        Optional<BitSet> executed = runs.of(shown.check(), shown.sample(), shown.outcome());
+        if (executed.isEmpty()) {
+            return Optional.empty();
+        }
+        Spectrum spectrum = new Spectrum(probes.places(), executed.get());
+        for (CheckResult other : evidence.failed()) {
+            // Each further endless call would cost all the steps that a call may take.
+            if (other != shown && other.outcome() != Outcome.TIMED_OUT) {
+                runs.of(other.check(), other.sample(), other.outcome())
+                        .ifPresent(reached -> spectrum.addFailing(reached, evidence.hasSameCause(other)));
             }
         }
-        for (Sample sample : passed) {
-            runs.of(sample.check(), sample.arguments(), Outcome.PASSED).ifPresent(spectrum::addPassing);
+        for (Sample sample :
+                Sample.fairShare(evidence.passed(), shown.check().item().bonus())) {
+            runs.of(sample.check(), sample.arguments(), Outcome.PASSED)
+                    .ifPresent(reached -> spectrum.addPassing(sample.check().id(), reached));
         }
+        return Optional.of(spectrum);
     }
 }

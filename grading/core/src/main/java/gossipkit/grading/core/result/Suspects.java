@@ -2,20 +2,25 @@ package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Failure.Place;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The lines of a subject that may cause a failure. They are a guess, and count for nothing.
  *
  * @param lines the best guess first
+ * @param methods the name of the method of each line, safe to print
  * @param source the code around them, file by file, so that a report can be written where the files are not; empty if
  *     it must not be shown
  */
-public record Suspects(List<Place> lines, List<SourceLine> source) {
+public record Suspects(List<Place> lines, List<String> methods, List<SourceLine> source) {
 
     /** Nothing stands out. */
-    public static final Suspects NONE = new Suspects(List.of(), List.of());
+    public static final Suspects NONE = new Suspects(List.of(), List.of(), List.of());
 
     /** There are never more. */
     public static final int LINES_MAX = 5;
@@ -32,6 +37,22 @@ public record Suspects(List<Place> lines, List<SourceLine> source) {
         public SourceLine {
             text = Harmless.block(text.stripTrailing(), CHARS_MAX);
         }
+    }
+
+    /** Makes the names safe to print. Cached grades of earlier releases have none, so the file stands in. */
+    public Suspects {
+        Stream<String> names = methods == null ? lines.stream().map(Place::file) : methods.stream();
+        methods = names.map(name -> Harmless.line(name, SourceLine.CHARS_MAX)).toList();
+    }
+
+    /** The method that has that suspicious line. */
+    public String methodOf(Place line) {
+        return methods.get(lines.indexOf(line));
+    }
+
+    /** The lines by method, starting with the method of the best guess. */
+    public Map<String, List<Place>> byMethod() {
+        return lines.stream().collect(Collectors.groupingBy(this::methodOf, LinkedHashMap::new, Collectors.toList()));
     }
 
     /** Whether there is something to show to a reader who has asked for so many hints. */

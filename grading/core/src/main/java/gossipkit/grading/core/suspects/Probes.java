@@ -5,7 +5,9 @@ import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.host.Coverage;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -22,8 +24,9 @@ import org.objectweb.asm.tree.MethodNode;
  *
  * @param subject the classes with probes in them
  * @param places the line of each probe, by its number
+ * @param methods the method of each of these lines, such as {@code Memory.add()}
  */
-public record Probes(CompiledSubject subject, List<Place> places) {
+public record Probes(CompiledSubject subject, List<Place> places, Map<Place, String> methods) {
 
     /**
      * @param files the names of the subject's source files; classes from anywhere else get no probes
@@ -31,18 +34,20 @@ public record Probes(CompiledSubject subject, List<Place> places) {
      */
     public static Optional<Probes> in(CompiledSubject compiled, Set<String> files) {
         List<Place> places = new ArrayList<>();
+        Map<Place, String> methods = new HashMap<>();
         SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
         try {
-            classes.replaceAll((name, bytes) -> probed(bytes, compiled.packageName(), files, places));
+            classes.replaceAll((name, bytes) -> probed(bytes, compiled.packageName(), files, places, methods));
         } catch (MethodTooLargeException | ClassTooLargeException tooLarge) {
             return Optional.empty();
         }
         return places.size() > Coverage.PROBES_MAX
                 ? Optional.empty()
-                : Optional.of(new Probes(compiled.with(classes), List.copyOf(places)));
+                : Optional.of(new Probes(compiled.with(classes), List.copyOf(places), methods));
     }
 
-    private static byte[] probed(byte[] classFile, String topPackage, Set<String> files, List<Place> places) {
+    private static byte[] probed(
+            byte[] classFile, String topPackage, Set<String> files, List<Place> places, Map<Place, String> methods) {
         ClassNode type = new ClassNode();
         new ClassReader(classFile).accept(type, 0);
         String folder = type.name.substring(0, type.name.lastIndexOf('/') + 1);
@@ -51,7 +56,9 @@ public record Probes(CompiledSubject subject, List<Place> places) {
             return classFile;
         }
         for (MethodNode method : type.methods) {
+            String name = name(type.name.substring(folder.length()), method.name);
             new MethodProbes(method.instructions, (line, count) -> {
+                        methods.putIfAbsent(new Place(file, line), name);
                         places.addAll(Collections.nCopies(count, new Place(file, line)));
                         return places.size() - count;
                     })
@@ -60,5 +67,16 @@ public record Probes(CompiledSubject subject, List<Place> places) {
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         type.accept(writer);
         return writer.toByteArray();
+    }
+
+    /** A method as its author knows it. A lambda belongs to the method around it, and an anonymous class has no name. */
+    static String name(String binaryClass, String method) {
+        String type = binaryClass.replaceAll("\\$\\d+(?=\\$|$)", "").replaceAll("\\$\\d*", ".");
+        String written = method.replaceFirst("^lambda\\$([^$]+)\\$.*", "$1");
+        return switch (written) {
+            case "<init>", "new" -> "the constructor or fields of " + type;
+            case "<clinit>", "static" -> "the static fields of " + type;
+            default -> type + "." + written + "()";
+        };
     }
 }

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.suspects;
 
 import gossipkit.grading.core.result.Failure.Place;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -8,55 +9,52 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Counts the failing and the passing runs that reach each probe, and ranks the lines by that. */
+/**
+ * Counts the failing and the passing runs that reach each probe, and ranks the lines of one failing run by that: the run
+ * that the report shows.
+ */
 public final class Spectrum {
-
-    /** With 1, the order would be Ochiai's. */
-    private static final int RECALL_POWER = 4;
 
     /** A line's best probe counts most, and its others decide between lines that are close. */
     private static final int BEST_PROBE_POWER = 4;
 
-    private static final int PASSING_RUNS_MIN = 4;
-    private static final double PASSING_SHARE_MAX = 0.75;
     private static final Comparator<Place> IN_THE_SOURCE =
             Comparator.comparing(Place::file).thenComparingInt(Place::line);
 
     private final List<Place> places;
-    private final int[] failing;
-    private final int[] passing;
-    private int failingRuns;
-    private int passingRuns;
+    private final BitSet shown;
+    private final List<BitSet> sameCause = new ArrayList<>();
+    private final List<BitSet> failing = new ArrayList<>();
+    private final Map<String, List<BitSet>> passingByCheck = new TreeMap<>();
 
-    /** @param places the line of each probe, by its number */
-    public Spectrum(List<Place> places) {
+    /**
+     * @param places the line of each probe, by its number
+     * @param shown the probes that the shown run reaches
+     */
+    public Spectrum(List<Place> places, BitSet shown) {
         this.places = places;
-        this.failing = new int[places.size()];
-        this.passing = new int[places.size()];
+        this.shown = shown;
+        addFailing(shown, true);
     }
 
-    /** A failing run has reached those probes. */
-    public void addFailing(BitSet probes) {
-        failingRuns++;
-        count(probes, failing);
+    /** Another failing run has reached those probes. */
+    public void addFailing(BitSet probes, boolean hasSameCause) {
+        failing.add(probes);
+        if (hasSameCause) {
+            sameCause.add(probes);
+        }
     }
 
-    /** A passing run has reached those probes. */
-    public void addPassing(BitSet probes) {
-        passingRuns++;
-        count(probes, passing);
+    /** A passing run of that check has reached those probes. */
+    public void addPassing(String check, BitSet probes) {
+        passingByCheck.computeIfAbsent(check, any -> new ArrayList<>()).add(probes);
     }
 
-    /** The set comes from the submission's process, and may name probes that do not exist. */
-    private static void count(BitSet probes, int[] runs) {
-        probes.get(0, runs.length).stream().forEach(probe -> runs[probe]++);
-    }
-
-    /** The lines among those candidates that stand out, the best guess first. */
+    /** The candidates that the shown run executes, the best guess first. */
     public List<Place> rank(Predicate<Place> candidates) {
         Map<Place, Double> scores = new TreeMap<>(IN_THE_SOURCE);
         for (int probe = 0; probe < places.size(); probe++) {
-            if (standsOut(probe) && candidates.test(places.get(probe))) {
+            if (shown.get(probe) && candidates.test(places.get(probe))) {
                 scores.merge(places.get(probe), StrictMath.pow(score(probe), BEST_PROBE_POWER), Double::sum);
             }
         }
@@ -65,16 +63,23 @@ public final class Spectrum {
                 .toList();
     }
 
-    private boolean standsOut(int probe) {
-        return failing[probe] > 0
-                && passingRuns >= PASSING_RUNS_MIN
-                && passing[probe] <= PASSING_SHARE_MAX * passingRuns;
+    /**
+     * A form of Ochiai's measure. Runs that break another rule count less, since they may show another bug. The passing
+     * runs of one check are alike, so together they count as one.
+     */
+    private double score(int probe) {
+        double failed = share(failing, probe) * failing.size();
+        double passed = 0;
+        for (List<BitSet> runs : passingByCheck.values()) {
+            passed += share(runs, probe);
+        }
+        double recall = StrictMath.pow(share(sameCause, probe), 2) * share(failing, probe);
+        double precision = failed / (failed + passed);
+        double specificity = 1 - passed / (passingByCheck.size() + 1);
+        return recall * precision * specificity;
     }
 
-    /** Ochiai's measure, squared, with more weight on the failing runs: they have one cause, so all must reach it. */
-    private double score(int probe) {
-        double recall = (double) failing[probe] / failingRuns;
-        double precision = (double) failing[probe] / (failing[probe] + passing[probe]);
-        return StrictMath.pow(recall, RECALL_POWER) * precision;
+    private static double share(List<BitSet> runs, int probe) {
+        return (double) runs.stream().filter(run -> run.get(probe)).count() / runs.size();
     }
 }

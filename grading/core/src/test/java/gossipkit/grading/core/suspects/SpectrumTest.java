@@ -15,39 +15,51 @@ import org.junit.jupiter.api.Test;
 class SpectrumTest {
 
     /** Each probe is in the line after its number. */
-    private final Spectrum spectrum = new Spectrum(
-            IntStream.rangeClosed(1, 4).mapToObj(n -> new Place("A.java", n)).toList());
+    private static final List<Place> PLACES =
+            IntStream.rangeClosed(1, 4).mapToObj(n -> new Place("A.java", n)).toList();
 
     @Test
     void whatAllFailingRunsAndFewPassingOnesReachComesFirst() {
-        spectrum.addFailing(probes(0, 1, 2, 3));
-        spectrum.addFailing(probes(0, 2, 3));
-        List.of(probes(0, 2, 3), probes(0, 2), probes(0), probes(0)).forEach(spectrum::addPassing);
+        Spectrum spectrum = new Spectrum(PLACES, probes(0, 1, 2, 3));
+        spectrum.addFailing(probes(0, 2, 3), true);
+        List.of(probes(0, 2, 3), probes(0, 2), probes(0)).forEach(run -> spectrum.addPassing("a", run));
 
-        assertThat(spectrum.rank(any -> true)).extracting(Place::line).containsExactly(4, 3, 2);
+        assertThat(lines(spectrum)).containsExactly(4, 3, 1, 2);
     }
 
     @Test
-    void nothingStandsOutIfAllRunsDoTheSame() {
-        spectrum.addFailing(probes(0, 1));
-        IntStream.range(0, 9).forEach(run -> spectrum.addPassing(probes(0, 1, 2)));
+    void aLineThatTheShownRunDoesNotExecuteIsNotListed() {
+        Spectrum spectrum = new Spectrum(PLACES, probes(0));
+        IntStream.range(0, 9).forEach(run -> spectrum.addFailing(probes(0, 1), true));
+        spectrum.addPassing("a", probes(0));
 
-        assertThat(spectrum.rank(any -> true)).isEmpty();
+        assertThat(lines(spectrum)).containsExactly(1);
     }
 
     @Test
-    void nothingStandsOutWithoutPassingRuns() {
-        spectrum.addFailing(probes(0, 1));
+    void aFailureWithAnotherCauseCountsLess() {
+        Spectrum spectrum = new Spectrum(PLACES, probes(0, 1, 2));
+        spectrum.addFailing(probes(1), false);
+        spectrum.addFailing(probes(2), true);
 
-        assertThat(spectrum.rank(any -> true)).isEmpty();
+        assertThat(lines(spectrum)).containsExactly(3, 2, 1);
+    }
+
+    @Test
+    void manyPassingRunsOfOneCheckCountAsOne() {
+        Spectrum spectrum = new Spectrum(PLACES, probes(0, 1));
+        IntStream.range(0, 9).forEach(run -> spectrum.addPassing("a", probes(1)));
+        List.of("b", "c").forEach(check -> spectrum.addPassing(check, probes(0)));
+
+        assertThat(lines(spectrum)).containsExactly(2, 1);
     }
 
     @Test
     void probesThatDoNotExistAreIgnored() {
-        spectrum.addFailing(probes(1, 4, 30_000));
-        IntStream.range(0, 9).forEach(run -> spectrum.addPassing(probes(0, 99)));
+        Spectrum spectrum = new Spectrum(PLACES, probes(1, 4, 30_000));
+        spectrum.addPassing("a", probes(0, 99));
 
-        assertThat(spectrum.rank(any -> true)).extracting(Place::line).containsExactly(2);
+        assertThat(lines(spectrum)).containsExactly(2);
     }
 
     @Test
@@ -55,6 +67,10 @@ class SpectrumTest {
         byte[] answer = ByteBuffer.allocate(Integer.BYTES + 5_000).putInt(5_000).array();
 
         assertThatIOException().isThrownBy(() -> Coverage.read(new Decoder(answer)));
+    }
+
+    private static List<Integer> lines(Spectrum spectrum) {
+        return spectrum.rank(any -> true).stream().map(Place::line).toList();
     }
 
     private static BitSet probes(int... numbers) {

@@ -45,7 +45,10 @@ public final class JsonReport {
         ArrayNode suspects = root.putArray("suspects");
         report.suspects()
                 .lines()
-                .forEach(place -> suspects.addObject().put("file", place.file()).put("line", place.line()));
+                .forEach(place -> suspects.addObject()
+                        .put("file", place.file())
+                        .put("line", place.line())
+                        .put("method", report.suspects().methodOf(place)));
         report.files().ifPresent(files -> putFiles(root.putObject("files"), files));
         return root;
     }

@@ -11,27 +11,32 @@ import java.util.stream.Collectors;
 public final class SuspectsText {
 
     /** What they are. */
-    public static final String GUESS =
-            "This is a guess, best first. These lines act differently in failing and in passing runs.";
+    public static final String GUESS = "This is a guess, best first. The failing run executes these lines.";
 
     private static final String LABEL = "suspects";
     private static final String CONTINUED = "    ";
 
     private SuspectsText() {}
 
-    /** Each with its code; nothing if they are not shown with so many hints. */
+    /** By method, each with its code; nothing if they are not shown with so many hints. */
     static List<String> lines(Suspects suspects, int hintSteps, int columns) {
         if (!suspects.areShownWith(hintSteps)) {
             return List.of();
         }
         List<String> lines = new ArrayList<>(Labelled.lines(LABEL, GUESS, columns));
-        for (Place place : suspects.lines()) {
-            String text = name(place)
-                    + suspects.codeAt(place).map(code -> "  " + code).orElse("");
-            int room = Math.min(columns, Labelled.WIDTH_MAX) - CONTINUED.length();
-            List<String> wrapped = Labelled.lines("", text, room);
-            lines.add(wrapped.get(0));
-            wrapped.stream().skip(1).forEach(rest -> lines.add(CONTINUED + rest));
+        suspects.byMethod().forEach((method, places) -> {
+            lines.addAll(Labelled.lines("", "in " + method, columns));
+            places.forEach(place -> lines.addAll(withCode(suspects, place, columns)));
+        });
+        return lines;
+    }
+
+    private static List<String> withCode(Suspects suspects, Place place, int columns) {
+        String text =
+                name(place) + suspects.codeAt(place).map(code -> "  " + code).orElse("");
+        List<String> lines = new ArrayList<>();
+        for (String part : Labelled.lines("", text, Math.min(columns, Labelled.WIDTH_MAX) - CONTINUED.length())) {
+            lines.add((lines.isEmpty() ? "  " : CONTINUED) + part);
         }
         return lines;
     }
