@@ -74,6 +74,9 @@ final class GradeCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print only report.json.")
     private boolean json;
 
+    @Option(names = "--all-failures", description = "Show a failure in full for each broken rule, not only the first.")
+    private boolean allFailures;
+
     @Option(
             names = "--item",
             paramLabel = "ID",
@@ -171,7 +174,10 @@ final class GradeCommand implements Callable<Integer> {
         if (json) {
             screen.print(JsonReport.of(report));
         } else if (report.verdict() == Verdict.GRADED) {
-            screen.print(TextReport.of(report, paint, subject.argument(), hintSteps));
+            screen.print(
+                    allFailures
+                            ? TextReport.withAllFailures(report, paint, subject.argument(), hintSteps)
+                            : TextReport.of(report, paint, subject.argument(), hintSteps));
         }
         screen.flush();
         if (report.verdict() != Verdict.GRADED) {

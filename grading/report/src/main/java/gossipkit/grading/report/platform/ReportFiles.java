@@ -34,7 +34,7 @@ public final class ReportFiles {
         String markdown = added.isEmpty() ? "" : MarkdownReport.fenced(text) + "\n";
         Map<String, String> files = new LinkedHashMap<>();
         files.put("report.json", JsonReport.of(report));
-        files.put("report.txt", text + TextReport.of(report, Paint.PLAIN, subject, hintSteps));
+        files.put("report.txt", text + TextReport.withAllFailures(report, Paint.PLAIN, subject, hintSteps));
         files.put("report.html", new ReportPage(report, subject, hintSteps, added).html());
         files.put("report.md", markdown + MarkdownReport.of(report, subject, hintSteps));
         files.put("junit.xml", JunitReport.of(report, subject, hintSteps));

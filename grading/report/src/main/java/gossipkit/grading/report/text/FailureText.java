@@ -3,7 +3,6 @@ package gossipkit.grading.report.text;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
-import gossipkit.grading.core.result.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,27 +101,35 @@ public final class FailureText {
         return "  " + paint.strong(check.id()) + "  " + paint.bad(word(check)) + essential;
     }
 
-    /** Its name, and what was expected and found: in one line, or in several if nothing else would show all of it. */
-    public String brief(CheckReport check) {
-        String line = name(check) + reason(check, Harmless.CHARS_MAX);
-        if (line.length() <= LINE_CHARS_MAX) {
-            return line;
+    /** A cause in one line: with what was expected and found if that fits, or else with its rule or source line. */
+    String brief(FailureGroup group) {
+        CheckReport check = group.first();
+        String name = "  " + check.id() + "  " + word(check);
+        String more =
+                group.repeats().isEmpty() ? "" : " (and " + group.repeats().size() + " more like it)";
+        String whole = name + ": " + reason(check, Harmless.CHARS_MAX) + more;
+        if (check.message().isPresent() && whole.length() <= LINE_CHARS_MAX) {
+            return whole;
         }
-        Optional<Message> message = check.message();
-        List<String> lines = new ArrayList<>(List.of("  " + check.id() + "  " + word(check)
-                + message.flatMap(Message::rule).map(rule -> ": " + rule).orElse("")));
-        message.map(Message::parts).orElse(List.of()).stream()
-                .filter(part -> part.label().equals("expected") || part.label().equals("found"))
-                .forEach(part -> lines.addAll(Labelled.lines(
-                        part.label(), part.text().lines().findFirst().orElse(""), columns)));
-        return String.join("\n", lines);
+        Optional<String> place =
+                check.message().flatMap(message -> message.failure().place()).map(SuspectsText::name);
+        return name
+                + group.rule()
+                        .map(rule -> ": rule " + rule)
+                        .or(() -> place.map(" at "::concat))
+                        .orElse("")
+                + more;
     }
 
-    /** The other checks that fail for the same cause, by name; no line if there are none. */
+    /** The other checks that fail for the same cause, the first few by name; no line if there are none. */
     public List<String> repeats(FailureGroup group) {
+        return repeats(group, REPEATS_MAX);
+    }
+
+    List<String> repeats(FailureGroup group, int namesMax) {
         String names =
-                group.repeats().stream().limit(REPEATS_MAX).map(CheckReport::id).collect(Collectors.joining(", "));
-        String rest = group.repeats().size() > REPEATS_MAX ? ", ..." : "";
+                group.repeats().stream().limit(namesMax).map(CheckReport::id).collect(Collectors.joining(", "));
+        String rest = group.repeats().size() > namesMax ? ", ..." : "";
         return group.repeatsInWords()
                 .map(words -> Labelled.lines("also", words + ": " + names + rest, columns))
                 .orElse(List.of());
@@ -131,10 +138,6 @@ public final class FailureText {
     /** How to get a failure in full that is only shown in short. */
     public String howToUnfold() {
         return paint.weak("  to see one in full: " + paint.kit().line("replay", "CHECK", subject));
-    }
-
-    private static String name(CheckReport check) {
-        return "  " + check.id() + "  " + word(check) + (check.message().isEmpty() ? "" : ": ");
     }
 
     /** What was expected and found, in one line of at most {@code charsMax} characters. */

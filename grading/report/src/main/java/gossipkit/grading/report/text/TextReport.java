@@ -20,9 +20,11 @@ public final class TextReport {
 
     private final Paint paint;
     private final FailureText failures;
+    private final boolean allFailures;
     private final StringBuilder text = new StringBuilder();
 
-    private TextReport(Paint paint, String subject, int hintSteps) {
+    private TextReport(Paint paint, String subject, int hintSteps, boolean allFailures) {
+        this.allFailures = allFailures;
         this.paint = paint;
         this.failures = new FailureText(paint, subject, hintSteps);
     }
@@ -34,14 +36,19 @@ public final class TextReport {
      * @param hintSteps how many of a check's hints to show
      */
     public static String of(GradeReport report, Paint paint, String subject, int hintSteps) {
-        return new TextReport(paint, subject, hintSteps).write(report);
+        return new TextReport(paint, subject, hintSteps, false).write(report);
+    }
+
+    /** The report with each cause of failures in full, not only the first. */
+    public static String withAllFailures(GradeReport report, Paint paint, String subject, int hintSteps) {
+        return new TextReport(paint, subject, hintSteps, true).write(report);
     }
 
     /**
      * What there is to say of the whole, without colours: for those who show the items and their failures themselves.
      */
     public static String summary(GradeReport report, String subject, int hintSteps) {
-        TextReport summary = new TextReport(Paint.PLAIN, subject, hintSteps);
+        TextReport summary = new TextReport(Paint.PLAIN, subject, hintSteps, false);
         summary.start(report);
         summary.guarantees(report);
         return summary.finish(report);
@@ -118,20 +125,30 @@ public final class TextReport {
         if (groups.isEmpty()) {
             return;
         }
-        line("");
-        text.append(failures.full(groups.get(0).first()));
-        failures.repeats(groups.get(0)).forEach(this::line);
+        inFull(groups.get(0));
         if (groups.size() > 1) {
-            line("");
-            line("  " + paint.strong("Other failures") + ": they may follow from the first, so fix that one first");
-            for (FailureGroup group : groups.subList(1, groups.size())) {
-                line(failures.brief(group.first()));
-                failures.repeats(group).forEach(this::line);
-            }
-            if (groups.stream().skip(1).anyMatch(group -> group.first().replay().isPresent())) {
-                line(failures.howToUnfold());
-            }
+            otherFailures(groups.subList(1, groups.size()));
         }
+    }
+
+    private void otherFailures(List<FailureGroup> groups) {
+        line("");
+        line("  " + paint.strong("Other failures") + ": they may follow from the first, so fix that one first");
+        if (allFailures) {
+            groups.forEach(this::inFull);
+            return;
+        }
+        groups.stream().map(failures::brief).forEach(this::line);
+        if (groups.stream().anyMatch(group -> group.first().replay().isPresent())) {
+            line(failures.howToUnfold());
+        }
+        line(paint.weak("  to see all in full: grade again with --all-failures"));
+    }
+
+    private void inFull(FailureGroup group) {
+        line("");
+        text.append(failures.full(group.first()));
+        (allFailures ? failures.repeats(group, Integer.MAX_VALUE) : failures.repeats(group)).forEach(this::line);
     }
 
     private void end(GradeReport report) {

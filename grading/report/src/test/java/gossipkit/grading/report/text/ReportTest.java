@@ -95,34 +95,49 @@ class ReportTest {
     }
 
     @Test
-    void theRuleThatMostChecksNameIsToldFirstAndTheRestIsFolded() {
+    void theEarliestTaskIsToldFirstAndEachOtherCauseInALine() {
         GradeReport report = report(
-                new ItemReport(Swim.item("ping_ack"), Points.of(2), List.of(broken("ping_ack.a", "P4", 40))),
-                new ItemReport(Swim.item("leave"), Points.of(2), List.of(broken("leave.b", "M1", 70))),
-                new ItemReport(Swim.item("refutation"), Points.of(14), List.of(broken("refutation.c", "M1", 90))));
+                new ItemReport(
+                        Swim.item("ping_ack"),
+                        Points.of(2),
+                        List.of(broken("ping_ack.a", "P4", 40), broken("ping_ack.b", "P4", 40))),
+                new ItemReport(Swim.item("leave"), Points.of(2), List.of(broken("leave.b", "M1", 7))),
+                new ItemReport(Swim.item("refutation"), Points.of(14), List.of(broken("refutation.c", "M1", 9))));
 
         assertThat(TextReport.of(report, Paint.PLAIN, "exercise", 1))
-                .containsSubsequence("  refutation.c  FAILED\n    rule M1", """
-                            also      1 more check fails on rule M1: leave.b
-
+                .containsSubsequence("  ping_ack.a  FAILED\n    rule P4", """
                           Other failures: they may follow from the first, so fix that one first
-                          ping_ack.a  FAILED: P4, expected one, found another
-                        """);
+                          refutation.c  FAILED: M1, expected one, found another (and 1 more like it)
+                        """, "--all-failures");
+        assertThat(TextReport.withAllFailures(report, Paint.PLAIN, "exercise", 1))
+                .containsSubsequence("rule P4", "refutation.c  FAILED\n    rule M1", "fails on rule M1: leave.b");
         assertThat(new ReportPage(report, "exercise", 1, List.of()).html())
-                .containsSubsequence("What broke first", "#refutation.c", "1 more check fails on rule M1");
+                .containsSubsequence("What broke first", "#ping_ack.a");
     }
 
     @Test
-    void ofRulesThatEquallyManyChecksNameTheOneThatBreaksAfterTheFewestCallsIsFirst() {
-        ItemReport late = new ItemReport(Swim.item("ping_ack"), Points.of(2), List.of(broken("ping_ack.a", "P4", 40)));
-        ItemReport soon = new ItemReport(Swim.item("leave"), Points.of(4), List.of(broken("leave.b", "M1", 3)));
+    void withinATaskAnEssentialCheckIsFirstAndThenTheShortestRun() {
+        assertThat(ids(broken("leave.a", "P4", 40), broken("leave.b", "M1", 3), drawn("leave.c", true, true, "a")))
+                .containsExactly("leave.c", "leave.b", "leave.a");
+    }
 
-        assertThat(ids(late, soon)).containsExactly("leave.b", "ping_ack.a");
+    @Test
+    void aRuleThatOnlyOneCheckBlamesComesLaterUnlessATodoIsOpen() {
+        ItemReport early = new ItemReport(Swim.item("ping_ack"), Points.of(2), List.of(broken("ping_ack.a", "P4", 9)));
+        CheckReport essential = drawn("leave.b", true, true, "a");
+
+        assertThat(ids(early, new ItemReport(Swim.item("leave"), Points.ZERO, List.of(essential))))
+                .containsExactly("leave.b", "ping_ack.a");
+        assertThat(ids(early, new ItemReport(Swim.item("leave"), Points.ZERO, List.of(essential, OPEN))))
+                .containsExactly("ping_ack.a", "leave.b");
     }
 
     @Test
     void aTaskThatIsNotBegunNeedNotThrowToKeepTheOrder() {
-        ItemReport begun = new ItemReport(Swim.item("ping_ack"), Points.of(9), List.of(broken("ping_ack.a", "P4", 40)));
+        ItemReport begun = new ItemReport(
+                Swim.item("ping_ack"),
+                Points.of(9),
+                List.of(broken("ping_ack.a", "P4", 40), broken("ping_ack.b", "P4", 40)));
         ItemReport later = new ItemReport(Swim.item("leave"), Points.ZERO, List.of(drawn("leave.b", true, true, "a")));
 
         assertThat(ids(begun, later)).containsExactly("ping_ack.a", "leave.b");
@@ -137,14 +152,14 @@ class ReportTest {
     }
 
     @Test
-    void whatWasFoundIsReadableInShortToo() {
+    void aFailureThatDoesNotFitIntoALineNamesItsRule() {
         String expected = "something that takes a long sentence to say, ".repeat(4) + "or more";
         CheckReport brief = check("leave.b", false, Outcome.FAILED, Messages.broken(Swim.rule("L1"), expected, "7"));
         ItemReport item = new ItemReport(Swim.item("leave"), Points.ZERO, List.of(failed("leave.a"), brief));
 
         assertThat(TextReport.of(report(item), Paint.PLAIN, "exercise", 1).lines())
-                .contains("  leave.b  FAILED: L1", "    found     7")
-                .anyMatch(line -> line.endsWith("or more"))
+                .contains("  leave.b  FAILED: rule L1")
+                .noneMatch(line -> line.endsWith("or more"))
                 .allMatch(line -> line.length() <= 120);
     }
 

@@ -1,0 +1,107 @@
+package gossipkit.grading.core.result;
+
+import gossipkit.grading.core.diagram.Diagram;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Groups failures by their cause, and decides what a learner should mend first. */
+final class FailureOrder {
+
+    private static final int SHORT_RUN_CALLS_MAX = 50;
+
+    /** A classic mistake prevents the pass, so it comes first. Failures that say nothing about the code come last. */
+    private static final Comparator<Failed> BY_KIND = Comparator.comparing(
+                    (Failed failed) -> failed.check().outcome() == Outcome.NOT_RUN)
+            .thenComparing(failed -> !failed.check().showsClassicMistake())
+            .thenComparing(failed -> failed.check().hidden());
+
+    private static final Comparator<Failed> BY_TASK = Comparator.comparing(
+                    (Failed failed) -> failed.item().item())
+            .thenComparing(failed -> !failed.check().essential());
+
+    /** Orders the failures of one cause. A short example test is easier to read than a generated history. */
+    private static final Comparator<Failed> PLAINEST_FIRST = BY_KIND.thenComparing(Failed::isLongExample)
+            .thenComparing(failed -> failed.check().history())
+            .thenComparing(BY_TASK)
+            .thenComparing(failed -> failed.check().diagram().isEmpty())
+            .thenComparing(failed -> !failed.check().alone())
+            .thenComparing(
+                    failed -> failed.check().diagram().map(Diagram::rowsInAll).orElse(0));
+
+    private FailureOrder() {}
+
+    private record Failed(ItemReport item, CheckReport check) {
+
+        /** Counted before shrinking, so that a grade without shrinking has the same order of causes. */
+        Optional<Integer> calls() {
+            return check.message().map(message -> message.failure().calls()).filter(calls -> calls > 0);
+        }
+
+        /** The kit shortens only histories. */
+        boolean isLongExample() {
+            return !check.history() && calls().orElse(0) > SHORT_RUN_CALLS_MAX;
+        }
+
+        /** A rule, a line, or that calls do not end; any other failure stands alone. */
+        Object cause() {
+            Optional<Failure> failure = check.message().map(Message::failure);
+            if (failure.isPresent() && (check.outcome() == Outcome.TIMED_OUT || check.outcome() == Outcome.NOT_RUN)) {
+                return check.outcome();
+            }
+            return failure.<Object>flatMap(Failure::rule)
+                    .or(() -> failure.flatMap(Failure::place))
+                    .orElse(check.id());
+        }
+    }
+
+    /** The failures with one cause, the plainest first. */
+    private record Cause(List<Failed> failures) {
+
+        Failed shown() {
+            return failures.get(0);
+        }
+
+        /**
+         * A check may blame its own rule for a bug in another task. That is likely if no other check blames that rule,
+         * or if only long example tests do.
+         */
+        boolean mayBeConsequence() {
+            boolean unconfirmed = failures.size() == 1 && group().rule().isPresent();
+            return failures.stream().noneMatch(failed -> failed.check().essential())
+                    && (unconfirmed || shown().isLongExample());
+        }
+
+        int fewestCalls() {
+            return failures.stream().flatMap(failed -> failed.calls().stream()).reduce(Integer.MAX_VALUE, Math::min);
+        }
+
+        FailureGroup group() {
+            List<CheckReport> repeats =
+                    failures.stream().skip(1).map(Failed::check).toList();
+            return new FailureGroup(shown().item(), shown().check(), repeats);
+        }
+    }
+
+    /** The earliest task first; within a task, an essential check, and then the shortest run. */
+    static List<FailureGroup> of(List<ItemReport> items) {
+        Map<Object, List<Failed>> byCause = items.stream()
+                .flatMap(item -> item.failures().stream().map(check -> new Failed(item, check)))
+                .filter(failed -> !failed.check().isUnwritten())
+                .collect(Collectors.groupingBy(Failed::cause, LinkedHashMap::new, Collectors.toList()));
+        // While a TODO is open, a later task may fail only because it is not begun: not every TODO throws.
+        boolean allWritten = ItemReport.failures(items).stream().noneMatch(CheckReport::isUnwritten);
+        return byCause.values().stream()
+                .map(failures ->
+                        new Cause(failures.stream().sorted(PLAINEST_FIRST).toList()))
+                .sorted(Comparator.comparing(Cause::shown, BY_KIND)
+                        .thenComparing(cause -> allWritten && cause.mayBeConsequence())
+                        .thenComparing(Cause::shown, BY_TASK)
+                        .thenComparingInt(Cause::fewestCalls))
+                .map(Cause::group)
+                .toList();
+    }
+}

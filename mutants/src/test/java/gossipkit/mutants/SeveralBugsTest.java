@@ -1,0 +1,117 @@
+package gossipkit.mutants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.result.FailureGroup;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Real submissions have several bugs at once. These are seeded choices of mutants, applied together. */
+@Tag("slow")
+class SeveralBugsTest {
+
+    private static final int BUGS_MAX = 6;
+    private static final Subjects SUBJECTS = new Subjects(new KitFolder(Path.of("..")));
+
+    @Test
+    void theReportOfThreeBugsLeadsWithOneOfThem() throws Ungradable {
+        assertLeadsWithABug(Labs.of("versions"), 3);
+    }
+
+    @ParameterizedTest
+    @MethodSource("gossipkit.grading.core.lab.Labs#all")
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void theReportOfTwoToSixBugsLeadsWithOneOfThem(Lab lab) throws Ungradable {
+        for (int bugs = 2; bugs <= BUGS_MAX; bugs++) {
+            assertLeadsWithABug(lab, bugs);
+        }
+    }
+
+    private static void assertLeadsWithABug(Lab lab, int bugs) throws Ungradable {
+        SortedMap<String, String> files =
+                SUBJECTS.reference(lab).sources().base().files();
+        List<KnownMutant> applied = new ArrayList<>();
+        Iterator<MutantDiff> diffs = shuffledDiffs(lab, new Random(bugs)).iterator();
+        while (applied.size() < bugs) {
+            MutantDiff diff = diffs.next();
+            if (fits(lab, diff, files)) {
+                files = diff.apply(files);
+                applied.add(diff.header().mutant(lab));
+            }
+        }
+        String name = applied.stream().map(KnownMutant::id).toList().toString();
+
+        GradeReport report = grade(new SubjectSources(name, lab, files), SuiteSettings.explaining());
+
+        assertThat(report.verdict()).as("%s: %s", name, report.reason()).isEqualTo(Verdict.GRADED);
+        FailureGroup first = report.firstFailure().orElseThrow();
+        assertThat(isCausedByOneOf(applied, first))
+                .as("%s leads with %s", name, first.first().message())
+                .isTrue();
+    }
+
+    private static List<MutantDiff> shuffledDiffs(Lab lab, Random random) {
+        List<MutantDiff> diffs = MutantCatalogue.ofKit().stream()
+                .filter(catalogue -> catalogue.lab().equals(lab))
+                .flatMap(catalogue -> catalogue.diffs().stream())
+                .filter(diff -> !diff.header().mutant(lab).bonus())
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.shuffle(diffs, random);
+        return diffs;
+    }
+
+    private static boolean fits(Lab lab, MutantDiff diff, SortedMap<String, String> files) {
+        try {
+            SUBJECTS.compile(new SubjectSources("several bugs", lab, diff.apply(files)));
+            return true;
+        } catch (BrokenMutant | Ungradable conflictsWithAnEarlierDiff) {
+            return false;
+        }
+    }
+
+    /** A header names one rule. Only a grade of the mutant alone tells which others it breaks, or that it throws. */
+    private static boolean isCausedByOneOf(List<KnownMutant> mutants, FailureGroup failure) throws Ungradable {
+        if (mutants.stream().anyMatch(mutant -> failure.rule().map(Rule::id).equals(Optional.of(mutant.rule())))) {
+            return true;
+        }
+        for (KnownMutant mutant : mutants) {
+            GradeReport alone = grade(SUBJECTS.mutant(mutant).sources(), SuiteSettings.outcomesOnly());
+            if (alone.failureGroups().stream().map(FailureGroup::rule).anyMatch(failure.rule()::equals)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static GradeReport grade(SubjectSources sources, SuiteSettings settings) throws Ungradable {
+        try (LoadedSubject subject = SUBJECTS.load(sources)) {
+            return new Grader(CheckCatalogue.of(sources.lab()), settings).grade(subject, 1, Optional.empty());
+        }
+    }
+}
