@@ -82,8 +82,10 @@ public final class OwnTestsGrader {
      */
     TestResults run(SubjectSources sources, long seed, IsolatedTests isolated, Progress progress) throws Ungradable {
         if (bench == null) {
-            // Meanwhile, other processes compile the tests and start JUnit.
-            bench = CompletableFuture.supplyAsync(() -> implementations.benchOf(known));
+            // Meanwhile, other processes compile the tests and start JUnit. A new thread inherits the class loader of a
+            // course.
+            bench = CompletableFuture.supplyAsync(
+                    () -> implementations.benchOf(known), work -> new Thread(work).start());
         }
         return TestRunner.run(sources, this::awaitBench, seed, isolated, progress);
     }
