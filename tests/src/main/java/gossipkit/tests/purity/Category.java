@@ -44,7 +44,7 @@ public enum Category {
             type(
                     THREADS,
                     "java\\.lang\\.(Inheritable)?Thread.*|java\\.util\\.concurrent\\..*|java\\.util\\.Timer.*"
-                            + "|java\\.io\\.Piped.*"),
+                            + "|java\\.io\\.Piped.*|java\\.lang\\.ScopedValue.*"),
             type(
                     SOCKETS,
                     "javax?\\.net\\..*|java\\.rmi\\..*"
@@ -60,7 +60,7 @@ public enum Category {
             type(EXIT, "java\\.lang\\.Runtime(\\$.*)?|java\\.lang\\.management\\..*"),
             type(
                     REFLECTION,
-                    "java\\.lang\\.(reflect|invoke|module|instrument)\\..*"
+                    "java\\.lang\\.(reflect|invoke|module|instrument|classfile)\\..*"
                             + "|java\\.lang\\.(Class|Module|Package|StackWalker).*|java\\.util\\.ServiceLoader.*"),
             type(WALL_CLOCK, "java\\.util\\.(Date|Calendar|GregorianCalendar)"));
 

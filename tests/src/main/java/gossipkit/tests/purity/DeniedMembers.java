@@ -30,6 +30,7 @@ final class DeniedMembers {
             rule("java.lang.System", "exit", ANY, Category.EXIT),
             rule("java.lang.System", "load|loadLibrary|mapLibraryName", ANY, Category.NATIVE),
             rule("java.lang.System", "console", ANY, Category.FILES),
+            rule("java.lang.IO", allBut("print|println"), ANY, Category.FILES),
             rule("java.lang.System", "set.*|clearProperty|getProperties", ANY, Category.STATIC_STATE),
             rule("java.lang.System", "gc|runFinalization", ANY, Category.GARBAGE_COLLECTION),
             rule("java.lang.System", "getenv", List::isEmpty, Category.EXIT),
@@ -52,7 +53,9 @@ final class DeniedMembers {
             rule("java.lang.Object", "wait|notify|notifyAll", ANY, Category.THREADS),
             rule("java.util.Collection", "parallelStream", ANY, Category.THREADS),
             rule("java.util.stream.BaseStream", "parallel", ANY, Category.THREADS),
-            rule("java.util.stream.(Int|Long|Double)?Stream", "concat", ANY, Category.THREADS),
+            rule("java.util.stream.(Int|Long|Double)?Stream", "concat|gather", ANY, Category.THREADS),
+            rule("java.util.stream.Gatherers", "mapConcurrent", ANY, Category.THREADS),
+            rule("java.math.BigInteger", "parallelMultiply", ANY, Category.THREADS),
             rule("java.util.stream.StreamSupport", ".*", ANY, Category.THREADS),
             rule("java.util.Arrays", "parallel.*", ANY, Category.THREADS),
             rule(
@@ -104,6 +107,8 @@ final class DeniedMembers {
             rule("java.util.Date", "parse|" + CONSTRUCTOR, List.of("java.lang.String")::equals, Category.WALL_CLOCK),
             rule("java.text.(Date|Message)Format", "parse|get2DigitYearStart", ANY, Category.WALL_CLOCK),
             rule("java.text.Format", "parseObject", ANY, Category.WALL_CLOCK),
+            // The order of its stream follows identity hash codes.
+            rule("java.util.Currency", "availableCurrencies", ANY, Category.OTHER),
             // They write the current time into a comment.
             rule("java.util.Properties", "store|save", ANY, Category.WALL_CLOCK),
             rule("java.util.Properties", ".*XML", ANY, Category.FILES),
@@ -167,10 +172,6 @@ final class DeniedMembers {
 
     private static String allBut(String names) {
         return "(?!(" + names + ")$).*";
-    }
-
-    private static boolean namesAMember(List<String> parameters) {
-        return parameters.stream().anyMatch(type -> type.startsWith("java.lang.String"));
     }
 
     /**

@@ -26,16 +26,6 @@ final class ForbiddenUses extends Remapper {
     /** javac lists it in each class that has a lambda. */
     static final String LOOKUP = "java/lang/invoke/MethodHandles$Lookup";
 
-    /** Those that javac needs for lambdas, texts, records and switches. */
-    private static final Set<String> BOOTSTRAPS = Set.of(
-            "java/lang/invoke/LambdaMetafactory.metafactory",
-            "java/lang/invoke/LambdaMetafactory.altMetafactory",
-            "java/lang/invoke/StringConcatFactory.makeConcat",
-            "java/lang/invoke/StringConcatFactory.makeConcatWithConstants",
-            "java/lang/runtime/ObjectMethods.bootstrap",
-            "java/lang/runtime/SwitchBootstraps.typeSwitch",
-            "java/lang/runtime/SwitchBootstraps.enumSwitch");
-
     private final OwnClasses own;
     private final ClassNode type;
     private final AllowedTypes allowed;
@@ -95,11 +85,6 @@ final class ForbiddenUses extends Remapper {
         return found.stream().findFirst();
     }
 
-    /** Whether that is a bootstrap method that javac needs. */
-    static boolean isOfJavac(Handle bootstrap) {
-        return BOOTSTRAPS.contains(bootstrap.getOwner() + "." + bootstrap.getName());
-    }
-
     private boolean isAllowed(String name) {
         return own.contain(name) || allowed.allows(name.replace('/', '.'));
     }
@@ -134,14 +119,14 @@ final class ForbiddenUses extends Remapper {
         Set<String> outside = own.outsideOwners(owner, name, descriptor);
         denied.method(outside, name, descriptor)
                 .filter(category -> !own.contain(owner) || OwnClasses.areDeclaring(outside, name, descriptor))
-                .filter(category -> !joinsStreamsOfTheJdk(name))
+                .filter(category -> !takesStreamsOfTheJdk(name))
                 .ifPresent(category -> add(category, "calls " + call(owner, name, descriptor)));
         return name;
     }
 
-    /** Those are all sequential. Only an own stream can claim to be parallel, and so make the joined one parallel. */
-    private boolean joinsStreamsOfTheJdk(String method) {
-        return method.equals("concat") && !own.implementAStream();
+    /** Those are all sequential. Only an own stream can claim to be parallel, and so make the result parallel. */
+    private boolean takesStreamsOfTheJdk(String method) {
+        return method.matches("concat|gather") && !own.implementAStream();
     }
 
     @Override
@@ -200,9 +185,11 @@ final class ForbiddenUses extends Remapper {
         public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
             mapMethodDesc(descriptor);
             for (Object argument : arguments) {
-                mapValue(argument);
+                if (!Bootstraps.isEnumLabel(argument)) {
+                    mapValue(argument);
+                }
             }
-            if (!isOfJavac(bootstrap)) {
+            if (!Bootstraps.isOfJavac(bootstrap)) {
                 mapValue(bootstrap);
             }
         }

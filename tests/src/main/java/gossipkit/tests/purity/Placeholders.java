@@ -5,7 +5,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.ClassRemapper;
@@ -56,7 +55,7 @@ final class Placeholders extends Remapper {
 
     @Override
     public Object mapValue(Object value) {
-        return value instanceof Handle handle && ForbiddenUses.isOfJavac(handle) ? value : super.mapValue(value);
+        return Bootstraps.isOfJavac(value) || Bootstraps.isEnumLabel(value) ? value : super.mapValue(value);
     }
 
     private byte[] emptyClass(String name) {

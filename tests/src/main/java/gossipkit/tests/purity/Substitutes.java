@@ -37,10 +37,16 @@ final class Substitutes {
 
     /** The JDK has a sequential method with the same parameters. */
     private static final Map<String, String> NAMES = Map.of(
-            "java/util/Collection.parallelStream", "stream",
-            "java/util/stream/BaseStream.parallel", "sequential",
-            "java/util/Arrays.parallelSort", "sort",
-            "java/util/Arrays.parallelSetAll", "setAll");
+            "java/util/Collection.parallelStream",
+            "stream",
+            "java/util/stream/BaseStream.parallel",
+            "sequential",
+            "java/util/Arrays.parallelSort",
+            "sort",
+            "java/util/Arrays.parallelSetAll",
+            "setAll",
+            "java/math/BigInteger.parallelMultiply",
+            "multiply");
 
     /** These classes have static methods with the JDK's names and parameters. A receiver is the first parameter. */
     private static final Map<String, Class<?>> METHODS = Map.of(

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -57,9 +58,11 @@ public final class Footprint {
         }
     }
 
-    /** The clock and the random stream that a member was given. */
+    /** The clock and the random stream that a member was given. The result of {@code Random.from} may wrap an own one. */
     private static boolean isOfGrader(Object object) {
-        return (object instanceof InstantSource || object instanceof RandomGenerator) && !isOfSubmission(object);
+        return (object instanceof InstantSource || object instanceof RandomGenerator)
+                && !isOfSubmission(object)
+                && object.getClass().getEnclosingClass() != Random.class;
     }
 
     private static boolean isOfSubmission(Object object) {

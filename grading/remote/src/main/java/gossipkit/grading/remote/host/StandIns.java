@@ -10,6 +10,7 @@ import gossipkit.grading.remote.host.jdk.PrintingLogger;
 import gossipkit.grading.remote.host.jdk.SystemCalls;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
@@ -24,6 +25,7 @@ public final class StandIns {
     static final String HASHES = Type.getInternalName(Hashes.class);
     static final String SYSTEM = Type.getInternalName(SystemCalls.class);
 
+    private static final String ORDERS = Type.getInternalName(Orders.class);
     private static final String OBJECT_TO_INT = "(Ljava/lang/Object;)I";
     private static final String OBJECTS_TO_INT = "([Ljava/lang/Object;)I";
 
@@ -40,6 +42,10 @@ public final class StandIns {
             "java/util/HashMap", Type.getInternalName(OrderedHashMap.class),
             "java/util/HashSet", Type.getInternalName(OrderedHashSet.class),
             "java/util/IdentityHashMap", Type.getInternalName(OrderedIdentityMap.class));
+
+    /** Without their owners, because a call can name any subclass. */
+    private static final Set<String> SIZED_TABLES =
+            Set.of("newHashMap(I)Ljava/util/HashMap;", "newHashSet(I)Ljava/util/HashSet;");
 
     private StandIns() {}
 
@@ -65,12 +71,19 @@ public final class StandIns {
                     ? ofHashCode(opcode, owner)
                     : Waits.check(opcode, owner, name, type).map(check -> check.andThen(original));
         }
+        if (SIZED_TABLES.contains(name + type)) {
+            Consumer<MethodVisitor> keepSize = code -> code.visitInsn(Opcodes.DUP);
+            Type table = Type.getReturnType(type);
+            String sized = Type.getMethodDescriptor(table, Type.INT_TYPE, table);
+            return Optional.of(keepSize.andThen(original).andThen(call(ORDERS, "sized", sized)));
+        }
         return Optional.ofNullable(
                 switch (owner + "." + name) {
                     case "java/util/Objects.hashCode" -> call(HASHES, "ofNullable", OBJECT_TO_INT);
                     case "java/util/Objects.hash", "java/util/Arrays.hashCode" ->
                         type.equals(OBJECTS_TO_INT) ? call(HASHES, "ofAll", type) : null;
                     case "java/lang/System.identityHashCode" -> call(HASHES, "identity", type);
+                    case "java/util/Objects.toIdentityString" -> call(HASHES, name, type);
                     case "java/lang/System.getProperty",
                             "java/lang/Boolean.getBoolean",
                             "java/lang/Integer.getInteger",
@@ -100,7 +113,7 @@ public final class StandIns {
 
     private static Consumer<MethodVisitor> ordering(String type) {
         Type result = Type.getReturnType(type);
-        return call(Type.getInternalName(Orders.class), "of", Type.getMethodDescriptor(result, result));
+        return call(ORDERS, "of", Type.getMethodDescriptor(result, result));
     }
 
     private static Consumer<MethodVisitor> call(String owner, String name, String type) {

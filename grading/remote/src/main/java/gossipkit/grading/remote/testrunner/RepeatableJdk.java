@@ -3,6 +3,7 @@ package gossipkit.grading.remote.testrunner;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
@@ -121,6 +122,11 @@ public final class RepeatableJdk {
     @Replaces("java/lang/Thread.sleep")
     public static void sleep(long millis) {
         sleep(TimeUnit.MILLISECONDS, millis);
+    }
+
+    @Replaces("java/lang/Thread.sleep")
+    public static void sleep(Duration time) {
+        sleep(TimeUnit.NANOSECONDS, TimeUnit.NANOSECONDS.convert(time));
     }
 
     @Replaces("java/util/concurrent/TimeUnit.sleep")

@@ -65,7 +65,10 @@ enum HashKind {
     private static HashKind find(Class<?> type, int depth) {
         Method hashCode = hashCodeOf(type);
         Class<?> declaring = hashCode.getDeclaringClass();
-        if (declaring == Object.class || declaring == Enum.class) {
+        // The JDK's gatherers are records of lambdas.
+        if (declaring == Object.class
+                || declaring == Enum.class
+                || declaring.getName().startsWith("java.util.stream.Gatherers$")) {
             return IDENTITY;
         }
         if (declaring.getModule().isNamed()) {

@@ -58,6 +58,11 @@ public final class Hashes {
                 object instanceof Enum<?> constant ? constant.name().hashCode() >>> 1 : jvm.identityOf(object));
     }
 
+    /** Stands in for {@code Objects.toIdentityString}. */
+    public static String toIdentityString(Object object) {
+        return object.getClass().getName() + "@" + Integer.toHexString(identity(object));
+    }
+
     /** For a class of the submission, which keeps its number in a field: that number, or a new one in place of 0. */
     public static int number(int stored) {
         return stored != 0 ? stored : MemberJvm.current().nextIdentity();

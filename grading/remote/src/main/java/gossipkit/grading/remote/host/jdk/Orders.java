@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 public final class Orders {
 
     private static final String IMMUTABLE = "java.util.ImmutableCollections$";
+    private static final double LOAD_FACTOR = 0.75;
 
     private Orders() {}
 
@@ -30,6 +31,18 @@ public final class Orders {
     /** Wraps a collector that makes a set or a map. */
     public static <T> Collector<T, ?, Object> of(Collector<T, ?, Object> collector) {
         return Collectors.collectingAndThen(collector, Orders::collected);
+    }
+
+    /** Replaces the result of {@code HashMap.newHashMap(size)}, but not that of an own method with this name. */
+    public static <K, V> HashMap<K, V> sized(int size, HashMap<K, V> map) {
+        boolean ofJdk = map != null && map.getClass() == HashMap.class && map.isEmpty();
+        return ofJdk ? new OrderedHashMap<>((int) Math.ceil(size / LOAD_FACTOR)) : map;
+    }
+
+    /** Replaces the result of {@code HashSet.newHashSet(size)}, but not that of an own method with this name. */
+    public static <E> HashSet<E> sized(int size, HashSet<E> set) {
+        boolean ofJdk = set != null && set.getClass() == HashSet.class && set.isEmpty();
+        return ofJdk ? new OrderedHashSet<>((int) Math.ceil(size / LOAD_FACTOR)) : set;
     }
 
     private static Object collected(Object result) {
