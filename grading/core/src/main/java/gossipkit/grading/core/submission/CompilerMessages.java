@@ -1,5 +1,7 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.lab.Lab;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +35,7 @@ final class CompilerMessages implements DiagnosticListener<JavaFileObject> {
     private static final int CAUSES_SHOWN = 3;
 
     private final String available;
+    private final JavaRelease release;
     private final List<String> errors = new ArrayList<>();
     private final List<Located> located = new ArrayList<>();
 
@@ -40,8 +43,9 @@ final class CompilerMessages implements DiagnosticListener<JavaFileObject> {
     private final Map<String, String> causes = new LinkedHashMap<>();
 
     /** @param available what sources can import, in words */
-    CompilerMessages(String available) {
+    CompilerMessages(String available, Lab lab) {
         this.available = available;
+        this.release = lab.java();
     }
 
     @Override
@@ -49,15 +53,25 @@ final class CompilerMessages implements DiagnosticListener<JavaFileObject> {
         if (diagnostic.getKind() == Diagnostic.Kind.ERROR) {
             errors.add(place(diagnostic) + sentence(diagnostic) + excerpt(diagnostic));
             String message = diagnostic.getMessage(Locale.ENGLISH);
+            Optional<String> newerJava = NewerJava.causeOf(message, lineOf(diagnostic), release);
             if (diagnostic.getSource() instanceof SourceText source) {
-                String text = NewerJava.causeOf(message, lineOf(diagnostic)).orElse(sentence(diagnostic));
+                String text = newerJava.orElse(sentence(diagnostic));
                 located.add(
                         new Located(source, (int) diagnostic.getPosition(), (int) diagnostic.getLineNumber(), text));
             }
-            NewerJava.causeOf(message, lineOf(diagnostic))
+            newerJava
                     .or(() -> missingPackage(message))
                     .ifPresent(cause -> causes.putIfAbsent(cause, place(diagnostic)));
         }
+    }
+
+    /** The same sources compile for that release. This replaces the causes that were only recognised. */
+    void blame(JavaRelease newer) {
+        causes.clear();
+        causes.put(
+                "the submission needs a newer Java: it compiles for Java " + newer.number()
+                        + ", but the kit compiles Java " + release.number(),
+                "");
     }
 
     private Optional<String> missingPackage(String message) {

@@ -20,16 +20,13 @@ final class Javac {
     private static final List<String> OPTIONS = List.of("-proc:none", "-implicit:none", "-nowarn", "-Xmaxerrs", "1000");
 
     private final JavaCompiler compiler;
-    private final String available;
     private final List<String> options;
 
     /**
      * @param compiler null where Java comes without one
-     * @param available what sources can import, in words
      * @param debug the options that say what class files tell about their sources
      */
-    Javac(JavaCompiler compiler, String available, String... debug) {
-        this.available = available;
+    Javac(JavaCompiler compiler, String... debug) {
         this.compiler = compiler;
         this.options = Stream.of(OPTIONS, List.of(debug)).flatMap(List::stream).toList();
     }
@@ -49,13 +46,9 @@ final class Javac {
     /**
      * The class files, by binary name.
      *
+     * @param messages gets the errors
      * @throws Ungradable if the sources do not compile or pass the inspection, or there is no compiler here
      */
-    SortedMap<String, byte[]> compile(SubjectSources sources, World world, Inspection inspection) throws Ungradable {
-        return compile(sources, world, inspection, new CompilerMessages(available));
-    }
-
-    /** @param messages gets the errors */
     SortedMap<String, byte[]> compile(
             SubjectSources sources, World world, Inspection inspection, CompilerMessages messages) throws Ungradable {
         if (compiler == null) {

@@ -1,65 +1,29 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.Resource;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** Recognises the errors that come from using a Java newer than 17. javac 17 cannot know them. */
+/** Recognises errors that come from a newer Java than the lab's, where compiling for that release cannot tell. */
 final class NewerJava {
-
-    private static final List<Feature> LANGUAGE = List.of(
-            new Feature(25, "import module", "", "^\\s*import\\s+module\\s+\\w"),
-            new Feature(25, "code before super(...) or this(...)", "must be first statement|flexible constructor", ""),
-            new Feature(22, "_ as a name", "'_'|unnamed variable|underscore", ""),
-            new Feature(21, "a record pattern", "deconstruction pattern|record pattern", ""),
-            new Feature(21, "a record pattern", "expected", "\\b(instanceof|case)\\s+[A-Z][\\w.<>?, ]{0,80}\\("),
-            new Feature(21, "case null", "null in switch|patterns in switch", "\\bcase\\s+null\\b"),
-            new Feature(21, "a pattern in a switch", "patterns in switch", ""));
-
-    private static final String SEQUENCED = "java.util.(List|ArrayList|LinkedHashSet|TreeSet|SortedSet|NavigableSet)";
-    private static final String MATH = "java.lang.(Strict)?Math";
-
-    /** What was added to the classes that a protocol is likely to use. */
-    private static final List<Addition> LIBRARY = List.of(
-            new Addition(21, SEQUENCED, "(get|add|remove)(First|Last)|reversed"),
-            new Addition(21, "java.util.(\\w*Deque|LinkedList)", "reversed"),
-            new Addition(
-                    21,
-                    "java.util.(LinkedHash|Sorted|Navigable|Tree)Map",
-                    "(first|last|pollFirst|pollLast)Entry|put(First|Last)|sequenced(KeySet|Values|EntrySet)|reversed"),
-            new Addition(21, ".*", "Sequenced(Collection|Set|Map)"),
-            new Addition(21, "java.util.Collections", "unmodifiableSequenced\\w+|newSequencedSetFromMap"),
-            new Addition(21, MATH, "clamp"),
-            new Addition(21, "java.lang.String(Builder|Buffer)?", "repeat|splitWithDelimiters"),
-            new Addition(18, MATH, "ceilDiv|ceilDivExact|ceilMod|divideExact|floorDivExact|unsignedMultiplyHigh"),
-            new Addition(18, "java.time.Duration", "isPositive"),
-            new Addition(19, "java.util.\\w+", "new(Linked|Weak)?Hash(Map|Set)"),
-            new Addition(19, "java.util.Locale", "of"),
-            new Addition(19, "java.util.Random", "from"),
-            new Addition(19, "java.lang.(Integer|Long)", "compress|expand"),
-            new Addition(19, "java.math.BigDecimal", "TWO"),
-            new Addition(19, MATH, "TAU"),
-            new Addition(24, "java.util.stream.Stream", "gather"),
-            new Addition(24, ".*", "Gatherers?"),
-            new Addition(25, MATH, "powExact|unsignedPowExact|unsignedMultiplyExact"),
-            new Addition(25, ".*", "IO"));
-
     /** javac names what it cannot find, and where it has looked. */
     private static final Pattern MISSING = Pattern.compile(
             "symbol:\\s+\\w+ (?:<.*?>)?(\\w+).*(?:\\s+location: (?:variable \\S+ of type|\\w+) ([\\w.]+))?");
 
-    /** Recognised by what javac says, and by the line of source; an empty pattern matches anything. */
-    private record Feature(int release, String name, String message, String line) {
+    /** String templates were withdrawn, so a later javac does not know that they were a preview. */
+    private static final Pattern PREVIEW = Pattern.compile("a preview (feature|API).* SOURCE|SOURCE .*\\bSTR\\.\"");
 
-        boolean explains(String said, String source) {
-            return Pattern.compile(message).matcher(said).find()
-                    && Pattern.compile(line).matcher(source).find();
-        }
-    }
+    private static final List<Construct> KNOWN = Resource.text(NewerJava.class, "newer-java.txt")
+            .lines()
+            .filter(line -> !line.isBlank() && !line.startsWith("#"))
+            .map(line -> line.split(" ; "))
+            .map(row -> new Construct(Integer.parseInt(row[0]), row[1], Pattern.compile(row[2])))
+            .toList();
 
-    private record Addition(int release, String owners, String members) {}
+    private record Construct(int release, String name, Pattern error) {}
 
     private NewerJava() {}
 
@@ -69,30 +33,24 @@ final class NewerJava {
      * @param message as javac writes it in English
      * @param line the line of source with the error
      */
-    static Optional<String> causeOf(String message, String line) {
-        return Stream.concat(
-                        LANGUAGE.stream()
-                                .filter(feature -> feature.explains(message, line))
-                                .map(feature -> needs(feature.name(), feature.release())),
-                        addition(message).stream())
-                .findFirst();
-    }
-
-    private static Optional<String> addition(String message) {
-        Matcher missing = MISSING.matcher(message);
-        if (!missing.find()) {
-            return Optional.empty();
+    static Optional<String> causeOf(String message, String line, JavaRelease ofLab) {
+        // A newer javac takes one closing brace too many for a compact source file.
+        if (message.matches("(?s)(unnamed classes|implicitly declared classes|compact source).*")) {
+            return Optional.of("this file has a method or field outside any class: check the braces");
         }
-        String member = missing.group(1);
-        Optional<String> owner = Optional.ofNullable(missing.group(2));
-        return LIBRARY.stream()
-                .filter(added -> member.matches(added.members()))
-                .filter(added -> owner.orElse("").matches(added.owners()))
-                .findFirst()
-                .map(added -> needs(member, added.release()));
-    }
-
-    private static String needs(String what, int release) {
-        return what + " needs Java " + release + ", but the kit compiles Java 17";
+        Matcher missing = MISSING.matcher(message);
+        String said = missing.find() ? "missing " + missing.group(1) + " in " + missing.group(2) : message;
+        String error = (said + " SOURCE " + line).replaceAll("\\s+", " ");
+        for (Construct known : KNOWN) {
+            Matcher found = known.error().matcher(error);
+            if (known.release() > ofLab.number() && found.find()) {
+                String name = known.name().equals("$1") ? found.group(1) : known.name();
+                return Optional.of(
+                        name + " needs Java " + known.release() + ", but the kit compiles Java " + ofLab.number());
+            }
+        }
+        return PREVIEW.matcher(error).find()
+                ? Optional.of("this line uses a preview feature of Java, and the kit allows none")
+                : Optional.empty();
     }
 }

@@ -42,8 +42,7 @@ public final class OwnTestsCompiler {
     private static final int VIOLATIONS_SHOWN = 10;
 
     /** Each run loads the tests anew, and would link each concatenation by {@code invokedynamic} again. */
-    private final Javac javac =
-            new Javac(ToolProvider.getSystemJavaCompiler(), AVAILABLE, "-g", "-XDstringConcat=inline");
+    private final Javac javac = new Javac(ToolProvider.getSystemJavaCompiler(), "-g", "-XDstringConcat=inline");
 
     /** The full name of the class under test, whatever implementation it is of. */
     public static String classUnderTest(Lab lab) {
@@ -69,7 +68,7 @@ public final class OwnTestsCompiler {
     CompiledTests compileAnything(SubjectSources sources) throws Ungradable {
         TestSources tests = new TestSources(sources);
         for (int attempt = 1; ; attempt++) {
-            CompilerMessages messages = new CompilerMessages(AVAILABLE);
+            CompilerMessages messages = new CompilerMessages(AVAILABLE, sources.lab());
             try {
                 return new CompiledTests(sources.name(), tests.leftOut(), compile(sources, tests.files(), messages));
             } catch (Ungradable why) {

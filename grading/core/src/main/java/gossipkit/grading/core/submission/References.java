@@ -105,7 +105,9 @@ final class References {
         List<String> name = JavaLexer.dottedName(tokens, index);
         String before = JavaLexer.at(tokens, index - 1);
         boolean isMethod = JavaLexer.at(tokens, index + 1).equals("(") && !mayPrecedeTypeWithArguments(before);
-        if (!isMethod) {
+        boolean mayBeNestedPattern = Set.of("(", ",").contains(before)
+                && Character.isUpperCase(name.get(0).charAt(0));
+        if (!isMethod || mayBeNestedPattern) {
             scopes.getFirst().used().add(name.get(0));
         }
         addQualified(name);

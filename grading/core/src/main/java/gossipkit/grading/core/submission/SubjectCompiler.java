@@ -1,15 +1,17 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Verdict;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /** Compiles a subject against the JDK and the vocabulary alone. */
 final class SubjectCompiler {
 
-    private static final String AVAILABLE = "the JDK and the types of the lab";
+    static final String AVAILABLE = "the JDK and the types of the lab";
 
     private final Javac javac;
 
@@ -19,7 +21,7 @@ final class SubjectCompiler {
 
     /** @param compiler null where Java comes without one */
     SubjectCompiler(JavaCompiler compiler) {
-        this.javac = new Javac(compiler, AVAILABLE, "-g", "-parameters");
+        this.javac = new Javac(compiler, "-g", "-parameters");
     }
 
     /**
@@ -28,31 +30,51 @@ final class SubjectCompiler {
      * @throws Ungradable if it does not compile, lies in the wrong package, or there is no working compiler here
      */
     CompiledSubject compile(SubjectSources sources) throws Ungradable {
+        CompilerMessages messages = new CompilerMessages(AVAILABLE, sources.lab());
         try {
-            return compileOnce(sources);
+            return compileOnce(sources, messages);
         } catch (Ungradable why) {
             if (why.verdict() == Verdict.NOT_COMPILED) {
                 requireWorkingCompiler(sources);
             }
-            throw why;
+            if (messages.isEmpty()) {
+                throw why;
+            }
+            Stream.of(JavaRelease.values())
+                    .filter(newer -> newer.compareTo(sources.lab().java()) > 0 && newer.isAvailable())
+                    .filter(newer -> compilesFor(newer, sources))
+                    .findFirst()
+                    .ifPresent(messages::blame);
+            throw new Ungradable(why.verdict(), sources.name(), messages.text());
+        }
+    }
+
+    private boolean compilesFor(JavaRelease release, SubjectSources sources) {
+        SubjectSources same = new SubjectSources(sources.name(), sources.lab().with(release), sources.files());
+        try {
+            compileOnce(same, new CompilerMessages(AVAILABLE, same.lab()));
+            return true;
+        } catch (Ungradable neither) {
+            return false;
         }
     }
 
     private void requireWorkingCompiler(SubjectSources sources) throws Ungradable {
         try {
-            compileOnce(StandIn.subject(sources.lab()));
+            compileOnce(StandIn.subject(sources.lab()), new CompilerMessages(AVAILABLE, sources.lab()));
         } catch (Ungradable why) {
             throw StandIn.failed(sources, why.reason());
         }
     }
 
-    private CompiledSubject compileOnce(SubjectSources sources) throws Ungradable {
+    private CompiledSubject compileOnce(SubjectSources sources, CompilerMessages messages) throws Ungradable {
         AtomicReference<String> packageName = new AtomicReference<>();
         SortedMap<String, byte[]> classes = javac.compile(
                 sources,
                 files -> MemoryFiles.vocabularyOnly(files, sources.lab()),
                 // Before the types are resolved: in the wrong package every one of them may be an error.
-                units -> packageName.set(SubjectPackage.of(sources, units)));
+                units -> packageName.set(SubjectPackage.of(sources, units)),
+                messages);
         return new CompiledSubject(sources.name(), sources.lab(), packageName.get(), classes);
     }
 }

@@ -13,8 +13,7 @@ public final class TrustedCompiler {
     /** javac holds all trees in memory until it has finished. */
     private static final int CHARS_AT_ONCE = 1_500_000;
 
-    private final Javac javac = new Javac(
-            ToolProvider.getSystemJavaCompiler(), "the JDK and the types of the lab", "-XDstringConcat=inline");
+    private final Javac javac = new Javac(ToolProvider.getSystemJavaCompiler(), "-XDstringConcat=inline");
 
     /**
      * Their class files, in the same order; the base alone, and without the gate.
@@ -60,8 +59,9 @@ public final class TrustedCompiler {
     }
 
     private SortedMap<String, byte[]> compile(SubjectSources all) {
+        CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, all.lab());
         try {
-            return javac.compile(all, files -> MemoryFiles.vocabularyOnly(files, all.lab()), units -> {});
+            return javac.compile(all, files -> MemoryFiles.vocabularyOnly(files, all.lab()), units -> {}, messages);
         } catch (Ungradable why) {
             throw why.asFault();
         }

@@ -47,13 +47,22 @@ class CompilerMessagesTest {
                     getFirst | 21 | class Gate { java.util.function.Function<List<Long>, Long> f = List::getFirst; }
                     pollFirstEntry | 21 | class Gate { void f(LinkedHashMap<Long, Long> m) { m.pollFirstEntry(); } }
                     SequencedMap | 21 | class Gate { SequencedMap<Long, Long> m; }
+                    Collections.shuffle with a RandomGenerator | 21 | class Gate { void f(java.util.random.RandomGenerator r) { Collections.shuffle(null, r); } }
+                    a pattern that always matches | 21 | class Gate { boolean b = "a" instanceof String s; }
+                    a qualified enum constant as a label | 21 | class Gate { enum E { A } void f(E e) { switch (e) { case E.A -> {} } } }
+                    until with one argument | 23 | class Gate { Object f(java.time.Instant i) { return i.until(i); } }
                     clamp | 21 | class Gate { long n = Math.clamp(1L, 2L, 3L); }
                     ceilDiv | 18 | class Gate { int n = Math.ceilDiv(7, 2); }
                     isPositive | 18 | class Gate { boolean b = java.time.Duration.ZERO.isPositive(); }
                     """)
     void newerJavaIsNamed(String what, int release, String code) {
+        int ofCourses = release <= 21 ? 21 : 25;
+        String cause = Runtime.version().feature() < ofCourses
+                ? "Gate.java:3: " + what + " needs Java " + release
+                : "the submission needs a newer Java: it compiles for Java " + ofCourses;
+
         assertThat(errors(sources(PACKAGE + "import java.util.*;\n" + code)))
-                .startsWith("Gate.java:3: " + what + " needs Java " + release + ", but the kit compiles Java 17\n")
+                .startsWith(cause + ", but the kit compiles Java 17\n")
                 .doesNotContain("--enable-preview", "-source 2");
     }
 
@@ -65,10 +74,11 @@ class CompilerMessagesTest {
                 "int n = clamp(1, 2, 3);",
                 "java.utill.List<Long> l;",
                 "Missing.Inner i;",
+                "} void f() {",
                 "int n = 1"
             })
     void anOrdinaryMistakeGetsNoCause(String members) {
-        assertThat(errors(sources(gate(members)))).doesNotContain("needs Java", "is not available");
+        assertThat(errors(sources(gate(members)))).doesNotContain("needs Java", "compiles for", "is not available");
     }
 
     @ParameterizedTest
