@@ -92,11 +92,16 @@ public final class Kit implements Runnable {
         }
         PrintWriter err = parsed.commandSpec().commandLine().getErr();
         try {
-            if (parsed.hasSubcommand() && !(parsed.subcommand().commandSpec().userObject() instanceof UpgradeCommand)) {
+            Object command =
+                    parsed.hasSubcommand() ? parsed.subcommand().commandSpec().userObject() : null;
+            if (!(command instanceof DoctorCommand)) {
+                Labs.java().newest().requireAvailable();
+            }
+            if (command != null && !(command instanceof UpgradeCommand)) {
                 OldPlace.report(folder, notice -> ErrorLine.notice(notice, err));
             }
-        } catch (UsageError leftBehind) {
-            return ErrorLine.print(leftBehind, err);
+        } catch (UsageError cannotStart) {
+            return ErrorLine.print(cannotStart, err);
         }
         return new CommandLine.RunLast().execute(parsed);
     }

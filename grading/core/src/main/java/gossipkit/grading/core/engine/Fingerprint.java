@@ -42,7 +42,9 @@ public final class Fingerprint {
 
     /** The fingerprint of a lab: two kits with the same one give a submission the same grade for the same seed. */
     public static String of(Lab lab) {
-        Sha256 hash = new Sha256().addPart(sourceHash(lab, "", true)).addPart(hash(Labs.card(lab.id()), PROSE));
+        Sha256 hash = new Sha256()
+                .addPart(sourceHash(lab, "", true) + lab.java().suffix())
+                .addPart(hash(Labs.card(lab.id()), PROSE));
         if (!marking(lab).equals(marking(Labs.whole(lab.id())))) {
             hash.addPart(marking(lab));
         }

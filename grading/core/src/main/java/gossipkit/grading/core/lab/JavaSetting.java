@@ -2,6 +2,7 @@ package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.JavaRelease;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** The key {@code java} of {@code course.yaml}. It is read apart from the others, which need the compiled course. */
@@ -23,6 +24,14 @@ public final class JavaSetting {
     /** The release of the lab with that name, which need not exist yet. */
     public JavaRelease of(String lab) {
         return find(CourseSettings.LABS, lab, KEY).map(JavaSetting::release).orElse(ofCourse());
+    }
+
+    /** The newest release that the file sets. The JDK must have it. */
+    public JavaRelease newest() {
+        return find(CourseSettings.LABS).stream()
+                .flatMap(labs -> labs.entriesIfAny().keySet().stream())
+                .map(this::of)
+                .reduce(ofCourse(), BinaryOperator.maxBy(JavaRelease::compareTo));
     }
 
     private Optional<CardNode> find(String... path) {

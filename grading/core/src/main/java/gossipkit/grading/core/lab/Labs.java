@@ -78,9 +78,13 @@ public final class Labs {
     /**
      * Replaces the course's settings in this process by a newer text of {@code course.yaml}.
      *
-     * @throws UsageError if the text is wrong; nothing changes then
+     * @throws UsageError if the text is wrong or sets another Java release; nothing changes then
      */
     public static synchronized void reload(String text) {
+        JavaSetting edited = new JavaSetting(settingsFile(), text);
+        if (names().stream().anyMatch(lab -> edited.of(lab) != java().of(lab))) {
+            throw new UsageError(settingsFile() + " now sets another Java release: start this command again");
+        }
         settings = parse(Optional.of(text));
         SET.clear();
     }
@@ -111,7 +115,12 @@ public final class Labs {
             throw new UsageError("no lab \"" + id + "\": there are " + String.join(", ", names()));
         }
         JavaRelease release = java().of(id);
-        return READ.computeIfAbsent(id, name -> LabCard.read(card(name)).with(release));
+        try {
+            return READ.computeIfAbsent(id, name -> LabCard.read(card(name)).with(release));
+        } catch (UnsupportedClassVersionError ownLabInAHandout) {
+            java().newest().requireAvailable();
+            throw ownLabInAHandout;
+        }
     }
 
     /** The parsed card of a lab that exists. */

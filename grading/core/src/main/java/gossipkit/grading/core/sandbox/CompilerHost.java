@@ -1,6 +1,7 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.CompiledSubject;
@@ -61,7 +62,7 @@ final class CompilerHost {
     private void answer(Decoder request) throws IOException {
         int kind = request.u8();
         String name = request.text();
-        Lab lab = Labs.of(request.text());
+        Lab lab = Labs.of(request.text()).with(JavaRelease.valueOf(request.text()));
         TreeMap<String, String> files = new TreeMap<>();
         while (request.hasMore()) {
             files.put(request.text(), request.text());

@@ -130,6 +130,7 @@ final class CompilerProcess implements AutoCloseable {
         request.u8(kind);
         request.text(sources.name());
         request.text(sources.lab().id());
+        request.text(sources.lab().java().name());
         sources.files().forEach((name, text) -> {
             request.text(name);
             request.text(text);

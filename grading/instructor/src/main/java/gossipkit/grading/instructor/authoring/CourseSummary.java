@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.authoring;
 
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -24,6 +25,9 @@ public record CourseSummary(Lab lab, Lab card) {
         List<String> lines = new ArrayList<>();
         if (ActiveCourse.owns(lab.id())) {
             lines.add("your own lab: " + lab.title());
+        }
+        if (lab.java() != JavaRelease.DEFAULT) {
+            lines.add("java: " + lab.java().number());
         }
         lab.terms().deadline().ifPresent(time -> lines.add("deadline: " + time));
         lab.terms().late().ifPresent(late -> lines.add("late: " + late));

@@ -4,6 +4,7 @@ import com.github.kagkarlsson.scheduler.Clock;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool.PoolInitializationException;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.UsageError;
 import java.sql.Connection;
@@ -119,11 +120,11 @@ public final class GradeQueue implements AutoCloseable {
     }
 
     /**
-     * The kind of task for the scheduler, one for each suite and each hidden seed: workers take only what their own
-     * checks are for, and what they know the seed of.
+     * The kind of task for the scheduler, one for each suite, hidden seed and Java release: workers take only what
+     * their own checks are for, what they know the seed of, and what their JDK can compile.
      */
-    public static String taskName(String suite, Optional<String> fingerprint) {
-        return "grade-" + suite + fingerprint.map("-"::concat).orElse("");
+    public static String taskName(String suite, Optional<String> fingerprint, JavaRelease java) {
+        return "grade-" + suite + fingerprint.map("-"::concat).orElse("") + java.suffix();
     }
 
     /** The connections, which stay this queue's to close. */

@@ -94,7 +94,13 @@ public final class Job {
         if (sources == null) {
             throw lost(submissions.get(0)).orElseThrow();
         }
-        return new GradeRequest(key, sources.lab().id(), sources.files(), kind.mutants(), kind.dropped());
+        return new GradeRequest(
+                key,
+                sources.lab().id(),
+                sources.files(),
+                kind.mutants(),
+                kind.dropped(),
+                kind.lab().java());
     }
 
     /** It could be read when the batch began, so nothing that is wrong now is its author's mistake. */

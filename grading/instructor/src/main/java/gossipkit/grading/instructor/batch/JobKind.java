@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -29,10 +30,13 @@ public record JobKind(Lab lab, Optional<String> mutants) {
         return mutants.isPresent() ? submission.readTests(lab) : submission.read(lab);
     }
 
-    /** For {@link GradeKey#sources}. The hash of the suite covers neither the mutants nor which tasks are dropped, so this one does. */
+    /** For {@link GradeKey#sources}. Unlike the suite's hash, it covers mutants, dropped tasks and the Java release. */
     public String hash(SubjectSources sources) {
         String files = GradeKey.hash(sources);
-        return mutants.map(hash -> new Sha256().addPart(files).addPart(hash).hex())
+        return mutants.map(hash -> new Sha256()
+                        .addPart(files)
+                        .addPart(hash + lab.java().suffix())
+                        .hex())
                 .orElseGet(() -> hash(files, dropped()));
     }
 
@@ -52,10 +56,13 @@ public record JobKind(Lab lab, Optional<String> mutants) {
                 .map(fewer -> hash(files, fewer));
     }
 
-    private static String hash(String files, List<String> dropped) {
-        return dropped.isEmpty()
+    private String hash(String files, List<String> dropped) {
+        return dropped.isEmpty() && lab.java() == JavaRelease.DEFAULT
                 ? files
-                : new Sha256().addPart(files).addPart(dropped.toString()).hex();
+                : new Sha256()
+                        .addPart(files)
+                        .addPart(dropped + lab.java().suffix())
+                        .hex();
     }
 
     Class<? extends JobResult> resultType() {

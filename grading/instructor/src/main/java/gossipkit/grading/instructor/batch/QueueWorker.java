@@ -8,6 +8,7 @@ import com.github.kagkarlsson.scheduler.task.Task;
 import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.submission.Ungradable;
@@ -75,15 +76,18 @@ public final class QueueWorker implements AutoCloseable {
 
     private List<Task<?>> tasks(Optional<Seed> hidden) {
         String suite = Fingerprint.ofSuite();
-        List<Task<?>> tasks = new ArrayList<>(List.of(task(suite, Optional.empty())));
-        if (hidden.isPresent()) {
-            tasks.add(task(suite, hidden));
+        List<Task<?>> tasks = new ArrayList<>();
+        for (JavaRelease java : JavaRelease.values()) {
+            if (java.isAvailable()) {
+                tasks.add(task(suite, Optional.empty(), java));
+                hidden.ifPresent(seed -> tasks.add(task(suite, hidden, java)));
+            }
         }
         return tasks;
     }
 
-    private OneTimeTask<GradeRequest> task(String suite, Optional<Seed> hidden) {
-        return Tasks.oneTime(GradeQueue.taskName(suite, hidden.flatMap(Seed::fingerprint)), GradeRequest.class)
+    private OneTimeTask<GradeRequest> task(String suite, Optional<Seed> hidden, JavaRelease java) {
+        return Tasks.oneTime(GradeQueue.taskName(suite, hidden.flatMap(Seed::fingerprint), java), GradeRequest.class)
                 .onFailure(this::again)
                 .onDeadExecution(this::again)
                 .execute((task, context) -> grade(task.getData(), hidden));

@@ -76,7 +76,8 @@ public final class QueuedGraders implements Graders {
 
     private static TaskInstance<GradeRequest> task(Job job) throws Ungradable {
         GradeKey key = job.key();
-        String kind = GradeQueue.taskName(key.suite(), key.seed().fingerprint());
+        String kind = GradeQueue.taskName(
+                key.suite(), key.seed().fingerprint(), job.kind().lab().java());
         return new TaskInstance<>(kind, key.fileName(), job.request());
     }
 }

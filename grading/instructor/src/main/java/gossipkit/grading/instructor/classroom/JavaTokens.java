@@ -76,6 +76,7 @@ final class JavaTokens {
 
     private static int normal(int kind) {
         Category category = TokenTypes.getCategory(kind);
-        return category.isIdentifier() ? NAME : category.isLiteral() ? LITERAL : kind;
+        boolean isName = category.isIdentifier() || kind == GeneratedJavaParserConstants.UNNAMED_PLACEHOLDER;
+        return isName ? NAME : category.isLiteral() ? LITERAL : kind;
     }
 }

@@ -5,6 +5,7 @@ import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
@@ -215,13 +216,17 @@ final class BatchCommand implements Callable<Integer> {
             EarlierQueue earlier = new EarlierQueue(open, this::notice);
             earlier.tellOfJobs();
             Graders queued = new QueuedGraders(
-                    open, jobs -> notice(waiting(jobs, address, order.seed())), this::tellOfInterruption);
+                    open,
+                    jobs -> notice(
+                            waiting(jobs, address, order.seed(), order.lab().java())),
+                    this::tellOfInterruption);
             return batch.applyAsInt(earlier.announcing(queued));
         }
     }
 
-    private static String waiting(int jobs, QueueAddress address, Seed seed) {
+    private static String waiting(int jobs, QueueAddress address, Seed seed, JavaRelease java) {
         return jobs + " submissions wait at " + address + " for " + KitCommand.of("worker") + ", on any machine"
+                + (java == JavaRelease.DEFAULT ? "" : " (JDK " + java.number() + " or newer)")
                 + (ActiveCourse.sourceHashes().isEmpty() ? "" : " with a copy of the course")
                 + (seed.hidden() ? " with the same --hidden-seed (" + seed + ")" : "");
     }

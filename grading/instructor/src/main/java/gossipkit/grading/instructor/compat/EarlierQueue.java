@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.compat.NumberSeed;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.WireText;
@@ -113,7 +114,7 @@ public final class EarlierQueue {
     }
 
     private List<List<String>> waiting() throws SQLException {
-        return execute(WAITING, GradeQueue.taskName(suite, Optional.empty()) + "%");
+        return execute(WAITING, GradeQueue.taskName(suite, Optional.empty(), JavaRelease.DEFAULT) + "%");
     }
 
     private boolean adopt(String task, String instance) throws SQLException {
@@ -127,16 +128,20 @@ public final class EarlierQueue {
         }
         GradeKey key = request.get().key();
         byte[] data = WireText.of(request.get()).getBytes(StandardCharsets.UTF_8);
-        execute(REPLACE, task, instance, GradeQueue.taskName(suite, key.seed().fingerprint()), key.fileName(), data);
+        String kind = GradeQueue.taskName(
+                suite, key.seed().fingerprint(), request.get().java());
+        execute(REPLACE, task, instance, kind, key.fileName(), data);
         return true;
     }
 
     /** Jobs of the first release name no lab, and hold a hidden seed as its number. */
     private Optional<GradeRequest> request(String data) {
         JsonNode job;
+        JavaRelease java;
         try {
             job = new JsonMapper().readTree(data);
-        } catch (JsonProcessingException damaged) {
+            java = JavaRelease.valueOf(job.path("java").asText(JavaRelease.DEFAULT.name()));
+        } catch (JsonProcessingException | IllegalArgumentException damaged) {
             return Optional.empty();
         }
         String lab = job.path("lab").asText(Labs.FLAGSHIP);
@@ -155,11 +160,11 @@ public final class EarlierQueue {
         Optional<String> mutants = Optional.ofNullable(job.path("mutants").textValue());
         List<String> dropped =
                 job.path("dropped").valueStream().map(JsonNode::asText).toList();
-        Lab graded = Labs.whole(lab).without(dropped);
+        Lab graded = Labs.whole(lab).without(dropped).with(java);
         String sources = new JobKind(graded, mutants).hash(new SubjectSources(lab, graded, files));
         GradeKey key =
                 new GradeKey(sources, suite, seed, job.at("/key/isolation").asText());
-        return Optional.of(new GradeRequest(key, lab, files, mutants, dropped));
+        return Optional.of(new GradeRequest(key, lab, files, mutants, dropped, java));
     }
 
     /** The rows of the result, if the statement has one. */

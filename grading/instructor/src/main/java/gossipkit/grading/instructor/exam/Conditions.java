@@ -86,12 +86,19 @@ final class Conditions {
         for (AbstractInsnNode instruction : code.toArray()) {
             if (instruction instanceof LineNumberNode at && at.line > 0 && at.line <= lines.size()) {
                 line = new SourceLine(file, at.line, lines.get(at.line - 1));
-            } else if (instruction instanceof JumpInsnNode jump && jump.getOpcode() != Opcodes.GOTO && isWanted(line)) {
+            } else if (instruction instanceof JumpInsnNode jump && isConditional(jump) && isWanted(line)) {
                 byLine.computeIfAbsent(line, first -> new ArrayList<>()).add(++count);
                 code.insertBefore(jump, askBranches(jump.getOpcode(), count));
                 jump.setOpcode(Opcodes.IFNE);
             }
         }
+    }
+
+    /** For a part of a record pattern that always matches, javac writes {@code if (true)}. */
+    private static boolean isConditional(JumpInsnNode jump) {
+        boolean constant =
+                jump.getOpcode() == Opcodes.IFEQ && jump.getPrevious().getOpcode() == Opcodes.ICONST_1;
+        return jump.getOpcode() != Opcodes.GOTO && !constant;
     }
 
     private boolean isWanted(SourceLine line) {

@@ -47,8 +47,8 @@ public final class TestsWorker {
     public TestsGrade grade(GradeRequest request, Seed seed) {
         try {
             Lab lab = request.labToGrade();
-            OwnTestsGrader grader =
-                    graders.computeIfAbsent(lab + " " + request.dropped(), first -> new OwnTestsGrader(kit, lab));
+            OwnTestsGrader grader = graders.computeIfAbsent(
+                    lab + " " + lab.java() + request.dropped(), first -> new OwnTestsGrader(kit, lab));
             if (!request.mutants().equals(Optional.of(grader.hash()))) {
                 throw new GraderFault("a worker's kit has other mutants, variants or another reference of " + lab
                         + " than the batch: use the same kit and the same --course everywhere");

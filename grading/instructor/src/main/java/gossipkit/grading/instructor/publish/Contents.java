@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * What goes to learners: the files that are named here, and no others. Of the grader they get the source of the checks,
@@ -44,6 +45,10 @@ final class Contents {
 
     /** Only a handout of a course has this file. */
     static final String COURSE_MARK = JARS + "course.txt";
+
+    /** The version of the JDK in pages, launchers, the pom and the dev container. */
+    private static final Pattern JDK =
+            Pattern.compile("(?<=JDK, |JDK \\(|compiler\\.release>|<version>\\[|devcontainers/java:)17\\b");
 
     private final SortedMap<String, byte[]> files = new TreeMap<>();
     private final BuiltGrader grader;
@@ -77,6 +82,16 @@ final class Contents {
         // In the kit's own build, its modules have its own version; here, that of the jars.
         add("pom.xml", text("pom.xml").replace("${project.version}", grader.version()));
         add("README.md", Overview.fill(text("README.md"), labs, files));
+        askForJdk(labs.stream().mapToInt(lab -> lab.java().number()).max().orElseThrow());
+    }
+
+    /** All labs of a handout are one Maven module, so they share one JDK. */
+    private void askForJdk(int version) {
+        for (String path : List.copyOf(files.keySet())) {
+            if (path.endsWith(".md") || path.startsWith(".devcontainer/") || FILES.contains(path)) {
+                add(path, JDK.matcher(text(path)).replaceAll(Integer.toString(version)));
+            }
+        }
     }
 
     /** @throws UsageError if this kit was handed out itself */

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Item;
@@ -51,6 +52,7 @@ final class CourseInstructions {
     /** A page of the lab, by its file name. It stays the same if the course changes nothing. */
     String page(String name, String original) {
         if (lab.terms().equals(CourseTerms.NONE)
+                && lab.java() == JavaRelease.DEFAULT
                 && !changesMarking()
                 && lab.classicMistakes().equals(card.classicMistakes())) {
             return original;
@@ -61,6 +63,8 @@ final class CourseInstructions {
             text = withPoints(text, item, words);
         }
         text = PASSING.matcher(text).replaceAll(found -> Matcher.quoteReplacement(passing(found, words)));
+        text = text.replaceAll(
+                "(?<=Use Java |Utilisez Java )17", Integer.toString(lab.java().number()));
         text = GLOSSARY.matcher(text).replaceAll("$1" + lab.passMark() + "$2");
         if (!lab.items().equals(card.items())) {
             text = SUM.matcher(text).replaceAll("");
@@ -139,6 +143,9 @@ final class CourseInstructions {
         List<String> lines = new ArrayList<>();
         lab.terms().course().ifPresent(name -> lines.add(words.course().formatted(MarkdownText.escape(name))));
         lab.terms().deadline().ifPresent(time -> lines.add(words.deadline().formatted(MarkdownText.escape(time))));
+        if (lab.java() != JavaRelease.DEFAULT) {
+            lines.add("Java " + lab.java().number());
+        }
         if (lab.passMark() != card.passMark()) {
             lines.add(words.passMark().formatted(lab.passMark()));
         }

@@ -23,6 +23,8 @@ record Placed(String resource, String path) {
     String text(Lab lab) {
         return Resource.text(Placed.class, resource)
                 .replace(SUBMISSION, Resource.text(Placed.class, "vpl/submission.sh"))
+                .replace("@java@", Integer.toString(lab.java().number()))
+                .replace("@javaAtLeast21@", Integer.toString(Math.max(lab.java().number(), 21)))
                 .replace("@lab@", lab.id())
                 .replace("@subject@", Subject.Starter.argumentFor(lab));
     }

@@ -100,8 +100,9 @@ final class UnitTestsReview {
                         .distinct()
                         .map(root -> root.resolve(folder + "/java").toString()))
                 .collect(Collectors.joining(File.pathSeparator));
-        List<String> options = List.of(
-                "-proc:none", "-parameters", "-d", classes.toString(), "-cp", classPath(), "-sourcepath", fixtures);
+        List<String> options = new ArrayList<>(List.of(
+                "-proc:none", "-parameters", "-d", classes.toString(), "-cp", classPath(), "-sourcepath", fixtures));
+        options.addAll(lab.java().compilerOptions());
         try (StandardJavaFileManager files = javac.getStandardFileManager(errors, null, StandardCharsets.UTF_8)) {
             Iterable<? extends JavaFileObject> sources = files.getJavaFileObjectsFromPaths(origins.keySet());
             javac.getTask(Writer.nullWriter(), files, errors, options, null, sources)

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.exercise.swim.Specimen;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.engine.Grader;
@@ -37,7 +38,8 @@ class WireTextTest {
                 "swim",
                 new TreeMap<>(Map.of("A.java", "one\r\ntwo \u2028 \"é😀\0", "B.java", "")),
                 Optional.of("mutants"),
-                List.of("leave"));
+                List.of("leave"),
+                JavaRelease.JAVA_21);
 
         assertThat(WireText.of(request)).doesNotContain("\n", "\r");
         assertThat(WireText.read(WireText.of(request), GradeRequest.class)).isEqualTo(request);

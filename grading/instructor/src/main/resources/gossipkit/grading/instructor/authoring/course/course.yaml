@@ -5,10 +5,15 @@
 # Reports and handouts show the name.
 # name: Distributed Systems
 
+# The Java release of submissions, tests, hidden checks and your own labs: 17, 21 or 25.
+# You and your learners need a JDK that is at least as new.
+# java: 17
+
 # Each lab can have these keys:
 #   deadline     a day, or a day and a time. Reports and handouts show it
 #   late         what it costs to miss the deadline, such as {grace: 15m, perDay: 10%, maxDays: 3}
 #   parts        the parts of the final mark, such as {code: 60, tests: 30, essay: 10}
+#   java         another Java release than that of the course
 #   passMark     the points that pass, from 0 to 100
 #   points       what each task is worth. They must add up to 100. A task with 0 points is dropped
 #   hints        how many hints a report gives for a failure, from 0 to 3. Without it, learners choose

@@ -17,7 +17,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: @java@
       # Here learners' own code runs in their own repository. So it needs no sandbox: a separate process limits its time
       # and memory, and there are no secrets to read.
       - name: Grade

@@ -1,7 +1,7 @@
 # GitLab: grades each push. The job passes at the pass mark; merge requests show each check, and the reports are kept.
 # Learners run their own code in their own repository, so there are no secrets to protect.
 grade:
-  image: eclipse-temurin:17
+  image: eclipse-temurin:@java@
   timeout: 15 minutes
   script:
     - grading/kit grade @subject@ --isolation process --out grade

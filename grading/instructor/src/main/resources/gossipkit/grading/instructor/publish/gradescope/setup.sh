@@ -3,4 +3,4 @@
 set -euo pipefail
 apt-get update -qq
 DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
-  openjdk-17-jdk-headless bubblewrap util-linux
+  openjdk-@java@-jdk-headless bubblewrap util-linux

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Grades one submission, a folder, zip or .java file, and writes the reports to a folder:
 #   grade.sh SUBMISSION OUT [OPTIONS OF KIT GRADE]
-# It needs a JDK, 17 or newer, and neither Maven nor a network. Exit status: as of kit grade (0 passed, 1 not passed,
+# It needs a JDK, @java@ or newer, and neither Maven nor a network. Exit status: as of kit grade (0 passed, 1 not passed,
 # 3 not gradable, 2 wrong usage, 4 the grader or the machine failed).
 set -uo pipefail
 
@@ -27,7 +27,7 @@ out=$2
 shift 2
 
 here=$(CDPATH='' cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P) || fail "its own folder cannot be read"
-command -v java >/dev/null || fail "no java found: install a JDK, 17 or newer"
+command -v java >/dev/null || fail "no java found: install a JDK, @java@ or newer"
 
 # In the locale C, which containers have, or in one that is not installed, Java cannot open a path with an umlaut.
 if [ "$(LC_ALL=C.UTF-8 locale charmap 2>&1)" = UTF-8 ] || [ "$(locale charmap 2>&1)" != UTF-8 ]; then
@@ -58,5 +58,5 @@ status=$?
 case "$status" in
   0 | 129 | 130 | 143) exit "$status" ;;
   10[1-4]) exit $((status - 100)) ;;
-  *) fail "Java ended with status $status before the kit had a result. It needs a JDK, 17 or newer, and enough memory" ;;
+  *) fail "Java ended with status $status before the kit had a result. It needs a JDK, @java@ or newer, and enough memory" ;;
 esac
