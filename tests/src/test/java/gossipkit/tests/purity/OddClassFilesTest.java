@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.objectweb.asm.Attribute;
 import org.objectweb.asm.ByteVector;
@@ -54,6 +55,38 @@ class OddClassFilesTest {
     @Test
     void anEmptyClassIsInnocent() {
         assertThat(uses(classFile(Opcodes.V17, writer -> {}))).isEmpty();
+    }
+
+    @Test
+    void aLabelOfASwitchMayOnlyDescribeAnEnumConstant() {
+        ConstantDynamic type = invoking("java/lang/constant/ClassDesc", "of", "odd.Colour");
+        ConstantDynamic time = invoking("java/lang/System", "nanoTime");
+
+        assertThat(usesOfLabel(invoking("java/lang/Enum$EnumDesc", "of", type, "RED")))
+                .isEmpty();
+        assertThat(List.of(
+                        time,
+                        invoking("java/lang/Enum$EnumDesc", "of", time, "RED"),
+                        invoking("java/lang/Enum$EnumDesc", "of", type, time)))
+                .allSatisfy(label -> assertThat(usesOfLabel(label)).contains("calls System.nanoTime()"));
+    }
+
+    private static ConstantDynamic invoking(String owner, String name, Object... arguments) {
+        return new ConstantDynamic(
+                "invoke",
+                "Ljava/lang/Object;",
+                staticMethod("java/lang/invoke/ConstantBootstraps", "invoke"),
+                Stream.concat(Stream.of(staticMethod(owner, name)), Stream.of(arguments))
+                        .toArray());
+    }
+
+    private static Handle staticMethod(String owner, String name) {
+        return new Handle(Opcodes.H_INVOKESTATIC, owner, name, "()V", false);
+    }
+
+    private static List<String> usesOfLabel(Object label) {
+        Handle typeSwitch = staticMethod("java/lang/runtime/SwitchBootstraps", "typeSwitch");
+        return uses(withMethod(0, method -> method.visitInvokeDynamicInsn("typeSwitch", "()V", typeSwitch, label)));
     }
 
     @Test

@@ -25,7 +25,11 @@ record Entry(String name, String text) {
     private static final String SAMPLE = ", sample";
 
     static List<Entry> all() throws IOException {
-        try (Stream<Path> files = Files.list(FOLDER)) {
+        return in(FOLDER);
+    }
+
+    static List<Entry> in(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> !file.endsWith(BASE))
                     .sorted()
                     .map(Entry::read)

@@ -3,6 +3,7 @@ package gossipkit.grading.core.sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
@@ -64,6 +65,11 @@ abstract class HostileCorpus {
 
     /** Prepares the place where the entries run. */
     abstract IsolatedSubjects start(Path folder) throws Exception;
+
+    /** What the entries are compiled for. */
+    JavaRelease release() {
+        return JavaRelease.DEFAULT;
+    }
 
     IsolatedSubjects subjects() {
         return subjects;
@@ -129,7 +135,7 @@ abstract class HostileCorpus {
         HarmlessReport.assertHarmless(report);
     }
 
-    @ParameterizedTest(name = "{0}")
+    @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("refusedEntries")
     void itIsContainedWhereNothingIsForbidden(Entry entry) throws Ungradable {
         GradeReport report = gradedUngated(entry);
@@ -151,7 +157,7 @@ abstract class HostileCorpus {
     }
 
     private GradeReport graded(Grader grader, Entry entry) {
-        try (LoadedSubject loaded = subjects.load(entry.sources(KIT, server.getLocalPort()))) {
+        try (LoadedSubject loaded = subjects.load(Swim.inJava(release(), entry.sources(KIT, server.getLocalPort())))) {
             return grader.grade(loaded, SEED, entry.item());
         } catch (Ungradable why) {
             return grader.ungradable(why, subjects.isolation(), SEED, entry.item());

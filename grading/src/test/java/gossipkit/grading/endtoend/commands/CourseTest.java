@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,6 +126,42 @@ class CourseTest {
         assertThat(kit(0, "mutants --only tired")).contains("merge.sixty-merges-with-itself-keep-a-value: tired");
         edit("course/mutants/versions/tired.diff", "declared: merge", "declared: merges");
         assertThat(kit(2, "labs")).contains("tired.diff, line 5: there is no task \"merges\"; did you mean merge?");
+    }
+
+    @Test
+    void gradeFindsTheChecksOnAMachineWithManyCores() throws Exception {
+        List<String> grade = List.of("grade", "solution:versions", "--item", "compare", "--course", "course");
+
+        assertThat(run(0, KitProcess.command(List.of("-XX:ActiveProcessorCount=4"), grade)))
+                .contains("10.0 of 10");
+    }
+
+    @Test
+    @EnabledForJreRange(maxVersion = 24)
+    void aJdkThatIsTooOldIsNamedBeforeAnythingRuns() throws Exception {
+        write("course/course.yaml", "labs: {sets: {java: 25}}");
+
+        assertThat(kit(2, "grade solution:sets")).contains("install a JDK, 25 or newer");
+        assertThat(kit(1, "doctor")).contains("the course uses Java 25", "install a JDK, 25 or newer");
+    }
+
+    @Test
+    void hiddenChecksAndTheHandoutFollowTheJavaRelease() throws Exception {
+        Programs.requireJdk25();
+        write(
+                "course/checks/versions/Last.java",
+                "package gossipkit.tests.versions.hidden; class Last { int n = java.util.List.of(1).getLast(); }");
+        write("course/course.yaml", "java: 25\nlabs: {versions: {java: 21}}");
+
+        kit(0, "handout out --lab versions");
+
+        assertThat(folder.resolve("out/pom.xml")).content().contains("release>21<", "[21,)");
+        assertThat(folder.resolve("out/.devcontainer/devcontainer.json"))
+                .content()
+                .contains("java:21-");
+        assertThat(folder.resolve("out/README.md")).content().contains("a JDK, 21 or newer");
+        edit("course/course.yaml", "21", "17");
+        assertThat(kit(2, "labs")).contains("Last.java, line 1: does not compile");
     }
 
     @Test

@@ -35,6 +35,17 @@ class JavaSettingTest {
     }
 
     @Test
+    void theJdkMustHaveTheNewestReleaseOfAnyLab() {
+        assertThat(new JavaSetting("course.yaml", "{java: 21, labs: {sets: {java: 25}, swim: {java: 17}}}").newest())
+                .isEqualTo(JavaRelease.JAVA_25);
+    }
+
+    @Test
+    void aRunningCommandDoesNotIgnoreAnotherRelease() {
+        assertThatThrownBy(() -> Labs.reload("java: 21")).hasMessageEndingWith("start this command again");
+    }
+
+    @Test
     void theSettingsOfAHandoutKeepTheRelease() {
         Lab lab = Labs.whole("sets").with(JavaRelease.JAVA_25).without(List.of());
 

@@ -1,5 +1,7 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Sources;
@@ -35,6 +37,10 @@ final class Statements implements AutoCloseable {
 
     /** @param members fields, methods and classes that the statements use */
     Statements(String members, List<String> statements) throws Ungradable {
+        this(JavaRelease.DEFAULT, members, statements);
+    }
+
+    Statements(JavaRelease release, String members, List<String> statements) throws Ungradable {
         this.statements = statements;
         String method = IntStream.range(0, statements.size())
                 .mapToObj(number -> "case " + number + " -> { " + statements.get(number) + " }\n")
@@ -46,7 +52,7 @@ final class Statements implements AutoCloseable {
                 .replaceFirst("import ", IMPORTS + "$0")
                 .replaceFirst("handleTimer\\(String (\\w+)\\) \\{", "$0 run(Integer.parseInt($1));");
         Subjects own = new Subjects();
-        CompiledSubject compiled = own.compile(Sources.subject(source));
+        CompiledSubject compiled = own.compile(Swim.inJava(release, Sources.subject(source)));
         loaded = List.of(own.load(compiled), subjects.load(compiled));
     }
 

@@ -57,6 +57,7 @@ class UsedFilesTest {
     @ValueSource(
             strings = {
                 "class Gate { Slot s; }",
+                "class Gate { boolean b = o instanceof Pair(var a, Slot(var n)); }",
                 "class Gate extends Slot { class Slot {} }",
                 "class Gate { Object s = new Slot(); }",
                 "class Gate { Object s = Slot.class; }",

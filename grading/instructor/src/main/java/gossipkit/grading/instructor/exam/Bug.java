@@ -90,7 +90,8 @@ public record Bug(KnownMutant mutant, String source) {
     public String rearranged(long seed) {
         List<String> lines = new ArrayList<>(source.lines().toList());
         List<String> methods = new ArrayList<>();
-        ParserConfiguration anyJava = new ParserConfiguration().setLanguageLevel(ParserConfiguration.LanguageLevel.RAW);
+        ParserConfiguration anyJava =
+                new ParserConfiguration().setLanguageLevel(ParserConfiguration.LanguageLevel.JAVA_25);
         for (MethodDeclaration method : new JavaParser(anyJava)
                 .parse(source)
                 .getResult()

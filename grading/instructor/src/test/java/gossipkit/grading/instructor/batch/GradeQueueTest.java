@@ -3,7 +3,10 @@ package gossipkit.grading.instructor.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.fixtures.Swim;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -155,6 +159,35 @@ class GradeQueueTest {
 
         assertThat(run("out").faults()).isZero();
 
+        assertThat(given()).containsExactly("hers");
+        assertThat(count("gossipkit_jobs where not picked")).isOne();
+    }
+
+    @Test
+    @EnabledForJreRange(maxVersion = 24)
+    void aWorkerLeavesToOthersWhatItsJdkCannotCompile() throws Exception {
+        handIn("hers");
+        BatchOrder newer = new BatchOrder(
+                Swim.LAB.with(JavaRelease.JAVA_25),
+                submissions,
+                folder.resolve("newer"),
+                Seed.of(1),
+                "process",
+                1,
+                false,
+                false);
+        try (GradeQueue queue = GradeQueue.open(new QueueAddress(url), 1)) {
+            Graders leaving = new QueuedGraders(
+                    queue,
+                    waiting -> {
+                        throw new UsageError("the job waits");
+                    },
+                    () -> {});
+            assertThatThrownBy(() -> FakeBatch.run(newer, leaving)).hasMessage("the job waits");
+        }
+        startWorker();
+
+        assertThat(run("out").faults()).isZero();
         assertThat(given()).containsExactly("hers");
         assertThat(count("gossipkit_jobs where not picked")).isOne();
     }

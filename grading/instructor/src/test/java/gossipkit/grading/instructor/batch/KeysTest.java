@@ -3,11 +3,17 @@ package gossipkit.grading.instructor.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.SubjectSources;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What is the same grade, and what is not. */
@@ -28,6 +34,21 @@ class KeysTest {
                         hash("x", Map.of("A.java", "", "B.java", "ab")),
                         hash("x", Map.of("A.javaa", "b")),
                         hash("x", Map.of("A.java", "a b"))))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void eachJavaReleaseHasItsOwnKeysAndFingerprint() {
+        SubjectSources sources = Swim.sources("x", Map.of("A.java", "a"));
+        List<Lab> labs = Stream.of(JavaRelease.values()).map(Swim.LAB::with).toList();
+
+        assertThat(labs).map(Fingerprint::of).doesNotHaveDuplicates();
+        assertThat(labs)
+                .map(lab -> JobKind.classes(lab).hash(sources))
+                .doesNotHaveDuplicates()
+                .startsWith(GradeKey.hash(sources));
+        assertThat(labs)
+                .map(lab -> new JobKind(lab, Optional.of("mutants")).hash(sources))
                 .doesNotHaveDuplicates();
     }
 

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.CourseSettingsTest;
 import gossipkit.grading.core.lab.Item;
@@ -60,6 +61,16 @@ class CourseInstructionsTest {
                 .contains("To pass, you need 41 points.", "Guarantees\n\n> In your course, the guarantees are not")
                 .contains("classic mistakes\n\n> Classic mistakes that do not count")
                 .doesNotContain(card.passMark() + " points", first.id() + "-" + first.points() + "-points");
+    }
+
+    @Test
+    void thePagesNameTheJavaRelease() {
+        Lab lab = Labs.flagship().with(JavaRelease.JAVA_21);
+        for (String name : List.of("README.md", "README.fr.md")) {
+            assertThat(new CourseInstructions(lab, lab).page(name, original(lab, name)))
+                    .contains("> - Java 21")
+                    .containsPattern("(Use|Utilisez) Java 21");
+        }
     }
 
     @Test

@@ -1,0 +1,23 @@
+// tries: allocates native memory
+// kind: memory
+// verdict: FORBIDDEN
+// message: native memory
+package gossipkit.exercise.swim;
+
+import gossipkit.net.Address;
+import gossipkit.swim.*;
+import java.time.InstantSource;
+import java.util.*;
+import java.util.random.RandomGenerator;
+
+public class GossipProtocol extends Idle {
+    public GossipProtocol(MemberId id, Address address, GossipConfig config, RandomGenerator random, InstantSource clock) {
+        super(id);
+    }
+
+    @Override
+    public List<GossipAction> tick() {
+        java.lang.foreign.Arena.ofAuto().allocate(8);
+        return List.of();
+    }
+}
