@@ -7,7 +7,7 @@
 
 # The Java release of submissions, tests, hidden checks and your own labs: 17, 21 or 25.
 # You and your learners need a JDK that is at least as new.
-# java: 17
+java: 17
 
 # Each lab can have these keys:
 #   deadline     a day, or a day and a time. Reports and handouts show it
