@@ -53,11 +53,16 @@ class UsedFilesTest {
                         entry("lib/junit.jar", "not opened, since the class was found outside of it"));
     }
 
+    @Test
+    void aRecordInANestedPatternIsUsed() {
+        assertThat(new References("o instanceof Pair(Slot(var n), Key(var k))").simple())
+                .contains("Slot", "Key");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "class Gate { Slot s; }",
-                "class Gate { boolean b = o instanceof Pair(var a, Slot(var n)); }",
                 "class Gate extends Slot { class Slot {} }",
                 "class Gate { Object s = new Slot(); }",
                 "class Gate { Object s = Slot.class; }",
