@@ -53,6 +53,12 @@ class UsedFilesTest {
                         entry("lib/junit.jar", "not opened, since the class was found outside of it"));
     }
 
+    @Test
+    void aRecordInANestedPatternIsUsed() {
+        assertThat(new References("o instanceof Pair(Slot(var n), Key(var k))").simple())
+                .contains("Slot", "Key");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
