@@ -53,7 +53,11 @@ final class DeniedMembers {
             rule("java.lang.Object", "wait|notify|notifyAll", ANY, Category.THREADS),
             rule("java.util.Collection", "parallelStream", ANY, Category.THREADS),
             rule("java.util.stream.BaseStream", "parallel", ANY, Category.THREADS),
-            rule("java.util.stream.(Int|Long|Double)?Stream", "concat|gather", ANY, Category.THREADS),
+            rule(
+                    "java.util.stream.(Int|Long|Double)?Stream",
+                    "concat|gather|takeWhile|dropWhile",
+                    ANY,
+                    Category.THREADS),
             rule("java.util.stream.Gatherers", "mapConcurrent", ANY, Category.THREADS),
             rule("java.math.BigInteger", "parallelMultiply", ANY, Category.THREADS),
             rule("java.util.stream.StreamSupport", ".*", ANY, Category.THREADS),

@@ -126,7 +126,7 @@ final class ForbiddenUses extends Remapper {
 
     /** Those are all sequential. Only an own stream can claim to be parallel, and so make the result parallel. */
     private boolean takesStreamsOfTheJdk(String method) {
-        return method.matches("concat|gather") && !own.implementAStream();
+        return method.matches("concat|gather|takeWhile|dropWhile") && !own.implementAStream();
     }
 
     @Override
