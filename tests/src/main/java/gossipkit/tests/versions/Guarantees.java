@@ -6,6 +6,7 @@ import gossipkit.tests.versions.harness.Workload;
 import gossipkit.tests.versions.harness.WorkloadRun;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -30,6 +31,30 @@ public class Guarantees {
     @Check(rules = {})
     void replicasAgree(@ForAll("workloads") List<Workload.Step> steps) {
         WorkloadRun.demandNone(WorkloadRun.Fault.DIVERGED, steps);
+    }
+
+    @Example
+    @Check(rules = {})
+    void noWriteIsLostWithCompare() {
+        noWriteIsLost(Workload.WITH_COMPARE);
+    }
+
+    @Example
+    @Check(rules = {})
+    void noWriteIsLostWithDelete() {
+        noWriteIsLost(Workload.WITH_DELETE);
+    }
+
+    @Example
+    @Check(rules = {})
+    void noWriteIsLostWithRestart() {
+        noWriteIsLost(Workload.WITH_RESTART);
+    }
+
+    @Example
+    @Check(rules = {})
+    void replacedValuesStayGoneWithDelete() {
+        replacedValuesStayGone(Workload.WITH_DELETE);
     }
 
     @Provide

@@ -250,31 +250,36 @@ exercise:
 guarantees:
   no-add-is-lost:
     says: no add is lost
+    dependsOn: [E1, E2.element-is-in, E3, E4.others-stay, M1.new-dot-lives, M1.elements-follow, M2]
     hints:
       - Follow the last add of the missing element through the run. Did it get a new dot, and what became of that dot?
       - Each add makes a dot that nobody has used (E2, E3), and tells of it (D1). Only a call that has seen this dot may
-        end it (M1, M2).
+        end it (M1, M2). A merge that learns of it returns true (M3).
       - Take over each alive dot that you have not seen. Count as seen only the dots that a state names, and name no
         others in a delta.
   removed-elements-stay-gone:
     says: an element that was removed stays gone
+    dependsOn: [E1, E4.element-is-gone, E4.dot-stays-seen, M1.dead-dot-dies, M1.seen-dots-are-kept, M1.elements-follow]
     hints:
       - Follow each add of this element through the run. Does its dot never die, or does it come back?
       - A remove ends all dots of the element (E4). States and deltas must tell of dead dots (D1), and a merge must keep
-        them dead (M1).
+        them dead (M1). A dot that dies is a change (M3).
       - A dot that a state has seen and does not list as alive is dead. Remove it, remember it as seen, and never take
         it over again.
   replicas-agree:
     says: replicas that have heard the same hold the same elements
+    dependsOn: [E3, M1, M2, D1.all-that-changed]
     hints:
       - Each replica has heard of every call. Which element does one of them hold, and another not?
       - By M1, the order of messages does not matter. By D1, a delta tells others all that the call did here.
       - Merge dot by dot, and give each the later of its two stages. Put each dot that a call changes into its delta.
   each-call-is-counted-once:
     says: the counter counts each call once
+    dependsOn: [C1, C2, C3]
     hints:
       - Compare the counter with the calls in the run. Is a call missing, or is one counted twice?
       - Each replica raises only its own counts (C1), a delta has the new count (D1), and messages may come twice (C3).
+        A higher count is a change (M3).
       - Keep increments and decrements for each replica. A merge keeps the larger count, and counter() is the difference
         of the sums.
 

@@ -200,6 +200,8 @@ exercise:
 guarantees:
   no-write-is-lost:
     says: no write is lost
+    with: [compare, delete, restart]
+    dependsOn: [E1, V1.write-keeps, V1.delete-keeps, V1.merge-keeps, V2, A1.nothing-unseen]
     hints:
       - Follow the missing value through the run. After which call is it gone, or where does it not arrive?
       - Only an event that has seen a write may remove its value (V1). Look at write and merge, at the numbers of your
@@ -208,13 +210,17 @@ guarantees:
         does not hold it. Answer with nothing that the client was not shown.
   replaced-values-stay-gone:
     says: a value that was replaced stays gone
+    with: [delete]
+    dependsOn: [E1.name-is-new, E2, V1.write-replaces, V1.delete-removes, V1.merge-removes, A1.all-seen, M1]
     hints:
-      - A client read this value and then wrote. Was the value never removed, or did it come back?
-      - Look at what write removes (V1) and learns (E2), at what state() tells (V2), and at both sides of a merge.
+      - A client had seen this value, and then wrote or deleted. Was the value never removed, or did it come back?
+      - Look at what write removes (V1), learns (E2) and answers (A1), at what state() tells (V2), and at both sides of
+        a merge.
       - A write removes all that seen covers, and the register learns seen. In a merge, a value is dead if either side
         knows its write and does not hold it.
   replicas-agree:
     says: replicas that have exchanged their states hold the same values
+    dependsOn: [E1.name-is-new, V1.merge-keeps, V1.merge-removes, V2.state, M1]
     hints:
       - Each replica has heard of every write. Which value does one of them hold, and another not?
       - By V1 and M1, the order and the age of states do not matter. Does your merge treat both sides alike?

@@ -7,15 +7,15 @@ import java.util.List;
 import net.jqwik.api.Arbitrary;
 
 /**
- * Ordinary work at up to three replicas, for the guarantees. A workload has some random steps, and then one race about
- * other elements. Each race is played once with whole states, and once with deltas alone.
+ * Ordinary work at a few replicas, for the guarantees. A workload has some random steps, and then one race about
+ * other elements. Each race is played with whole states, and with deltas alone.
  */
 public final class Workload {
 
-    private static final int RACES = 7;
+    private static final int RACES = 8;
 
-    /** Two for each race. */
-    public static final int RUNS = 2 * RACES;
+    /** Four for each race. */
+    public static final int RUNS = 4 * RACES;
 
     private static final List<String> REPLICAS = List.of("a", "b", "c");
     private static final int RANDOM_STEPS = 4;
@@ -38,7 +38,11 @@ public final class Workload {
         /** It sends its whole state to all others. */
         SEND_STATE,
         /** It merges the last message that another replica has sent. Earlier ones are overtaken. */
-        RECEIVE
+        RECEIVE,
+        /** A new object merges the state of the old one. */
+        RESTART,
+        /** From now on a new replica merges every message, and passes it on if {@code merge} returns true. */
+        RELAY
     }
 
     /**
@@ -51,10 +55,11 @@ public final class Workload {
 
     /** The same workloads for all guarantees of a grade. */
     public static Arbitrary<List<Step>> any() {
-        return Scripts.of("sets workload", draw -> new Workload(draw.number() % RUNS >= RACES).write(draw));
+        return Scripts.of("sets workload", draw -> new Workload(draw.number() % RUNS >= RUNS / 2).write(draw));
     }
 
     private List<Step> write(Draw draw) {
+        step(Action.RELAY, "a", "");
         for (int step = 0; step < RANDOM_STEPS; step++) {
             List<String> replicas = shuffled(draw);
             switch (draw.below(4)) {
@@ -73,6 +78,7 @@ public final class Workload {
             case 3 -> removeHasSeenAllAdds(here, there);
             case 4 -> removeHasSeenOneAdd(here, there);
             case 5 -> bothAddAndRemove(here, there);
+            case 6 -> restarted(here, there);
             default -> bothCount(here, there);
         }
         return steps;
@@ -140,6 +146,7 @@ public final class Workload {
     }
 
     private void bothCount(String here, String there) {
+        step(Action.DECREMENT, "d", "");
         step(Action.INCREMENT, here, "");
         step(Action.INCREMENT, here, "");
         step(Action.INCREMENT, there, "");
@@ -148,6 +155,18 @@ public final class Workload {
         step(Action.DECREMENT, here, "");
         step(Action.DECREMENT, here, "");
         step(Action.DECREMENT, there, "");
+    }
+
+    /** The new object must go on from its old counts and numbers. */
+    private void restarted(String here, String there) {
+        for (String element : List.of(MILK, BREAD)) {
+            step(Action.INCREMENT, here, "");
+            step(Action.DECREMENT, here, "");
+            add(here, element);
+            tell(here, there);
+            remove(here, MILK);
+            step(Action.RESTART, here, "");
+        }
     }
 
     private void addAtBoth(String here, String there, String element) {

@@ -5,36 +5,40 @@ import gossipkit.sets.SetState;
 import gossipkit.tests.Measurement;
 import gossipkit.tests.SharedRuns;
 import gossipkit.tests.Subject;
+import gossipkit.tests.sets.harness.Workload.Action;
 import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
- * Plays a {@link Workload}, lets every message arrive everywhere, the newest first, and asks each replica what it holds.
- * It only passes states and deltas on, and never looks into them. So a delta may say more than it has to, and the run
- * keeps two bounds of what a replica has heard.
+ * Plays a {@link Workload}, and at last lets every message arrive everywhere, the newest first. It asks a replica what it
+ * holds after each change. It only passes states and deltas on, and never looks into them. So a delta may say more than
+ * it has to, and the run keeps two bounds of what a replica has heard.
  */
 public final class WorkloadRun {
 
-    private static final String AT_THE_END = " after all messages have arrived";
-
+    private final Fault judged;
+    private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
     private final SortedMap<String, Node> nodes = new TreeMap<>();
     private final List<Message> messages = new ArrayList<>();
-    private final Set<Add> adds = new HashSet<>();
-    private final Heard removed = new Heard();
-    private long total;
 
-    private WorkloadRun() {}
+    /** For each remove, the calls with its element that it had heard of, itself included. */
+    private final List<Heard> removals = new ArrayList<>();
 
-    /** What can be wrong at the end. */
+    private Consumer<Message> relay = message -> {};
+    private int calls;
+
+    private WorkloadRun(Fault judged) {
+        this.judged = judged;
+    }
+
+    /** What can go wrong. */
     public enum Fault {
         LOST,
         STALE,
@@ -42,52 +46,32 @@ public final class WorkloadRun {
         MISCOUNTED
     }
 
-    private record Add(int number, String element) {}
-
-    /** The adds that somebody has surely heard of, and those that they may have heard of. */
-    private record Heard(Set<Add> surely, Set<Add> perhaps) {
-
-        Heard() {
-            this(new HashSet<>(), new HashSet<>());
-        }
-
-        void learn(Heard other) {
-            surely.addAll(other.surely);
-            perhaps.addAll(other.perhaps);
-        }
-    }
-
     private record Message(Node from, SetState state, Heard heard) {}
 
     private static final class Node {
 
-        final SetReplica replica;
         final Heard heard = new Heard();
+        String name;
+        SetReplica replica;
+        Set<String> held = Set.of();
 
         /** Whether it has made a call of which no message tells. */
         boolean hasNews;
 
         Node(String id) {
+            name = "replica " + id;
             replica = Subject.make(SetReplica.class, id);
-        }
-
-        void receive(Message message) {
-            replica.merge(message.state());
-            heard.learn(message.heard());
         }
     }
 
-    /** Fails if the run ends with that fault. */
+    /** Fails at the first step that shows that fault. */
     public static void demandNone(Fault fault, List<Workload.Step> steps) {
         SharedRuns.judge(fault, List.of(WorkloadRun.class, steps), () -> {
-            WorkloadRun run = new WorkloadRun();
+            WorkloadRun run = new WorkloadRun(fault);
             steps.forEach(run::play);
             run.deliverAll();
-            Map<Fault, Measurement> faults = run.faults();
-            if (faults.containsKey(fault)) {
-                faults.get(fault).demandNone();
-            }
-            return faults.keySet();
+            run.nodes.values().stream().findFirst().ifPresent(run::demandAgreement);
+            return run.faults;
         });
     }
 
@@ -99,42 +83,49 @@ public final class WorkloadRun {
                 messages.stream()
                         .filter(message -> message.from() == nodes.get(step.argument()))
                         .reduce((earlier, later) -> later)
-                        .ifPresent(node::receive);
-            default -> call(node, step);
+                        .ifPresent(message -> receive(node, message));
+            case RELAY -> startRelay();
+            case RESTART -> {
+                SetState saved = node.replica.state();
+                node.replica = Subject.make(SetReplica.class, step.replica());
+                receive(node, new Message(node, saved, new Heard()));
+            }
+            default -> call(node, step.action(), step.argument(), step.sendsDelta());
         }
     }
 
-    private void call(Node node, Workload.Step step) {
-        String element = step.argument();
-        Set<Add> added = step.action() == Workload.Action.ADD ? Set.of(new Add(adds.size(), element)) : Set.of();
-        adds.addAll(added);
-        node.heard.learn(new Heard(added, added));
-        SetState delta = switch (step.action()) {
+    /** Both replicas begin empty, so whatever is no news to the first is none to the second. */
+    private void startRelay() {
+        Node first = new Node("r");
+        Node second = new Node("s");
+        second.name += ", which gets a message only if merge returns true at r,";
+        relay = message -> {
+            if (first.replica.merge(message.state())) {
+                second.replica.merge(message.state());
+            }
+            second.heard.learn(message.heard());
+            inspect(second);
+        };
+    }
+
+    private void call(Node node, Action action, String element, boolean sendsDelta) {
+        Set<Heard.Call> call = Set.of(new Heard.Call(calls++, action, element));
+        node.heard.learn(new Heard(call, call));
+        SetState delta = switch (action) {
             case ADD -> node.replica.add(element);
             case REMOVE -> {
-                removed.learn(new Heard(only(element, node.heard.surely()), only(element, node.heard.perhaps())));
+                removals.add(node.heard.about(element));
                 yield node.replica.remove(element);
             }
-            case INCREMENT -> {
-                total++;
-                yield node.replica.increment();
-            }
-            default -> {
-                total--;
-                yield node.replica.decrement();
-            }
+            case INCREMENT -> node.replica.increment();
+            default -> node.replica.decrement();
         };
-        if (step.sendsDelta()) {
-            send(node, Objects.requireNonNullElse(delta, SetState.empty()), added);
+        inspect(node);
+        if (sendsDelta) {
+            send(node, Objects.requireNonNullElse(delta, SetState.empty()), call);
         } else {
             node.hasNews = true;
         }
-    }
-
-    private static Set<Add> only(String element, Set<Add> all) {
-        Set<Add> some = new HashSet<>(all);
-        some.removeIf(add -> !add.element().equals(element));
-        return some;
     }
 
     private void sendState(Node node) {
@@ -142,8 +133,16 @@ public final class WorkloadRun {
         node.hasNews = false;
     }
 
-    private void send(Node from, SetState state, Set<Add> told) {
-        messages.add(new Message(from, state, new Heard(new HashSet<>(told), new HashSet<>(from.heard.perhaps()))));
+    private void send(Node from, SetState state, Set<Heard.Call> told) {
+        Message message = new Message(from, state, new Heard(Set.copyOf(told), Set.copyOf(from.heard.perhaps())));
+        messages.add(message);
+        relay.accept(message);
+    }
+
+    private void receive(Node node, Message message) {
+        node.replica.merge(message.state());
+        node.heard.learn(message.heard());
+        inspect(node);
     }
 
     /** What has arrived already arrives once more. */
@@ -153,51 +152,38 @@ public final class WorkloadRun {
         }
         for (int index = messages.size() - 1; index >= 0; index--) {
             Message message = messages.get(index);
-            nodes.values().stream().filter(node -> node != message.from()).forEach(node -> node.receive(message));
+            nodes.values().stream().filter(node -> node != message.from()).forEach(node -> receive(node, message));
         }
     }
 
-    private Map<Fault, Measurement> faults() {
-        Map<Fault, Measurement> faults = new EnumMap<>(Fault.class);
-        Map<String, Set<String>> held = new HashMap<>();
-        nodes.forEach((id, node) -> {
-            held.put(id, new HashSet<>(node.replica.elements()));
-            Set<String> lost = elementsBesides(removed.perhaps());
-            lost.removeAll(held.get(id));
-            Set<String> stale = elementsBesides(Set.of());
-            stale.removeAll(elementsBesides(removed.surely()));
-            stale.retainAll(held.get(id));
-            if (!lost.isEmpty()) {
-                faults.putIfAbsent(Fault.LOST, count(lost, "added", "replica " + id + " lacks"));
-            }
-            if (!stale.isEmpty()) {
-                faults.putIfAbsent(Fault.STALE, count(stale, "removed", "replica " + id + " still holds"));
-            }
+    private void inspect(Node node) {
+        node.held = new TreeSet<>(node.replica.elements());
+        Set<String> lost = node.heard.surelyPresent(removals);
+        lost.removeAll(node.held);
+        Set<String> stale = node.heard.surelyRemoved(removals);
+        stale.retainAll(node.held);
+        note(Fault.LOST, node.name + " lacks " + lost + ", whose add no remove has seen. Lost", lost.size());
+        note(Fault.STALE, node.name + " holds " + stale + " after the removal. Such elements", stale.size());
+        if (node.heard.surely().equals(node.heard.perhaps())) {
             long counter = node.replica.counter();
-            if (counter != total) {
-                String what = "the counter of replica " + id + " minus the true total " + total + ",";
-                faults.putIfAbsent(Fault.MISCOUNTED, Measurement.of(what + AT_THE_END, counter - total));
-            }
-        });
-        long others = held.values().stream()
-                .filter(elements -> !elements.equals(held.get(nodes.firstKey())))
-                .count();
-        if (others > 0) {
-            String what = "replicas that hold other elements than replica " + nodes.firstKey() + AT_THE_END;
-            faults.put(Fault.DIVERGED, Measurement.of(what, others));
+            long total = node.heard.count(Action.INCREMENT) - node.heard.count(Action.DECREMENT);
+            String what = node.name + " counts " + counter + ", but the calls that it should know add up to " + total;
+            note(Fault.MISCOUNTED, what + ". Difference", Math.abs(counter - total));
         }
-        return faults;
     }
 
-    /** The elements of all adds but those. */
-    private Set<String> elementsBesides(Set<Add> excluded) {
-        Set<String> elements = new TreeSet<>();
-        adds.stream().filter(add -> !excluded.contains(add)).forEach(add -> elements.add(add.element()));
-        return elements;
+    private void demandAgreement(Node first) {
+        List<String> others = nodes.values().stream()
+                .filter(node -> !node.held.equals(first.held))
+                .map(node -> node.name + " holds " + node.held)
+                .toList();
+        String what = "after all messages arrived, " + first.name + " holds " + first.held + ", but ";
+        note(Fault.DIVERGED, what + String.join(" and ", others) + ". Replicas that differ", others.size());
     }
 
-    private static Measurement count(Set<String> elements, String kind, String finding) {
-        String what = kind + " elements, such as " + elements.iterator().next() + ", that " + finding + AT_THE_END;
-        return Measurement.of(what, elements.size());
+    private void note(Fault fault, String what, long count) {
+        if (count != 0 && faults.add(fault) && fault == judged) {
+            Measurement.of(what, count).demandNone();
+        }
     }
 }

@@ -8,16 +8,46 @@ import static gossipkit.tests.versions.harness.Workload.Action.WRITE;
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
 import java.util.List;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 
 /**
- * Ordinary work of clients at three replicas, for the guarantees. A workload has some random steps, and then one race.
+ * Ordinary work of clients at a few replicas, for the guarantees. A workload has some random steps, and then one race.
  * The race comes last, so that no later write hides what it did.
  */
 public final class Workload {
 
-    /** One for each kind of race. */
-    public static final int RUNS = 4;
+    private static final int RACES = 5;
+
+    /** Four for each kind of race. */
+    public static final int RUNS = 4 * RACES;
+
+    /** Replica b needs a newer state, and then a concurrent one. */
+    public static final List<Step> WITH_COMPARE = List.of(
+            new Step(Action.COMPARE, "", "b"),
+            new Step(WRITE, "Ann", "a"),
+            new Step(MERGE, "a", "b"),
+            new Step(WRITE, "Ann", "a"),
+            new Step(WRITE, "Bob", "b"));
+
+    /** Bob deletes what he has read elsewhere, and Ann what she has written. Neither has seen Carl's value. */
+    public static final List<Step> WITH_DELETE = List.of(
+            new Step(WRITE, "Dora", "c"),
+            new Step(READ, "Bob", "c"),
+            new Step(Action.DELETE, "Bob", "b"),
+            new Step(WRITE, "Ann", "a"),
+            new Step(MERGE, "a", "b"),
+            new Step(WRITE, "Carl", "a"),
+            new Step(Action.DELETE, "Ann", "a"),
+            new Step(MERGE, "b", "a"),
+            new Step(WRITE, "Ann", "a"));
+
+    /** The write after the restart needs a new name. */
+    public static final List<Step> WITH_RESTART = List.of(
+            new Step(WRITE, "Ann", "a"),
+            new Step(MERGE, "a", "b"),
+            new Step(Action.RESTART, "", "a"),
+            new Step(WRITE, "Bob", "a"));
 
     private static final List<String> REPLICAS = List.of("a", "b", "c");
     private static final int RANDOM_STEPS = 10;
@@ -33,7 +63,12 @@ public final class Workload {
         /** The state of another replica arrives. */
         MERGE,
         /** That state is sent now, and arrives at the very end of the run. */
-        MERGE_LATE
+        MERGE_LATE,
+        DELETE,
+        /** A new object merges the state of the old one. */
+        RESTART,
+        /** From now on, no replica merges a state that its {@code compare} calls old. */
+        COMPARE
     }
 
     /**
@@ -51,7 +86,7 @@ public final class Workload {
     private static List<Step> write(Draw draw) {
         List<Step> steps = draw.steps(RANDOM_STEPS, () -> randomStep(draw));
         List<String> replicas = twoReplicas(draw);
-        steps.addAll(race(draw.number() % RUNS, replicas.get(0), replicas.get(1)));
+        steps.addAll(race(draw.number() % RACES, replicas.get(0), replicas.get(1)));
         return steps;
     }
 
@@ -76,7 +111,12 @@ public final class Workload {
             case 0 -> atOneReplica(here);
             case 1 -> atTwoReplicas(here, there);
             case 2 -> readHereWriteThere(here, there);
-            default -> withoutReading(here);
+            case 3 -> withoutReading(here);
+            // Eve is alone at two new replicas, so each answer covers all her writes.
+            default ->
+                Stream.of("d", "e", "d", "d")
+                        .map(replica -> new Step(WRITE, "Eve", replica))
+                        .toList();
         };
     }
 

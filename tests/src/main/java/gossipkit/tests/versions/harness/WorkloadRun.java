@@ -5,11 +5,13 @@ import gossipkit.tests.Measurement;
 import gossipkit.tests.SharedRuns;
 import gossipkit.tests.Subject;
 import gossipkit.versions.Context;
+import gossipkit.versions.Order;
 import gossipkit.versions.Read;
 import gossipkit.versions.Register;
 import gossipkit.versions.RegisterState;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,28 +23,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Plays a {@link Workload}, lets all replicas exchange their states, and reads each of them. It judges by the values
- * that clients were shown. It only passes contexts and states on, and never looks into them.
+ * Plays a {@link Workload}, reads a replica after each change, and at last lets all exchange their states. It judges by
+ * the values that clients were shown. It only passes contexts and states on, and never looks into them.
  */
 public final class WorkloadRun {
 
-    private static final String AT_THE_END = " after all states have arrived";
-
-    private final SortedMap<String, Register> registers = new TreeMap<>();
+    private final Fault judged;
+    private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
+    private final SortedMap<String, Node> nodes = new TreeMap<>();
     private final Map<String, Client> clients = new HashMap<>();
     private final List<Runnable> lateMerges = new ArrayList<>();
+    private final Set<Bytes> perhapsReplaced = new HashSet<>();
+    private byte lastValue;
+    private boolean compares;
 
-    /** The values that no later write can have seen. */
-    private final Set<Bytes> kept = new TreeSet<>();
+    private WorkloadRun(Fault judged) {
+        this.judged = judged;
+    }
 
-    /** The values that a client had read before it wrote. */
-    private final Set<Bytes> replaced = new HashSet<>();
-
-    private int writes;
-
-    private WorkloadRun() {}
-
-    /** What can be wrong at the end. */
+    /** What can go wrong. */
     public enum Fault {
         LOST,
         STALE,
@@ -52,111 +51,139 @@ public final class WorkloadRun {
     private static final class Client {
 
         Context seen = Context.empty();
-        List<Bytes> shown = List.of();
+        final Set<Bytes> surelySeen = new HashSet<>();
 
-        /** Since its last read. Its next write may replace these or not: an answer cannot always cover them. */
-        final List<Bytes> written = new ArrayList<>();
+        /** Its next write may replace these or not: an answer cannot always cover them. */
+        final Set<Bytes> written = new HashSet<>();
+
+        /** How many events of each replica it has surely seen. */
+        final Map<Node, Integer> upTo = new HashMap<>();
     }
 
-    /** Fails if the run ends with that fault. */
+    private static final class Node {
+
+        final String id;
+        final Set<Bytes> received = new HashSet<>();
+        final Set<Bytes> replaced = new HashSet<>();
+        Register register;
+        List<Bytes> held = List.of();
+        int events;
+
+        Node(String id) {
+            this.id = id;
+            register = Subject.make(Register.class, id);
+        }
+    }
+
+    /** Fails at the first step that shows that fault. */
     public static void demandNone(Fault fault, List<Workload.Step> steps) {
         SharedRuns.judge(fault, List.of(WorkloadRun.class, steps), () -> {
-            Map<Fault, Measurement> faults = new WorkloadRun().play(steps);
-            if (faults.containsKey(fault)) {
-                faults.get(fault).demandNone();
-            }
-            return faults.keySet();
+            WorkloadRun run = new WorkloadRun(fault);
+            steps.forEach(run::play);
+            run.nodes.values().stream().findFirst().ifPresent(run::exchange);
+            return run.faults;
         });
     }
 
-    private Map<Fault, Measurement> play(List<Workload.Step> steps) {
-        for (Workload.Step step : steps) {
-            switch (step.action()) {
-                case READ -> read(client(step.from()), register(step.replica()));
-                case WRITE -> write(client(step.from()), register(step.replica()));
-                default -> send(step);
+    private void play(Workload.Step step) {
+        Node node = node(step.replica());
+        Client client = clients.computeIfAbsent(step.from(), name -> new Client());
+        switch (step.action()) {
+            case READ -> clients.put(step.from(), read(node));
+            case WRITE -> {
+                Bytes value = Bytes.of(++lastValue);
+                afterEvent(client, node, node.register.write(client.seen, value), Set.of(value));
             }
+            case DELETE -> afterEvent(client, node, node.register.delete(client.seen), Set.of());
+            case MERGE -> send(node(step.from()), node).run();
+            case MERGE_LATE -> lateMerges.add(send(node(step.from()), node));
+            case RESTART -> {
+                Runnable restore = send(node, node);
+                node.register = Subject.make(Register.class, node.id);
+                restore.run();
+            }
+            default -> compares = true;
         }
-        exchange(List.copyOf(registers.values()));
+    }
+
+    private Client read(Node node) {
+        Client client = new Client();
+        client.seen = inspect(node).context();
+        client.surelySeen.addAll(node.held);
+        client.upTo.put(node, node.events);
+        return client;
+    }
+
+    private void afterEvent(Client client, Node node, Context answer, Set<Bytes> written) {
+        perhapsReplaced.addAll(client.surelySeen);
+        perhapsReplaced.addAll(client.written);
+        node.replaced.addAll(client.surelySeen);
+        node.received.addAll(written);
+        client.seen = Objects.requireNonNullElse(answer, client.seen);
+        client.written.addAll(written);
+        boolean leavesNoGap = client.upTo.getOrDefault(node, 0) == node.events;
+        node.events++;
+        if (leavesNoGap) {
+            client.upTo.put(node, node.events);
+            client.surelySeen.addAll(written);
+        }
+        inspect(node);
+    }
+
+    /** Takes the sender's state now, and returns its delivery. */
+    private Runnable send(Node from, Node to) {
+        RegisterState state = from.register.state();
+        Set<Bytes> received = Set.copyOf(from.received);
+        Set<Bytes> replaced = Set.copyOf(from.replaced);
+        return () -> {
+            if (!compares || isNews(state, to.register)) {
+                to.register.merge(state);
+            }
+            to.received.addAll(received);
+            to.replaced.addAll(replaced);
+            inspect(to);
+        };
+    }
+
+    private static boolean isNews(RegisterState state, Register receiver) {
+        Order order = receiver.compare(state.context(), receiver.read().context());
+        return order != Order.BEFORE && order != Order.EQUAL;
+    }
+
+    /** The first replica hears all others, and then tells them. Old states must change nothing after that. */
+    private void exchange(Node first) {
+        List<Node> others = nodes.values().stream().skip(1).toList();
+        others.forEach(other -> send(other, first).run());
+        others.forEach(other -> send(first, other).run());
         lateMerges.forEach(Runnable::run);
-        SortedMap<String, List<Bytes>> held = new TreeMap<>();
-        registers.forEach(
-                (replica, register) -> held.put(replica, register.read().values()));
-        return faults(held);
+        List<String> different = others.stream()
+                .filter(node -> !node.held.equals(first.held))
+                .map(node -> node.id + " holds " + node.held)
+                .toList();
+        note(Fault.DIVERGED, first, different, "holds " + first.held + " at the end, but %s. Replicas that differ");
     }
 
-    private void read(Client client, Register register) {
-        Read read = register.read();
-        client.seen = read.context();
-        client.shown = read.values();
-        client.written.clear();
+    private Read inspect(Node node) {
+        Read read = node.register.read();
+        node.held = read.values();
+        Set<Bytes> lost = new TreeSet<>(node.received);
+        lost.removeIf(value -> perhapsReplaced.contains(value) || node.held.contains(value));
+        note(Fault.LOST, node, lost, "lacks %s, which no client has replaced or deleted. Lost values");
+        List<Bytes> stale = node.held.stream().filter(node.replaced::contains).toList();
+        note(Fault.STALE, node, stale, "holds %s, which a client has replaced or deleted. Such values");
+        return read;
     }
 
-    private void write(Client client, Register register) {
-        Bytes value = Bytes.of((byte) ++writes);
-        client.seen = Objects.requireNonNullElse(register.write(client.seen, value), client.seen);
-        replaced.addAll(client.shown);
-        client.shown.forEach(kept::remove);
-        client.written.forEach(kept::remove);
-        client.written.add(value);
-        kept.add(value);
-    }
-
-    private void send(Workload.Step step) {
-        RegisterState state = register(step.from()).state();
-        Register receiver = register(step.replica());
-        if (step.action() == Workload.Action.MERGE_LATE) {
-            lateMerges.add(() -> receiver.merge(state));
-        } else {
-            receiver.merge(state);
+    private void note(Fault fault, Node node, Collection<?> found, String format) {
+        if (!found.isEmpty() && faults.add(fault) && fault == judged) {
+            String setting = compares ? "this run merges no state that compare calls BEFORE or EQUAL. Then " : "";
+            String what = setting + "replica " + node.id + " "
+                    + format.formatted(found.iterator().next());
+            Measurement.of(what, found.size()).demandNone();
         }
     }
 
-    /** The first replica hears all others, and then tells them. */
-    private static void exchange(List<Register> all) {
-        if (all.size() > 1) {
-            Register first = all.get(0);
-            List<Register> others = all.subList(1, all.size());
-            others.forEach(other -> first.merge(other.state()));
-            RegisterState whole = first.state();
-            others.forEach(other -> other.merge(whole));
-        }
-    }
-
-    private Map<Fault, Measurement> faults(SortedMap<String, List<Bytes>> held) {
-        Map<Fault, Measurement> faults = new EnumMap<>(Fault.class);
-        held.forEach((replica, values) -> {
-            List<Bytes> lost =
-                    kept.stream().filter(value -> !values.contains(value)).toList();
-            List<Bytes> stale = values.stream().filter(replaced::contains).toList();
-            if (!lost.isEmpty()) {
-                faults.putIfAbsent(
-                        Fault.LOST, count(lost, "no client has replaced, but replica " + replica + " lacks"));
-            }
-            if (!stale.isEmpty()) {
-                faults.putIfAbsent(
-                        Fault.STALE, count(stale, "a client has replaced, but replica " + replica + " holds"));
-            }
-        });
-        long others = held.values().stream()
-                .filter(values -> !values.equals(held.get(held.firstKey())))
-                .count();
-        if (others > 0) {
-            String what = "replicas that hold other values than replica " + held.firstKey() + AT_THE_END;
-            faults.put(Fault.DIVERGED, Measurement.of(what, others));
-        }
-        return faults;
-    }
-
-    private static Measurement count(List<Bytes> values, String which) {
-        return Measurement.of("values such as " + values.get(0) + " that " + which + AT_THE_END, values.size());
-    }
-
-    private Client client(String name) {
-        return clients.computeIfAbsent(name, first -> new Client());
-    }
-
-    private Register register(String replica) {
-        return registers.computeIfAbsent(replica, id -> Subject.make(Register.class, id));
+    private Node node(String replica) {
+        return nodes.computeIfAbsent(replica, Node::new);
     }
 }

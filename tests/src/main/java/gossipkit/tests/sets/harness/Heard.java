@@ -1,0 +1,56 @@
+package gossipkit.tests.sets.harness;
+
+import gossipkit.tests.sets.harness.Workload.Action;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The calls of a {@link Workload} that somebody has surely heard of, and those that they may have heard of. */
+record Heard(Set<Call> surely, Set<Call> perhaps) {
+
+    record Call(int number, Action action, String element) {}
+
+    Heard() {
+        this(new HashSet<>(), new HashSet<>());
+    }
+
+    void learn(Heard other) {
+        surely.addAll(other.surely);
+        perhaps.addAll(other.perhaps);
+    }
+
+    Heard about(String element) {
+        Heard part = new Heard(new HashSet<>(surely), new HashSet<>(perhaps));
+        part.perhaps.removeIf(call -> !call.element().equals(element));
+        part.surely.retainAll(part.perhaps);
+        return part;
+    }
+
+    Set<String> surelyPresent(List<Heard> removals) {
+        Set<Call> kept = new HashSet<>(surely);
+        removals.forEach(removal -> kept.removeAll(removal.perhaps));
+        return addedBy(kept);
+    }
+
+    /** The delta of a remove names no dot that died earlier. So it counts only together with the calls before it. */
+    Set<String> surelyRemoved(List<Heard> removals) {
+        Set<Call> kept = new HashSet<>(perhaps);
+        removals.stream().map(Heard::surely).filter(surely::containsAll).forEach(kept::removeAll);
+        Set<String> removed = addedBy(surely);
+        removed.removeAll(addedBy(kept));
+        return removed;
+    }
+
+    long count(Action action) {
+        return surely.stream().filter(call -> call.action() == action).count();
+    }
+
+    private static Set<String> addedBy(Set<Call> calls) {
+        return calls.stream()
+                .filter(call -> call.action() == Action.ADD)
+                .map(Call::element)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}
