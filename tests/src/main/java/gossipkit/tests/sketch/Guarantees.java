@@ -37,6 +37,21 @@ public class Guarantees {
         workload().demandSameEstimateAfterGossip();
     }
 
+    @Example
+    @Check(rules = {})
+    void addedItemsAreFoundWithDigest() {
+        workload().demandNoFalseNegativeWithDigest();
+    }
+
+    /** The class chooses the salts. Even at a rate of 2 %, a digest hides over 20 of 200 items less than once in 10^8. */
+    @Example
+    @Check(
+            rules = {},
+            falseAlarm = 1e-7)
+    void falsePositivesAreRareWithDigest() {
+        workload().demandFewFalsePositivesWithDigest();
+    }
+
     private static Workload workload() {
         return new Workload(Math.floorMod(Subject.seedFor("sketch workload"), Workload.SALTS));
     }

@@ -409,19 +409,26 @@ exercise:
 guarantees:
   added-items-are-found:
     says: an item that was added is always found
+    with: [digest]
+    dependsOn: [F2.add-sets-the-positions, F3.finds-what-was-added, F3.true-if-all-are-set, M1.no-bit-is-lost,
+      M1.later-calls-see-it, D3.not-lacking-if-all-are-set]
     hints:
       - Does the member that added an item find it? Does it still find it after a merge, and do the others?
       - add and mightContain must use the same positions (F1, F3). filter() must tell every bit (F2), and a merge must
         clear none (M1).
       - Compute the positions in one method. Combine the bits of two filters with "or", up to the last byte.
   false-positives-are-rare:
-    says: most items that were never added are not found
+    says: false positives are about as rare as requested
+    with: [digest]
+    dependsOn: [F3.false-if-one-is-clear, M1.no-bit-is-added, D2.the-salt-moves-the-bits,
+      D3.a-clear-position-means-lacking]
     hints:
       - Is your filter too small, is it too full, or does mightContain say true too easily?
-      - Compare shapeFor(50, 0.01) with S1 and S2. Then look at the positions (F1), and at how many must be set (F3).
-      - 50 items need 480 bits and 7 hashes. Each item sets 7 positions, and mightContain is true only if all 7 are set.
+      - Compare shapeFor(100, 0.01) with S1 and S2. Then look at the positions (F1), and at how many must be set (F3).
+      - 100 items need 959 bits and 7 hashes. Each item sets 7 positions, and mightContain is true only if all 7 are set.
   the-estimate-is-near:
     says: the estimate is near the true count
+    dependsOn: [D4, H1, H2, H3.the-higher-rank-stays, E1, E2, E3.the-registers-of-now, E3.large-counts]
     hints:
       - Are the registers wrong, or the number that you compute from them? Try the examples of tasks 3 and 5.
       - H1 to H3 say what the registers hold. E1 is the formula for many items, and E2 that for few.
@@ -429,10 +436,12 @@ guarantees:
         registers while the raw estimate is small.
   gossip-keeps-the-count:
     says: merging sketches does not change the count
+    dependsOn: [M2, M3.false-if-it-does-not-fit, E3.the-registers-of-now]
     hints:
       - The members have heard of the same items as the sketch that was given them all. What else differs?
       - add and merge must treat a register alike (H3, M2), and estimate() must use the registers as they are now (E3).
-      - Both add and merge keep the higher of two ranks. Compute the estimate anew in each call.
+      - Both add and merge keep the higher of two ranks, even if no bit is new. Refuse a sketch with another salt (M3).
+        Compute the estimate anew in each call.
 
 # No classic mistake shows only because another task was skipped.
 needs: {}

@@ -1,14 +1,18 @@
 package gossipkit.tests.sketch.history;
 
 import gossipkit.net.Bytes;
+import gossipkit.sketch.Filter;
 import gossipkit.sketch.Shape;
 import gossipkit.sketch.Sketch;
 import gossipkit.sketch.SketchSettings;
+import gossipkit.tests.Demands;
 import gossipkit.tests.Measurement;
 import gossipkit.tests.sketch.model.Item;
 import gossipkit.tests.sketch.model.Transcript;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Ordinary use of sketches, for the guarantees. It compares their answers with the true set, and only passes filters and
@@ -23,80 +27,119 @@ public record Workload(long salt) {
 
     private static final int SHARED_ITEMS = 50;
     private static final double RATE = 0.01;
-    private static final int STRANGERS = 100;
-    private static final int FALSE_POSITIVES_MAX = 15;
+    private static final int STRANGERS = 800;
+    private static final int FALSE_POSITIVES_MAX = 32;
+    private static final int DIGEST_ITEMS = 200;
 
-    /** With so few registers, a few hundred items are beyond the range of small counts. */
-    private static final int PRECISION = 5;
+    /** A filter that is soon full, which must not stop the counting. */
+    private static final Shape TINY = new Shape(20, 3);
 
-    private static final int FEW_ITEMS = 8;
-    private static final int MANY_ITEMS = 260;
+    /** With so few registers, a thousand items are beyond the range of small counts. */
+    private static final int PRECISION = 8;
+
+    private static final List<Integer> COUNTS = List.of(16, 60, 120, 250, 500, 750, 1000);
     private static final int COUNTED_ITEMS = 70;
 
     /** A member that has added nothing finds all that the others have added, and so do they. */
     public void demandNoFalseNegative() {
         List<Bytes> items = items("item", SHARED_ITEMS);
-        List<Sketch> members = members(Transcript.begin(sizedFor(items)), items);
-        // An answer from before the gossip must not be remembered.
-        members.get(2).mightContain(items.get(0));
-        gossip(members);
-        List<Integer> denied = IntStream.range(0, items.size())
-                .filter(index -> !members.get((index + 2) % members.size()).mightContain(items.get(index)))
-                .boxed()
-                .toList();
-        String example = denied.isEmpty() ? "" : ", such as item" + denied.get(denied.size() - 1) + ",";
-        String what = "added items" + example + " that a member denies after two rounds of gossip, of " + items.size();
-        Measurement.of(what, denied.size()).demandNone();
+        for (SketchSettings settings : List.of(sizedFor(items), settings().withShape(TINY))) {
+            List<Sketch> members = members(Transcript.begin(settings.withPrecision(4)), items);
+            members.get(0).shapeFor(1, RATE);
+            demandFound(members.get(0), items.subList(0, items.size() / 2), "before any gossip, member a");
+            // An answer from before the gossip must not be remembered.
+            members.get(2).mightContain(items.get(0));
+            gossip(members);
+            demandFound(members.get(2), items, "after two rounds of gossip, member c");
+        }
     }
 
-    /** A filter of the size that the class itself chooses denies most other items. */
-    public void demandFewFalsePositives() {
+    private static void demandFound(Sketch sketch, List<Bytes> items, String who) {
+        long denied = items.stream().filter(item -> !sketch.mightContain(item)).count();
+        Measurement.of(who + " is asked for " + items.size() + " added items. Not found", denied)
+                .demandNone();
+    }
+
+    /** All items are found in their digest, whose shape is not that of the settings, and the sketch loses none. */
+    public void demandNoFalseNegativeWithDigest() {
         List<Bytes> items = items("item", SHARED_ITEMS);
+        Sketch sketch = Transcript.begin(settings()).sketch("a");
+        items.forEach(sketch::add);
+        Set<Bytes> denied = lacking(sketch, 10 * RATE, items, items);
+        Measurement.of("items that lacking does not find in their own digest", denied.size())
+                .demandNone();
+        demandFound(sketch, items, "after digest and lacking, member a");
+    }
+
+    /** A filter of the size that the class itself chooses denies nearly all other items. */
+    public void demandFewFalsePositives() {
+        List<Bytes> items = items("item", 2 * SHARED_ITEMS);
         List<Sketch> members = members(Transcript.begin(sizedFor(items)), items);
         gossip(members);
         long found = items("other", STRANGERS).stream()
                 .filter(members.get(0)::mightContain)
                 .count();
         Measurement.of("false positives among " + STRANGERS + " other items, in a filter sized for 1 %", found)
-                .demandAtMost(FALSE_POSITIVES_MAX, "about 1");
+                .demandAtMost(FALSE_POSITIVES_MAX, "about " + Math.round(STRANGERS * RATE));
     }
 
-    /** The estimate is between half and twice the true count, for few items and for many. */
+    /** A digest hides few other items, although an earlier one was made of these. */
+    public void demandFewFalsePositivesWithDigest() {
+        Sketch sketch = Transcript.begin(settings().withShape(TINY)).sketch("a");
+        List<Bytes> others = items("other", DIGEST_ITEMS);
+        sketch.digest(new TreeSet<>(others), RATE);
+        Set<Bytes> denied = lacking(sketch, RATE, items("item", DIGEST_ITEMS), others);
+        String what = "false positives among " + DIGEST_ITEMS + " other items, in a digest sized for 1 %";
+        Measurement.of(what, DIGEST_ITEMS - denied.size()).demandAtMost(DIGEST_ITEMS / 10, "about 2");
+    }
+
+    private static Set<Bytes> lacking(Sketch sketch, double rate, List<Bytes> inDigest, List<Bytes> asked) {
+        Filter digest = sketch.digest(new TreeSet<>(inDigest), rate);
+        return Objects.requireNonNullElse(sketch.lacking(digest, new TreeSet<>(asked)), Set.of());
+    }
+
+    /** The estimate is within a quarter of the true count, from few items to many. */
     public void demandNearEstimates() {
-        Sketch sketch = Transcript.begin(settings().withPrecision(PRECISION)).sketch("a");
-        List<Bytes> items = items("item", MANY_ITEMS);
-        items.subList(0, FEW_ITEMS).forEach(sketch::add);
+        Sketch sketch = Transcript.begin(settings().withShape(TINY).withPrecision(PRECISION))
+                .sketch("a");
         // What comes again must not be counted again.
-        items.subList(0, FEW_ITEMS).forEach(sketch::add);
-        demandNear(FEW_ITEMS, sketch);
-        items.subList(FEW_ITEMS, MANY_ITEMS).forEach(sketch::add);
-        demandNear(MANY_ITEMS, sketch);
-    }
-
-    private static void demandNear(int count, Sketch sketch) {
-        String what = "the estimate of " + count + " different items with " + (1 << PRECISION) + " registers";
-        Measurement estimate = Measurement.of(what, sketch.estimate());
-        estimate.demandAtLeast(count / 2, "about " + count);
-        estimate.demandAtMost(count * 2L, "about " + count);
+        items("item", COUNTS.get(0)).forEach(sketch::add);
+        int added = 0;
+        for (int count : COUNTS) {
+            items("item", count).subList(added, count).forEach(sketch::add);
+            added = count;
+            String what = "the estimate of " + count + " different items with " + (1 << PRECISION) + " registers";
+            Measurement estimate = Measurement.of(what, sketch.estimate());
+            estimate.demandAtLeast(count - count / 4, "about " + count);
+            estimate.demandAtMost(count + count / 4, "about " + count);
+        }
     }
 
     /** After gossip, each member has the estimate of one sketch that was given all items. */
     public void demandSameEstimateAfterGossip() {
         // So few registers that the estimate comes from their ranks, and not from the number of empty ones.
-        Transcript run = Transcript.begin(settings().withPrecision(4));
+        SketchSettings settings = settings().withShape(TINY).withPrecision(4);
         List<Bytes> items = items("item", COUNTED_ITEMS);
+        Sketch foreign = Transcript.begin(settings.withSalt(salt + 1)).sketch("foreign");
+        items.forEach(foreign::add);
+        Transcript run = Transcript.begin(settings);
         Sketch alone = run.sketch("alone");
         items.forEach(alone::add);
         List<Sketch> members = members(run, items);
-        // As above: an earlier estimate must not be remembered.
+        // An earlier estimate must not be remembered.
         members.forEach(Sketch::estimate);
         gossip(members);
         long expected = alone.estimate();
-        long others =
-                members.stream().filter(member -> member.estimate() != expected).count();
-        String what = "members whose estimate after two rounds of gossip is not " + expected
-                + ", that of one sketch with all " + items.size() + " items";
-        Measurement.of(what, others).demandNone();
+        members.forEach(member -> demandEstimate(expected, member, "two rounds of gossip"));
+        members.get(0).merge(foreign.filter(), foreign.registers());
+        demandEstimate(expected, members.get(0), "it was offered a sketch of the same items with another salt");
+    }
+
+    private static void demandEstimate(long expected, Sketch member, String after) {
+        long found = member.estimate();
+        String what = "a sketch that has added all items estimates " + expected + ", but a member estimates " + found;
+        Measurement.of(what + " after " + after + ". Difference", Math.abs(found - expected))
+                .demandNone();
     }
 
     /** Three members: a and b share the items, and both have some of them. c has none. */
@@ -118,8 +161,7 @@ public record Workload(long salt) {
 
     private SketchSettings sizedFor(List<Bytes> items) {
         Shape shape = Transcript.begin(settings()).sketch("a").shapeFor(items.size(), RATE);
-        Measurement.of("calls of shapeFor that returned null", shape == null ? 1 : 0)
-                .demandNone();
+        Demands.demand("S1", shape != null, "a shape from shapeFor", "null");
         return settings().withShape(shape);
     }
 
