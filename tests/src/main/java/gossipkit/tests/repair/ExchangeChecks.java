@@ -33,15 +33,15 @@ public class ExchangeChecks {
     private static final Bytes ONE = Bytes.of((byte) 1);
     private static final Bytes TWO = Bytes.of((byte) 2);
 
-    /** Ann was deleted while b was away. */
+    /** Eve was deleted while b was away. Leo is in her bucket: how many branches a sync follows is for tasks 3 and 5. */
     @Example
     @Check(rules = "C1")
     void bothHoldTheWinnersAfterOneSync() {
         Replicas replicas = Replicas.begin(CONFIG);
-        replicas.put("a", "ann", Entry.deleted(2));
-        replicas.put("a", "bob", Entry.of(1, ONE));
-        replicas.put("b", "ann", Entry.of(1, ONE));
-        replicas.put("b", "bob", Entry.of(2, TWO));
+        replicas.put("a", "eve", Entry.deleted(2));
+        replicas.put("a", "leo", Entry.of(1, ONE));
+        replicas.put("b", "eve", Entry.of(1, ONE));
+        replicas.put("b", "leo", Entry.of(2, TWO));
         demandRepairedByOneSync(replicas);
     }
 

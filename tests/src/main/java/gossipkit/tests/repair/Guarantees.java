@@ -19,25 +19,51 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 
 /**
- * What a replica is for. Tasks 1 to 4 are enough. No luck is involved: by rule C1 each undisturbed sync of two replicas
- * that differ repairs a bucket, and the keys, and so their buckets, are the same with every seed.
+ * What a replica is for. No luck is involved: by rule C1 each undisturbed sync of two replicas that differ repairs a
+ * bucket, and the keys, and so their buckets, are the same with every seed.
  */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
 
-    private static final RepairConfig CONFIG = RepairConfig.defaults();
+    /** The limit of task 5 is out of reach, so a mistake in it costs no pass. */
+    private static final RepairConfig CONFIG = RepairConfig.defaults().withMaxBranches(256);
 
     /** For many keys, since a correct class may hash them all anew for each bucket. */
     private static final RepairConfig FLAT = CONFIG.withDepth(1);
 
     private static final int CUSTOMERS = 64;
+    private static final int SYNC_MESSAGES = CONFIG.depth() + 3;
+    private static final String OUTDATED = "keys whose newest entry some replica lacks after the syncs";
 
-    /** Eve and leo share a bucket. Each other key has its own, so that it is not repaired along with another one. */
     @Example
     @Check(rules = {})
     void everyWriteReachesAllReplicas() {
-        Random random = new Random(Subject.seedFor("repair writes"));
+        spreadWrites(new Store(CONFIG, "a", "b", "c"));
+        overtake(value(3, 3), OUTDATED);
+    }
+
+    @Example
+    @Check(rules = {})
+    void everyWriteReachesAllReplicasWithEconomy() {
+        spreadWrites(new Store(CONFIG.withMaxBranches(1), "a", "b", "c"));
+    }
+
+    /** Two syncs always run at once. */
+    @Example
+    @Check(rules = {})
+    void everyWriteReachesAllReplicasWithFaults() {
         Store store = new Store(CONFIG, "a", "b", "c");
+        store.write("b", Map.of("bob", value(1, 1)));
+        store.settle(() -> {
+            List.of("b", "c").forEach(peer -> store.begin("a", peer));
+            store.deliver(2 * SYNC_MESSAGES);
+        });
+        store.outdatedKeys(OUTDATED).demandNone();
+    }
+
+    /** Eve and leo share a bucket. Each other key has its own, so that it is not repaired along with another one. */
+    private static void spreadWrites(Store store) {
+        Random random = new Random(Subject.seedFor("repair writes"));
         List<String> writers = shuffled(List.of("a", "b", "c"), random);
         List<String> keys = shuffled(List.of("ann", "bob", "ida"), random);
         for (String name : List.of("a", "b", "c")) {
@@ -45,61 +71,71 @@ public class Guarantees {
         }
         store.sync("a", "b");
         store.write("a", Map.of(keys.get(0), value(2, 2)));
-        store.write("c", Map.of(keys.get(1), value(2, 3)));
+        // Only the version is new.
+        store.write("c", Map.of(keys.get(1), value(2, 1)));
         store.write(writers.get(0), Map.of(keys.get(2), value(2, 4)));
         store.write(writers.get(1), Map.of(keys.get(2), value(2, 5)));
         store.write("b", each(value(1, 6), List.of("eve", "leo")));
-        store.write("a", Map.of("zoe", value(1, 7)));
-        store.settle(() -> {
-            store.sync("a", "b");
-            store.sync("a", "c");
-        });
-        store.outdatedKeys("keys whose newest value some replica lacks after the syncs, of 6")
-                .demandNone();
+        // Each key of a bucket must count for its hash.
+        for (String key : List.of("zoe", "eve", "leo")) {
+            store.write("a", Map.of(key, value(2, 7)));
+            store.settle(() -> List.of("b", "c").forEach(peer -> store.sync("a", peer)));
+            store.outdatedKeys(OUTDATED).demandNone();
+        }
+    }
+
+    /** Replica b gets the newest entry while the last message of a sync is bringing it an older one. */
+    private static void overtake(Entry newest, String what) {
+        Store store = new Store(CONFIG, "a", "b");
+        store.write("a", Map.of("ann", value(2, 2)));
+        store.begin("a", "b");
+        store.deliver(SYNC_MESSAGES - 1);
+        store.write("b", Map.of("ann", newest));
+        store.deliver(1);
+        store.settle(() -> store.sync("a", "b"));
+        store.outdatedKeys(what).demandNone();
     }
 
     /** Nothing changes between the two syncs, so the second one repeats the messages of the first. */
     @Example
     @Check(rules = {})
     void aLostMessageOnlyDelaysAWrite() {
-        Store store = new Store(CONFIG, "a", "b");
-        store.write("a", Map.of("ann", value(2, 2)));
-        store.write("b", Map.of("ann", value(1, 1)));
-        store.syncLosing("a", "b", 1 + new Random(Subject.seedFor("repair loss")).nextInt(4));
-        store.settle(() -> store.sync("a", "b"));
-        store.outdatedKeys("keys whose newest value some replica lacks after the next sync, of 1")
-                .demandNone();
+        for (int lost = 0; lost < SYNC_MESSAGES; lost++) {
+            Store store = new Store(CONFIG, "a", "b");
+            store.write("a", Map.of("ann", value(2, 2)));
+            store.write("b", Map.of("ann", value(1, 1)));
+            store.syncLosing("a", "b", lost);
+            store.sync("a", "b");
+            store.outdatedKeys(OUTDATED).demandNone();
+        }
     }
 
     /** One replica deletes a key that it holds, and one that has not reached it yet. The other one was away. */
     @Example
     @Check(rules = {})
     void aDeletedKeyStaysDeleted() {
-        Random random = new Random(Subject.seedFor("repair deletions"));
-        Store store = new Store(CONFIG, "a", "b");
-        List<String> keys = shuffled(List.of("ann", "bob", "eve", "ida"), random);
-        store.write("a", Map.of(keys.get(0), value(1, 1)));
-        store.write("b", each(value(1, 1), keys.subList(0, 2)));
-        store.write("a", each(Entry.deleted(2), keys.subList(0, 2)));
-        store.settle(() -> {
-            store.sync("a", "b");
-            store.sync("b", "a");
-        });
-        store.outdatedKeys("deleted keys that still have a value at some replica after the syncs, of 2")
-                .demandNone();
+        String what = "deleted keys that still have a value at some replica after the syncs";
+        for (String deleter : List.of("a", "b")) {
+            Store store = new Store(CONFIG, "a", "b");
+            store.write(deleter, Map.of("ann", value(1, 1)));
+            store.write(deleter.equals("a") ? "b" : "a", each(value(1, 1), List.of("ann", "bob")));
+            store.write(deleter, each(Entry.deleted(2), List.of("ann", "bob")));
+            store.settle(() -> store.sync("a", "b"));
+            store.outdatedKeys(what).demandNone();
+        }
+        overtake(Entry.deleted(3), what);
     }
 
     @Example
     @Check(rules = {})
     void aNewReplicaGetsAllKeys() {
-        Store store = new Store(FLAT, "a", "b");
-        store.write("a", customers(new Random(Subject.seedFor("repair newcomer"))));
-        store.settle(() -> {
-            store.sync("b", "a");
-            store.sync("a", "b");
-        });
-        store.outdatedKeys("keys that a replica lacks after the syncs, of " + CUSTOMERS)
-                .demandNone();
+        for (String holder : List.of("a", "b")) {
+            Store store = new Store(FLAT, "a", "b");
+            store.write(holder, customers(new Random(Subject.seedFor("repair newcomer"))));
+            store.settle(() -> store.sync("a", "b"));
+            store.outdatedKeys("keys that a replica lacks after the syncs, of " + CUSTOMERS)
+                    .demandNone();
+        }
     }
 
     /** A correct class sends one bucket, which holds 1 to 7 of these keys, and one entry back. */

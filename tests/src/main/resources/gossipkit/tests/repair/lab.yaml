@@ -375,32 +375,39 @@ exercise:
 guarantees:
   every-write-reaches-all-replicas:
     says: every write reaches all replicas
+    with: [economy, faults]
+    dependsOn: [M1, T2, T4, S1, S2.all-that-differs, S3.all-that-differs, S3.empty-buckets-too,
+      S3.all-entries-of-the-buckets, S5.merged, S5.all-that-is-lacking, S6.merged, C1, C3]
     hints:
-      - One replica lacks the newest value of a key. At which message of the last syncs does that key drop out?
+      - One replica lacks the newest entry of a key. At which message of the last syncs does that key drop out?
       - If the hashes do not differ, read T2 and T4. If the entry does not travel or is not stored, read S3, S5 and M1.
       - Hash key, version and value of each entry. Answer each message from what you hold now, send back what a Buckets
         lacks, and store an entry if it supersedes yours.
   a-lost-message-only-delays-a-write:
     says: a lost message only delays a write
+    dependsOn: [S8, C3]
     hints:
       - The first sync loses a message. Where does the next sync end, and why does b not store the new value?
       - Look for fields that remember a sync or a message. S1 to S3 and S5 hold whatever happened before.
       - Answer each message from what you hold now. Hash version and value, and send back an entry that is newer.
   a-deleted-key-stays-deleted:
     says: a deleted key stays deleted
+    dependsOn: [M2, T2.a-deletion-is-no-value, S5.merged, S6.merged]
     hints:
-      - Replica b still had the old values. How does it learn of the deletions, and why does a not take the values back?
+      - One replica still had an old value. How does it learn of the deletion, and does the other take the value back?
       - Follow the deletions through put, the hashes and the messages. By M2, a deletion is an entry like any other.
       - Store a deletion, for an unknown key too. Hash it and send it, and let no older entry replace it (M1).
   a-new-replica-gets-all-keys:
     says: a new replica gets all keys
+    dependsOn: [C1, M1.every-key-is-held, S1, S3.empty-buckets-too, S5.all-that-is-lacking]
     hints:
-      - Replica b begins with nothing. Which keys does it still lack, and in which buckets do they lie?
+      - One replica begins with nothing. Which keys does it still lack, and in which buckets do they lie?
       - Look at buckets that are empty at one replica and hold several keys at the other. S3 and S5 cover both.
       - Name each bucket that differs, an empty one too. Send all its entries that the other one lacks, and store each
         entry that arrives.
   a-sync-does-not-send-the-whole-store:
     says: a sync does not send the whole store
+    dependsOn: [T2.same-entries-same-hash, S3.only-what-differs]
     hints:
       - The two replicas differ in one key. Why does the last sync send the entries of other buckets, or the same ones
         again?

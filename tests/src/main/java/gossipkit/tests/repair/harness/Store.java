@@ -1,6 +1,5 @@
 package gossipkit.tests.repair.harness;
 
-import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
 import gossipkit.repair.RepairConfig;
 import gossipkit.tests.Measurement;
@@ -25,6 +24,7 @@ public final class Store {
 
     private final Replicas replicas;
     private final List<String> names;
+    private final Queue<Letter> letters = new ArrayDeque<>();
     private Map<String, Entry> newest = Map.of();
 
     /** Replicas of those names that hold nothing. */
@@ -59,11 +59,24 @@ public final class Store {
 
     /** The same, but the network loses the message with that number, and all after it. The first has the number 0. */
     public int syncLosing(String from, String to, int lost) {
-        Queue<Letter> letters = new ArrayDeque<>(replicas.sync(from, to));
+        begin(from, to);
+        int entries = deliver(lost);
+        letters.forEach(replicas::lose);
+        letters.clear();
+        return entries;
+    }
+
+    /** A sync begins. Its first message waits behind all that are under way. */
+    public void begin(String from, String to) {
+        letters.addAll(replicas.sync(from, to));
+    }
+
+    /** Delivers up to so many messages, answers included, and returns how many entries have travelled. */
+    public int deliver(int messages) {
         int entries = 0;
-        for (int number = 0; !letters.isEmpty(); number++) {
+        for (int number = 0; number < messages && !letters.isEmpty(); number++) {
             Letter letter = letters.remove();
-            if (number < lost && names.contains(letter.to())) {
+            if (names.contains(letter.to())) {
                 entries += letter.entries().size();
                 letters.addAll(replicas.arrive(letter).answer());
             } else {
@@ -91,7 +104,7 @@ public final class Store {
     }
 
     /**
-     * Counts the keys for which a reader at some replica does not get the newest value, or gets a deleted one.
+     * Counts the keys for which a reader at some replica lacks the newest value or version, or gets a deleted value.
      *
      * @param what these keys, in words
      */
@@ -113,7 +126,8 @@ public final class Store {
         return Measurement.of(what, outdated.size());
     }
 
-    private static Optional<Bytes> read(Map<String, Entry> entries, String key) {
-        return Optional.ofNullable(entries.get(key)).flatMap(Entry::value);
+    private static Optional<Entry> read(Map<String, Entry> entries, String key) {
+        return Optional.ofNullable(entries.get(key))
+                .filter(entry -> entry.value().isPresent());
     }
 }
