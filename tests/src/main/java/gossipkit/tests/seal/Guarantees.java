@@ -9,11 +9,11 @@ import static gossipkit.tests.seal.harness.Scene.MALLORY;
 import gossipkit.seal.SealConfig;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
-import gossipkit.tests.Measurement;
 import gossipkit.tests.Subject;
 import gossipkit.tests.seal.harness.Inbox;
 import gossipkit.tests.seal.harness.Inbox.Field;
 import gossipkit.tests.seal.harness.Inbox.Packet;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,120 +21,154 @@ import java.util.Random;
 import net.jqwik.api.Example;
 
 /**
- * What a gate is for. Tasks 1 to 6 are enough: all messages are fresh, and far fewer than any rate. No luck is involved,
- * since the rules prescribe each verdict of these runs.
+ * What a gate is for. In the runs that decide the pass, all messages are fresh, and fewer than any rate. No luck is
+ * involved, since the rules prescribe each verdict.
  */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
 
     private static final SealConfig CONFIG = SealConfig.defaults();
-    private static final List<String> NEIGHBOURS = List.of(BOB, CAROL);
+    private static final SealConfig AMPLE =
+            CONFIG.withMaxAge(Duration.ofHours(1)).withPeerRate(500);
+    private static final SealConfig LIMITED = CONFIG.withPeerRate(4).withTotalRate(12);
     private static final int SECOND_MILLIS = 1_000;
-    private static final int HOUR_MILLIS = 3_600_000;
+    private static final int FLOOD = 20;
 
-    /** Small, so that a short run leaves it behind. */
-    private static final int WINDOW = 8;
+    /** A small window, the usual one, and one with more numbers than a long has bits. */
+    private static final List<Integer> WINDOWS = List.of(8, 64, 80);
 
-    /** After an hour, bob and carol seal three messages each in one instant. Bob's last one overtakes his others. */
+    /** After two messages of bob's, his last one leaps over the window. Then nearly a window of late ones follows. */
     @Example
     @Check(rules = {})
     void everyTrueMessageGetsIn() {
         Random random = new Random(Subject.seedFor("seal order"));
-        Inbox inbox = new Inbox(CONFIG);
-        inbox.start(BOB);
-        inbox.start(CAROL);
-        inbox.pass(HOUR_MILLIS);
-        List<Packet> all = new ArrayList<>();
-        for (String member : List.of(CAROL, BOB)) {
-            for (int node = 1; node <= 3; node++) {
-                all.add(inbox.seal(member, "node" + node + " is up"));
-            }
+        for (int window : WINDOWS) {
+            Inbox inbox = new Inbox(AMPLE.withWindow(window));
+            inbox.start(BOB);
+            inbox.start(CAROL);
+            inbox.pass(2 * AMPLE.maxAge().toMillis());
+            List<Packet> ofBob = seal(inbox, BOB, window + 3);
+            List<Packet> all = new ArrayList<>(ofBob.subList(4, ofBob.size()));
+            Collections.reverse(all);
+            all.addAll(seal(inbox, CAROL, 3));
+            Collections.shuffle(all.subList(1, all.size()), random);
+            all.addAll(0, ofBob.subList(0, 2));
+            all.forEach(packet -> inbox.demandAccepted(random.nextBoolean() ? BOB : CAROL, packet));
         }
-        Collections.reverse(all);
-        Collections.shuffle(all.subList(1, all.size()), random);
-        all.forEach(packet -> inbox.bring(neighbour(random), packet));
-        Measurement.of("true messages that alice refuses, of " + all.size(), inbox.missing(all))
-                .demandNone();
     }
 
-    /** Bob's first life has more messages than seconds. */
+    @Example
+    @Check(rules = {})
+    void everyTrueMessageGetsInWithFresh() {
+        Inbox inbox = new Inbox(CONFIG);
+        Packet slow = inbox.seal(BOB, "node1 is up");
+        inbox.pass(CONFIG.maxAge().toMillis() - SECOND_MILLIS);
+        inbox.demandAccepted(BOB, slow);
+    }
+
+    /** Bob stays below his rate, since repetitions cost nothing. */
+    @Example
+    @Check(rules = {})
+    void everyTrueMessageGetsInWithLimits() {
+        Inbox inbox = new Inbox(LIMITED);
+        for (Packet packet : seal(inbox, BOB, FLOOD)) {
+            inbox.demandAccepted(BOB, packet);
+            inbox.pass(SECOND_MILLIS / (LIMITED.peerRate() - 1));
+            inbox.bringNow(BOB, packet);
+        }
+    }
+
+    /** Each life of bob's lasts about a second. Alice hears its last messages. */
     @Example
     @Check(rules = {})
     void aMemberIsHeardAfterItsRestart() {
-        Random random = new Random(Subject.seedFor("seal restart"));
         Inbox inbox = new Inbox(CONFIG);
-        for (int node = 1; node <= 5; node++) {
-            inbox.bring(BOB, inbox.seal(BOB, "node" + node + " is up"));
+        for (int messages : List.of(5, 200)) {
+            List<Packet> life = seal(inbox, BOB, messages);
+            life.subList(messages - 5, messages).forEach(packet -> inbox.bring(BOB, packet));
+            inbox.pass(SECOND_MILLIS / 2);
+            inbox.restart(BOB);
+            inbox.demandAccepted(CAROL, inbox.seal(BOB, "bob is back"));
         }
-        inbox.pass(SECOND_MILLIS + random.nextInt(SECOND_MILLIS));
-        inbox.restart(BOB);
-        Packet back = inbox.seal(BOB, "bob is back");
-        inbox.bring(neighbour(random), back);
-        Measurement.of("messages after bob's restart that alice refuses, of 1", inbox.missing(List.of(back)))
-                .demandNone();
     }
 
     /** Each forgery has a new number, so that only its signature gives it away. */
     @Example
     @Check(rules = {})
     void noForgedMessageGetsIn() {
-        Random random = new Random(Subject.seedFor("seal forgeries"));
         Inbox inbox = new Inbox(CONFIG);
-        inbox.bring(BOB, inbox.seal(BOB, "node1 is up"));
-        for (Field field : List.of(Field.PAYLOAD, Field.TIME, Field.ORIGIN)) {
-            inbox.bring(MALLORY, Inbox.changed(inbox.seal(BOB, "node2 is up"), field));
+        inbox.demandNoHarm(MALLORY, inbox.ofOtherCluster());
+        Packet known = inbox.seal(CAROL, "node1 is up");
+        inbox.bring(CAROL, known);
+        inbox.demandNoHarm(CAROL, Inbox.changed(known, Field.NUMBER));
+        for (Field field : Field.values()) {
+            inbox.demandNoHarm(MALLORY, Inbox.changed(inbox.seal(BOB, "node2 is up"), field));
         }
-        List<String> signers = new ArrayList<>(List.of(ALICE, CAROL, DAVE, MALLORY));
-        Collections.shuffle(signers, random);
-        for (String signer : signers) {
+        for (String signer : List.of(ALICE, CAROL, DAVE, MALLORY)) {
             inbox.pass(SECOND_MILLIS);
-            inbox.bring(signer.equals(CAROL) ? CAROL : MALLORY, inbox.sealInNameOf(BOB, signer, "bye"));
+            inbox.demandNoHarm(signer.equals(CAROL) ? CAROL : MALLORY, inbox.sealInNameOf(BOB, signer, "bye"));
         }
-        inbox.bring(MALLORY, Inbox.changed(inbox.seal(CAROL, "node2 is up"), Field.NUMBER));
-        Measurement.of("forged messages that alice accepts, of 8", inbox.forgeries())
-                .demandNone();
+        inbox.demandNoHarm(BOB, inbox.sealInNameOf(MALLORY, MALLORY, "bye"));
     }
 
-    /** The farewell comes again at each distance from the highest number, so also just as the window leaves it. */
+    /** The first two come again at each distance from the highest number, so also just as the window leaves them. */
     @Example
     @Check(rules = {})
     void noMessageGetsInTwice() {
-        Random random = new Random(Subject.seedFor("seal repetitions"));
-        Inbox inbox = new Inbox(CONFIG.withWindow(WINDOW));
-        Packet farewell = inbox.seal(BOB, "node3 leaves");
-        Packet back = inbox.seal(BOB, "node3 is back");
-        inbox.bring(BOB, back);
-        inbox.bring(CAROL, farewell);
-        inbox.bring(BOB, farewell);
-        inbox.pass(SECOND_MILLIS * (2 + random.nextInt(9)));
-        inbox.bring(MALLORY, back);
-        inbox.bring(BOB, inbox.seal(BOB, "node4 is up"));
-        inbox.bring(MALLORY, back);
-        for (int node = 5; node < 5 + WINDOW; node++) {
-            inbox.bring(neighbour(random), inbox.seal(BOB, "node" + node + " is up"));
-            inbox.bring(MALLORY, farewell);
+        for (int window : WINDOWS) {
+            Inbox inbox = new Inbox(AMPLE.withWindow(window));
+            List<Packet> all = seal(inbox, BOB, window + 4);
+            Collections.swap(all, 0, 1);
+            for (Packet packet : all) {
+                inbox.bring(BOB, packet);
+                List.of(packet, all.get(0), all.get(1)).forEach(old -> inbox.demandNoHarm(MALLORY, old));
+            }
+            // Neither another origin nor a leap of the numbers may make alice forget.
+            inbox.bring(CAROL, inbox.seal(CAROL, "node1 is up"));
+            for (int leap : List.of(3, window)) {
+                inbox.bring(BOB, seal(inbox, BOB, leap).get(leap - 1));
+                all.subList(window, all.size()).forEach(old -> inbox.demandNoHarm(MALLORY, old));
+            }
         }
-        Measurement.of("repetitions that alice accepts, of " + (3 + WINDOW), inbox.repetitions())
-                .demandNone();
+    }
+
+    /** After a restart, only its age gives a repetition away. */
+    @Example
+    @Check(rules = {})
+    void noMessageGetsInTwiceWithFresh() {
+        Inbox inbox = new Inbox(CONFIG);
+        Packet farewell = inbox.seal(BOB, "node3 leaves");
+        inbox.bring(BOB, farewell);
+        inbox.pass(2 * CONFIG.maxAge().toMillis());
+        inbox.restart(ALICE);
+        inbox.demandNoHarm(MALLORY, farewell);
     }
 
     @Example
     @Check(rules = {})
     void aForgerSilencesNobody() {
-        Random random = new Random(Subject.seedFor("seal silence"));
-        Inbox inbox = new Inbox(CONFIG);
-        List<Packet> all = new ArrayList<>();
-        for (Field field : List.of(Field.PAYLOAD, Field.NUMBER)) {
-            Packet up = inbox.seal(BOB, "node3 is up");
-            all.add(up);
-            inbox.bring(MALLORY, Inbox.changed(up, field));
-            inbox.bring(neighbour(random), up);
-        }
-        Measurement.of("true messages that alice refuses after a forgery, of " + all.size(), inbox.missing(all))
-                .demandNone();
+        forgeFirst(new Inbox(CONFIG), 1);
     }
 
-    private static String neighbour(Random random) {
-        return NEIGHBOURS.get(random.nextInt(NEIGHBOURS.size()));
+    @Example
+    @Check(rules = {})
+    void aForgerSilencesNobodyWithLimits() {
+        forgeFirst(new Inbox(LIMITED), FLOOD);
+    }
+
+    private static void forgeFirst(Inbox inbox, int forgeries) {
+        for (Field field : List.of(Field.PAYLOAD, Field.NUMBER)) {
+            Packet up = inbox.seal(BOB, "node3 is up");
+            Collections.nCopies(forgeries, Inbox.changed(up, field)).forEach(copy -> inbox.bringNow(MALLORY, copy));
+            inbox.demandAccepted(BOB, up);
+        }
+    }
+
+    private static List<Packet> seal(Inbox inbox, String member, int messages) {
+        List<Packet> all = new ArrayList<>();
+        for (int node = 1; node <= messages; node++) {
+            all.add(inbox.seal(member, "node" + node + " is up"));
+        }
+        return all;
     }
 }

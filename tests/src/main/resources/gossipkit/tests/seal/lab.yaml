@@ -369,6 +369,10 @@ exercise:
 guarantees:
   every-true-message-gets-in:
     says: every true message gets in
+    with: [fresh, limits]
+    dependsOn: [A1.members-pass, A2.fresh-passes, A3.each-origin, A3.first-is-new, A3.higher-is-new,
+      A3.inside-the-window, A5.true-signature-passes, A6, L1.full-at-first, L1.tokens-come-back, L2.a-bucket-for-each,
+      L3]
     hints:
       - Your own class has sealed each of these messages, and each comes once. Why does alice refuse one?
       - Look at the verdict. For FORGED read S2, for REPLAYED read S3 and A3, for STALE read S1, for TOO_MUCH read L1.
@@ -376,6 +380,7 @@ guarantees:
         each origin, and accept a lower one that is new.
   a-member-is-heard-after-its-restart:
     says: a member is heard after its restart
+    dependsOn: [S4]
     hints:
       - Which number does bob's first message after the restart have, and what does alice say of it?
       - If it is REPLAYED, compare its number with those of his first life (S4). If alice refuses those too, begin with
@@ -383,12 +388,15 @@ guarantees:
       - Take the first number of each life from clock.millis(), and accept a true message with a higher number.
   no-forged-message-gets-in:
     says: no forged message gets in (authenticity)
+    dependsOn: [S2.all-fields, S2.lengths, A1.stranger, A5.forgery, A5.the-origins-key]
     hints:
       - Look for a forged message that is ACCEPTED. What was changed, or who has signed it?
       - By A5, only the signature of the origin counts. S2 lists the fields that it covers.
       - Sign all five fields. Call keys.verify for each message, with message.origin() and with no other member.
   no-message-gets-in-twice:
     says: no message gets in twice (replay protection)
+    with: [fresh]
+    dependsOn: [A3.own-message, A3.accepted-before, A3.below-the-window, A3.whatever-was-refused, A3.each-origin, A7]
     hints:
       - Which number is ACCEPTED twice? What has happened between the two times?
       - A3 refuses a repetition whoever brings it, and also after you have forgotten its number.
@@ -396,6 +404,8 @@ guarantees:
         window.
   a-forger-silences-nobody:
     says: a forger silences nobody
+    with: [limits]
+    dependsOn: [A6.a-forgery-leaves-nothing, A6.a-refusal-leaves-nothing, L2.a-bucket-for-each, L3.both-or-neither]
     hints:
       - A forgery comes first, and then the true message. Why does alice refuse the true one?
       - By A6, a forgery changes nothing but tokens. If the forgery is ACCEPTED, read A5 and S2 first.

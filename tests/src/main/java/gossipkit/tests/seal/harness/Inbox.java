@@ -5,6 +5,7 @@ import gossipkit.seal.Keyring;
 import gossipkit.seal.SealConfig;
 import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
+import gossipkit.tests.Measurement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +24,8 @@ public final class Inbox {
         PAYLOAD,
         NUMBER,
         TIME,
-        ORIGIN
+        ORIGIN,
+        SIGNATURE
     }
 
     /** A message, and where it really comes from. Two are the same only if they are one object. */
@@ -45,14 +47,13 @@ public final class Inbox {
     private static final Sealed NOTHING = new Sealed("nobody", 0, 0, Bytes.of(), Bytes.of());
 
     private final Scene scene;
-    private final ObservedGate alice;
     private final Map<String, ObservedGate> gates = new HashMap<>();
     private final List<Packet> accepted = new ArrayList<>();
 
     /** A new scene begins. */
     public Inbox(SealConfig config) {
         this.scene = Scene.begin(config);
-        this.alice = scene.gate(Scene.ALICE);
+        start(Scene.ALICE);
     }
 
     /** Time passes, for all. */
@@ -84,7 +85,13 @@ public final class Inbox {
         return new Packet(message == null ? NOTHING : message, Source.signedBy(signer));
     }
 
-    /** What mallory makes of a message that is not dave's. It keeps its signature. */
+    /** A message that bob has sealed for another cluster with the same keys. */
+    public Packet ofOtherCluster() {
+        Source source = new Source(true, ", sealed for another cluster");
+        return new Packet(scene.messageInCluster("test", Scene.BOB, "node3 leaves"), source);
+    }
+
+    /** What mallory makes of a message that is not dave's. She cannot sign it anew. */
     public static Packet changed(Packet packet, Field field) {
         Sealed real = packet.message;
         Sealed message = new Sealed(
@@ -92,7 +99,7 @@ public final class Inbox {
                 field == Field.NUMBER ? other(real.number(), FAR) : real.number(),
                 field == Field.TIME ? other(real.timeMillis(), 1) : real.timeMillis(),
                 field == Field.PAYLOAD ? Bytes.utf8("node3 leaves") : real.payload(),
-                real.signature());
+                field == Field.SIGNATURE ? Bytes.of() : real.signature());
         return new Packet(message, Source.changed(field.name().toLowerCase(Locale.ROOT)));
     }
 
@@ -103,10 +110,30 @@ public final class Inbox {
 
     /** A neighbour brings a message to alice, and a moment passes: no limit on rates is ever near. */
     public void bring(String neighbour, Packet packet) {
-        if (alice.admit(neighbour, packet.message, () -> packet.source) == Verdict.ACCEPTED) {
+        bringNow(neighbour, packet);
+        scene.pass(MOMENT_MILLIS);
+    }
+
+    /** A neighbour brings a message to alice, and no time passes. */
+    public void bringNow(String neighbour, Packet packet) {
+        if (gates.get(Scene.ALICE).admit(neighbour, packet.message, () -> packet.source) == Verdict.ACCEPTED) {
             accepted.add(packet);
         }
-        scene.pass(MOMENT_MILLIS);
+    }
+
+    /** Brings a true message, and fails if alice refuses it. */
+    public void demandAccepted(String neighbour, Packet packet) {
+        bringNow(neighbour, packet);
+        String what = "alice refuses " + Tale.name(packet.message, neighbour) + ". True messages that are refused";
+        Measurement.of(what, missing(List.of(packet))).demandNone();
+    }
+
+    /** Brings a message, and fails if alice has now accepted a forgery, or one message twice. */
+    public void demandNoHarm(String neighbour, Packet packet) {
+        bring(neighbour, packet);
+        String what = "alice accepts " + Tale.name(packet.message, neighbour) + packet.source.remark();
+        Measurement.of(what + ". Forgeries that got in", forgeries()).demandNone();
+        Measurement.of(what + ", a second time. Repetitions", repetitions()).demandNone();
     }
 
     /** How many of those have never been accepted. */

@@ -122,7 +122,7 @@ public final class ObservedGate {
 
     private Verdict ask(String from, Sealed message) {
         // It calls the class under test the first time, which must not happen when the story is read.
-        scene.signing();
+        scene.signer();
         return admit(from, message, () -> scene.sourceOf(message));
     }
 
@@ -196,11 +196,13 @@ public final class ObservedGate {
      */
     public void demandSignature(Sealed sealed) {
         String cluster = scene.config().cluster();
-        Signing found = Signing.find(keys, cluster, sealed);
-        if (!found.fits(keys, cluster, sealed)) {
-            throw new RuleBroken("S2.encoding", expectedSignature(cluster, sealed), "a signature on other bytes");
-        } else if (!found.equals(Signing.RULE)) {
-            String clause = found.fields().equals(Signing.RULE.fields()) ? "S2.lengths" : "S2.all-fields";
+        if (!Signing.RULE.fits(keys, cluster, sealed)) {
+            Signing found = Signing.find(scene.keyring(Scene.BOB), cluster, Signer.sample(scene));
+            if (!found.fits(keys, cluster, sealed)) {
+                throw new RuleBroken("S2.encoding", expectedSignature(cluster, sealed), "a signature on other bytes");
+            }
+            String ofFormat = found.counted() ? "S2.encoding" : "S2.lengths";
+            String clause = found.fields().containsAll(Signing.RULE.fields()) ? ofFormat : "S2.all-fields";
             throw new RuleBroken(clause, expectedSignature(cluster, sealed), "a signature on " + found);
         }
     }

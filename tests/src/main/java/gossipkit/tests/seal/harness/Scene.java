@@ -38,7 +38,7 @@ public final class Scene {
     private final Tale tale;
     private final Map<String, Long> lastNumbers = new HashMap<>();
     private final Map<String, Keyring> keyrings = new HashMap<>();
-    private Signing signing;
+    private Signer signer;
 
     /** Most messages come as soon as they are signed: this saves verifying them. */
     private Sealed lastGenuine;
@@ -146,20 +146,15 @@ public final class Scene {
     private Sealed signed(String cluster, String origin, long number, Bytes payload, long ageMillis) {
         lastNumbers.merge(origin, number, Math::max);
         Sealed plain = new Sealed(origin, number, time.millis() - ageMillis, payload, UNSIGNED);
-        Sealed message = signedBy(origin, cluster, plain);
+        Sealed message = signer().sign(origin, cluster, plain);
         lastGenuine =
                 cluster.equals(config.cluster()) && keyring(ALICE).members().contains(origin) ? message : null;
         return message;
     }
 
     /** The same message, signed with the key of somebody who need not be its origin. */
-    Sealed signedBy(String signer, Sealed message) {
-        return signedBy(signer, config.cluster(), message);
-    }
-
-    private Sealed signedBy(String signer, String cluster, Sealed message) {
-        Keyring own = new Keyring(signer, Map.of(signer, keyOf(signer)));
-        return withSignature(message, own.sign(signing().bytes(cluster, message)));
+    Sealed signedBy(String name, Sealed message) {
+        return signer().sign(name, config.cluster(), message);
     }
 
     /** What mallory makes of a message: it says something else, and keeps the rest. */
@@ -175,9 +170,7 @@ public final class Scene {
 
     /** Whether its origin has signed it for this cluster, as it is. */
     boolean isGenuine(Sealed message) {
-        return message == lastGenuine
-                || keyring(ALICE)
-                        .verify(message.origin(), signing().bytes(config.cluster(), message), message.signature());
+        return message == lastGenuine || signer().isSignedBy(message.origin(), message);
     }
 
     /** Whether a message is forged, and by which member, as far as its signature tells. */
@@ -185,9 +178,8 @@ public final class Scene {
         if (isGenuine(message)) {
             return Source.ORIGIN;
         }
-        Bytes signed = signing().bytes(config.cluster(), message);
         return members.stream()
-                .filter(member -> keyring(ALICE).verify(member, signed, message.signature()))
+                .filter(member -> signer().isSignedBy(member, message))
                 .findFirst()
                 .map(Source::signedBy)
                 .orElse(Source.FORGER);
@@ -198,14 +190,11 @@ public final class Scene {
         return untoldGate(keyring(ALICE)).admit(address(from), message) == Verdict.ACCEPTED;
     }
 
-    /** How the class under test signs, as far as one can tell. */
-    Signing signing() {
-        if (signing == null) {
-            Keyring keys = keyring(BOB);
-            Sealed sample = untoldGate(keys).seal(Bytes.utf8("hello"));
-            signing = sample == null ? Signing.RULE : Signing.find(keys, config.cluster(), sample);
+    Signer signer() {
+        if (signer == null) {
+            signer = new Signer(this);
         }
-        return signing;
+        return signer;
     }
 
     /** That of a member has the keys of all; mallory's has only her own. */

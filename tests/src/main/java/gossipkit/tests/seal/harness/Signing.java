@@ -5,7 +5,9 @@ import gossipkit.seal.Keyring;
 import gossipkit.seal.Sealed;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -14,10 +16,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What is signed of a message. The played members sign as the class under test does, if one of these describes it: who
- * leaves out a field is told so by the checks of one item, and not by all.
+ * What is signed of a message: the bytes of rule S2, or a common mistake in them.
  *
- * @param fields in the order of rule S2
+ * @param fields in the order in which they are signed
  * @param counted whether names and payload follow their lengths
  */
 public record Signing(List<Field> fields, boolean counted) {
@@ -61,7 +62,9 @@ public record Signing(List<Field> fields, boolean counted) {
 
     /** How that message was signed: the first that fits, or {@link #RULE} if none does. */
     static Signing find(Keyring keys, String cluster, Sealed message) {
-        return Stream.concat(Stream.of(RULE), Stream.of(false, true).flatMap(Signing::all))
+        Stream<Signing> swaps = IntStream.range(1, RULE.fields.size()).mapToObj(Signing::swapped);
+        return Stream.of(Stream.of(RULE), all(false), all(true), swaps)
+                .flatMap(signings -> signings)
                 .filter(signing -> signing.fits(keys, cluster, message))
                 .findFirst()
                 .orElse(RULE);
@@ -75,6 +78,12 @@ public record Signing(List<Field> fields, boolean counted) {
                                 .filter(field -> (chosen & 1 << field.ordinal()) != 0)
                                 .toList(),
                         counted));
+    }
+
+    private static Signing swapped(int second) {
+        List<Field> fields = new ArrayList<>(RULE.fields);
+        Collections.swap(fields, second - 1, second);
+        return new Signing(fields, true);
     }
 
     /** Whether the holder of those keys has signed that message so. */
