@@ -45,7 +45,6 @@ public class Guarantees {
         for (int window : WINDOWS) {
             Inbox inbox = new Inbox(AMPLE.withWindow(window));
             inbox.start(BOB);
-            inbox.start(CAROL);
             inbox.pass(2 * AMPLE.maxAge().toMillis());
             List<Packet> ofBob = seal(inbox, BOB, window + 3);
             List<Packet> all = new ArrayList<>(ofBob.subList(4, ofBob.size()));
@@ -161,6 +160,7 @@ public class Guarantees {
             Packet up = inbox.seal(BOB, "node3 is up");
             Collections.nCopies(forgeries, Inbox.changed(up, field)).forEach(copy -> inbox.bringNow(MALLORY, copy));
             inbox.demandAccepted(BOB, up);
+            inbox.pass(SECOND_MILLIS);
         }
     }
 

@@ -46,7 +46,11 @@ public class CourseSettingsTest {
         assertThat(lab.passMark()).isEqualTo(50);
         assertThat(lab.item("merge").orElseThrow().points()).isEqualTo(35);
         assertThat(lab.item("restart")).isEmpty();
-        assertThat(lab.guarantees()).isEqualTo(CARD.guarantees());
+        assertThat(lab.guarantees()).hasSameSizeAs(CARD.guarantees());
+        assertThat(lab.guarantees())
+                .flatMap(Guarantee::laterTasks)
+                .map(Item::id)
+                .containsOnly("compare", "delete");
         assertThat(lab.classicMistakes()).isEqualTo(CARD.classicMistakes());
         assertThat(CheckCatalogue.of(lab).checks())
                 .noneMatch(check -> check.id().startsWith("restart."));
