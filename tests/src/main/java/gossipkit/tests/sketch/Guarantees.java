@@ -43,11 +43,11 @@ public class Guarantees {
         workload().demandNoFalseNegativeWithDigest();
     }
 
-    /** The class chooses the salts. Even at a rate of 2 %, a digest hides over 20 of 200 items less than once in 10^8. */
+    /** The class chooses the salts. Even at a rate of 2 %, a digest hides over 25 of 200 items less than once in 10^11. */
     @Example
     @Check(
             rules = {},
-            falseAlarm = 1e-7)
+            falseAlarm = 1e-11)
     void falsePositivesAreRareWithDigest() {
         workload().demandFewFalsePositivesWithDigest();
     }

@@ -98,7 +98,7 @@ public final class WorkloadRun {
     private void startRelay() {
         Node first = new Node("r");
         Node second = new Node("s");
-        second.name += ", which gets a message only if merge returns true at r,";
+        second.name += ", which gets a message only if the result of merge at r is true,";
         relay = message -> {
             if (first.replica.merge(message.state())) {
                 second.replica.merge(message.state());

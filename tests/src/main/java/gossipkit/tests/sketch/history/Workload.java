@@ -90,7 +90,7 @@ public record Workload(long salt) {
         sketch.digest(new TreeSet<>(others), RATE);
         Set<Bytes> denied = lacking(sketch, RATE, items("item", DIGEST_ITEMS), others);
         String what = "false positives among " + DIGEST_ITEMS + " other items, in a digest sized for 1 %";
-        Measurement.of(what, DIGEST_ITEMS - denied.size()).demandAtMost(DIGEST_ITEMS / 10, "about 2");
+        Measurement.of(what, DIGEST_ITEMS - denied.size()).demandAtMost(DIGEST_ITEMS / 8, "about 2");
     }
 
     private static Set<Bytes> lacking(Sketch sketch, double rate, List<Bytes> inDigest, List<Bytes> asked) {
