@@ -45,6 +45,13 @@ class GuaranteeStatesTest {
     }
 
     @Test
+    void anExceptionInALaterTaskIsNamedAndDoesNotCostThePass() throws Ungradable {
+        assertThat(text(gradeWith(DELETE, "throw new IllegalStateException();")))
+                .startsWith("passed")
+                .contains("not shown with task 6");
+    }
+
+    @Test
     void aTaskThatIsNotBegunIsNotRun() throws Ungradable {
         GradeReport report = gradeWith(DELETE, "return seen; // TODO 6: delete");
 

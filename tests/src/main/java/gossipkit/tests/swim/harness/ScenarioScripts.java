@@ -10,6 +10,7 @@ import gossipkit.tests.swim.Active;
 import gossipkit.tests.swim.harness.Scenario.Harm;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -44,12 +45,12 @@ final class ScenarioScripts {
     /** The members have ticked before they hear of each other, so their probe lists must take newcomers. */
     ScenarioScripts(WatchedCluster watched) {
         this.watched = watched;
-        this.cluster = watched.cluster().runForSeconds(1).introduceAll();
+        this.cluster = watched.cluster().runForSeconds(1);
         this.last = cluster.size();
     }
 
     void crashes() {
-        cluster.runForSeconds(LONG_SECONDS);
+        cluster.introduceAll().runForSeconds(LONG_SECONDS);
         if (watched.belief(1, last).isEmpty()) {
             watched.blame(Harm.MISSED_CRASH, id(last), belief(1, last) + ", so it cannot notice its crash");
         }
@@ -79,6 +80,7 @@ final class ScenarioScripts {
 
     /** Each probe across a cut has three relays, of which two get through. */
     void cuts() {
+        cluster.introduceAll();
         watched.inject("node1 and node3 could reach node2 only through others", simulation -> {
             simulation.cut(1, 2);
             simulation.cut(3, 2);
@@ -97,7 +99,7 @@ final class ScenarioScripts {
 
     /** The timer of one suspicion fires during the next. The last refutation reaches node1 only if it is passed on. */
     void pauses() {
-        cluster.runUntilQuiet(DRAINED);
+        cluster.introduceAll().runUntilQuiet(DRAINED);
         for (int pause = 1; pause <= 3; pause++) {
             watched.await(PATIENCE_SECONDS, () -> allBelieveAlive(last));
             pause();
@@ -110,8 +112,20 @@ final class ScenarioScripts {
         settle();
     }
 
+    /** In its first life, the member had another address. */
     void restarts() {
-        cluster.runUntilQuiet(DRAINED);
+        for (int node = 1; node < last; node++) {
+            tell(
+                    last,
+                    node,
+                    new MemberUpdate(
+                            id(last),
+                            MemberState.ALIVE,
+                            0,
+                            Peer.number(last).moved().address(),
+                            Map.of()));
+        }
+        cluster.introduceAll();
         for (int seed = 1; seed <= 2; seed++) {
             crash(last);
             restart(seed);
@@ -120,6 +134,7 @@ final class ScenarioScripts {
     }
 
     void metadata() {
+        cluster.introduceAll();
         for (String role : List.of("follower", "leader")) {
             cluster.act(simulation -> simulation.updateMetadata(last, "role", role))
                     .runForSeconds(2);
@@ -136,7 +151,7 @@ final class ScenarioScripts {
     }
 
     void leave() {
-        cluster.runForSeconds(2);
+        cluster.introduceAll().runForSeconds(2);
         watched.inject(
                 id(last) + " had called leave(), and its process still ran", simulation -> simulation.leave(last));
         cluster.runForSeconds(RETURN_SECONDS);
@@ -147,7 +162,7 @@ final class ScenarioScripts {
 
     /** A Ping and an Ack for each member, and room for an Ack to a Ping from before the count. */
     void idle() {
-        cluster.runForSeconds(LONG_SECONDS);
+        cluster.introduceAll().runForSeconds(LONG_SECONDS);
         demandQuiet(last * (2L * QUIET_SECONDS + 1));
     }
 

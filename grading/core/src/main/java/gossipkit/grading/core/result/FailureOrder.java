@@ -13,10 +13,9 @@ final class FailureOrder {
 
     private static final int SHORT_RUN_CALLS_MAX = 50;
 
-    /** A classic mistake prevents the pass, so it comes first. Failures that say nothing about the code come last. */
+    /** Failures that say nothing about the code come last. */
     private static final Comparator<Failed> BY_KIND = Comparator.comparing(
                     (Failed failed) -> failed.check().outcome() == Outcome.NOT_RUN)
-            .thenComparing(failed -> !failed.check().showsClassicMistake())
             .thenComparing(failed -> failed.check().hidden());
 
     private static final Comparator<Failed> BY_TASK = Comparator.comparing(
@@ -24,7 +23,9 @@ final class FailureOrder {
             .thenComparing(failed -> !failed.check().essential());
 
     /** Orders the failures of one cause. A short example test is easier to read than a generated history. */
-    private static final Comparator<Failed> PLAINEST_FIRST = BY_KIND.thenComparing(Failed::isLongExample)
+    private static final Comparator<Failed> PLAINEST_FIRST = BY_KIND.thenComparing(
+                    failed -> !failed.check().showsClassicMistake())
+            .thenComparing(Failed::isLongExample)
             .thenComparing(failed -> failed.check().history())
             .thenComparing(BY_TASK)
             .thenComparing(failed -> failed.check().diagram().isEmpty())
@@ -71,8 +72,20 @@ final class FailureOrder {
          */
         boolean mayBeConsequence() {
             boolean unconfirmed = failures.size() == 1 && group().rule().isPresent();
-            return failures.stream().noneMatch(failed -> failed.check().essential())
+            return failures.stream()
+                            .noneMatch(failed ->
+                                    failed.check().essential() || failed.check().showsClassicMistake())
                     && (unconfirmed || shown().isLongExample());
+        }
+
+        /** A classic mistake prevents the pass. But its symptom may follow from an earlier task that does not work. */
+        boolean isUrgent(List<ItemReport> items) {
+            return shown().check().showsClassicMistake()
+                    && items.stream()
+                            .takeWhile(
+                                    item -> !item.item().equals(shown().item().item()))
+                            .flatMap(item -> item.failures().stream())
+                            .noneMatch(check -> check.essential() && !check.isUnwritten());
         }
 
         int fewestCalls() {
@@ -98,6 +111,7 @@ final class FailureOrder {
                 .map(failures ->
                         new Cause(failures.stream().sorted(PLAINEST_FIRST).toList()))
                 .sorted(Comparator.comparing(Cause::shown, BY_KIND)
+                        .thenComparing(cause -> !cause.isUrgent(items))
                         .thenComparing(cause -> allWritten && cause.mayBeConsequence())
                         .thenComparing(Cause::shown, BY_TASK)
                         .thenComparingInt(Cause::fewestCalls))

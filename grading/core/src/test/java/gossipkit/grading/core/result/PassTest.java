@@ -101,6 +101,16 @@ class PassTest {
     }
 
     @Test
+    void anEarlierTaskThatDoesNotWorkIsReadBeforeAClassicMistake() {
+        Failure noAck = Failure.ofRule("P3", "an Ack", "none", Optional.empty());
+        GradeReport report = report(
+                CheckResult.of(check("ping_ack.answers", Swim.item("ping_ack"), true, "P3"), Outcome.FAILED, noAck),
+                failed("fanout_limit.marks", "G3", Outcome.FAILED, TOO_FEW.asSymptom()));
+
+        assertThat(report.mistakes()).map(CheckReport::id).containsExactly("ping_ack.answers", "fanout_limit.marks");
+    }
+
+    @Test
     void aKeptGradeDoesNotNameAMistakeThatTheCardHasDropped() {
         GradeReport seen = report(failed("fanout_limit.marks", "G3", Outcome.FAILED, TOO_FEW.asSymptom()));
         GradeReport anew = Rubric.scoredAnew(report(lab(UNMARKED), seen.items()));

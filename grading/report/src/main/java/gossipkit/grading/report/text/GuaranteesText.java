@@ -48,12 +48,19 @@ public final class GuaranteesText {
     /** What follows the sentence of a guarantee: what was run, or why it was not. */
     public static String remark(GuaranteeReport guarantee) {
         Optional<String> remark = switch (guarantee.state()) {
-            case HOLDS -> heldLater(guarantee);
+            case HOLDS -> stoppedLater(guarantee).or(() -> heldLater(guarantee));
             case AT_RISK -> guarantee.brokenRule().map(rule -> "needs rule " + rule);
             case IN_PART, BROKEN -> Optional.empty();
             case NOT_SHOWN -> Optional.of(whyNotShown(guarantee.check()));
         };
         return remark.map(text -> " (" + text + ")").orElse("");
+    }
+
+    private static Optional<String> stoppedLater(GuaranteeReport guarantee) {
+        return guarantee.laterRuns().stream()
+                .filter(run -> !run.check().passed())
+                .findFirst()
+                .map(run -> "not shown with task " + run.task().task() + ": " + whyNotShown(run.check()));
     }
 
     private static Optional<String> heldLater(GuaranteeReport guarantee) {
