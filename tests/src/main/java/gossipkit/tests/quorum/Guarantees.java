@@ -111,7 +111,9 @@ public class Guarantees {
         for (Attack attack : attacks) {
             SharedRuns.judge(harm, attack, () -> {
                 Outcome outcome = attack.play();
-                Measurement.of(harm.text + ", " + attack.text(), harm.count.applyAsLong(outcome))
+                Measurement.of(
+                                attack.text() + ", there are " + harm.text + ". Their number",
+                                harm.count.applyAsLong(outcome))
                         .demandNone();
                 return Stream.of(Harm.values())
                         .filter(other -> other.count.applyAsLong(outcome) > 0)

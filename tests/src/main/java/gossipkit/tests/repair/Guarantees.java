@@ -133,7 +133,7 @@ public class Guarantees {
             Store store = new Store(FLAT, "a", "b");
             store.write(holder, customers(new Random(Subject.seedFor("repair newcomer"))));
             store.settle(() -> store.sync("a", "b"));
-            store.outdatedKeys("keys that a replica lacks after the syncs, of " + CUSTOMERS)
+            store.outdatedKeys("an empty replica syncs with one that has " + CUSTOMERS + " keys. Keys still missing")
                     .demandNone();
         }
     }
@@ -148,7 +148,9 @@ public class Guarantees {
         store.sync("a", "b");
         store.complete("b");
         store.write("b", Map.of("customer" + (1 + random.nextInt(CUSTOMERS)), value(2, 0)));
-        Measurement.of("entries that a sync sends if 1 of " + CUSTOMERS + " keys differs", store.sync("a", "b"))
+        Measurement.of(
+                        "two replicas differ in 1 of " + CUSTOMERS + " keys. Entries that their sync sent",
+                        store.sync("a", "b"))
                 .demandAtMost(CUSTOMERS / 2, "2 to 8");
     }
 

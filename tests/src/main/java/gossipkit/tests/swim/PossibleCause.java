@@ -24,8 +24,8 @@ record PossibleCause(Optional<RuleBroken> finding) {
 
     /** That failure of a cluster, with this in another line. */
     RuleBroken addedTo(RuleBroken outcome) {
-        String cause = finding.map(broken -> "\nA possible cause, from another run with node1 alone, is rule "
-                        + broken.rule() + ": expected " + broken.expected() + "; found " + broken.found())
+        String cause = finding.map(broken -> "\nA possible cause: in a separate test, node1 broke rule " + broken.rule()
+                        + ": expected " + broken.expected() + "; found " + broken.found())
                 .orElse("");
         RuleBroken both = new RuleBroken(
                 outcome.clause(),

@@ -366,9 +366,9 @@ exercise:
         - Only one wait runs for a message. After a Graft it lasts retryTimeout.
         - Start a timer only if none runs for this id. Ask one holder, and then wait settings.retryTimeout().
     G2.only-holders-once:
-      says: Graft goes only to a peer that has announced the message and was not asked yet
+      says: Graft goes only to a peer that announced the message while it should count as new, and was not asked yet
       hints:
-        - This Graft went to a peer that has not announced the message, or that was asked already. Do you remove a
+        - This peer has not announced the message, was asked already, or announced one that you should remember. Do you remove a
           holder when you ask it?
         - Look at how you choose the receiver, and at whether each id has its own holders.
         - Take one holder out of the holders of this id, and send it Graft.
@@ -545,7 +545,8 @@ guarantees:
     with: [peers, memory]
     dependsOn: [B1.new-number, B1.new-after-restart, B2.unknown-id-is-new, B3.delivered, B3.unchanged,
       B3.to-every-eager-peer, B3.nothing-else, B3.all-deliver, B3.nobody-twice, B4.not-new-again,
-      P2.handled-like-any-other, M1.newest-are-remembered, F1]
+      P2.handled-like-any-other, M1.newest-are-remembered, F1,
+      A1.announced-every-time]
     hints:
       - Which member misses a message, or delivers it again? What did it do with the copies and ids that reached it?
       - Each broadcast needs an id of its own (B1). A new message is remembered, delivered and passed on (B3). Where the

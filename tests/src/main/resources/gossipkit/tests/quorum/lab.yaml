@@ -112,7 +112,7 @@ exercise:
       hints:
         - Your broadcast refuses too much. Look at the conditions before your Refuse. Which of them is true in the last
           call?
-        - B2 allows an empty payload, one of exactly maxPayload bytes, and the number maxBroadcasts - 1.
+        - B2 allows an empty payload, and one of exactly maxPayload bytes. The last number is maxBroadcasts - 1.
         - Refuse only if payload.size() > maxPayload, or if the next number equals maxBroadcasts.
     B2.a-refusal-uses-no-number:
       says: a broadcast that is refused uses no number
@@ -167,9 +167,9 @@ exercise:
         - By E2, no member can propose in the name of another. An address is a host and a port.
         - Ignore a Propose unless from.equals(message.slot().origin()).
     E2.ignored-is-not-first:
-      says: a Propose from another member does not use up the Echo of the slot
+      says: after a Propose that is not from the slot's origin, the origin's Propose is still echoed
       hints:
-        - Without the Propose from the wrong sender, this failure goes away. Do you mark the slot before you check the
+        - A Propose from the wrong sender made you ignore the real one. Do you mark the slot before you check the
           sender?
         - By E2, that Propose changes nothing. The next one from the origin is the first.
         - Compare from with slot.origin() first. Mark the slot as echoed only after that.
@@ -542,7 +542,8 @@ guarantees:
   all-deliver-or-none:
     says: if one honest member delivers, all honest members do (totality)
     with: [lapse]
-    dependsOn: [Q2.enough-readies, D1, A4.counted-stays-counted, A5, L2, G4]
+    dependsOn: [Q2.enough-readies, D1, A4.counted-stays-counted, A5, L2, G4,
+      G2]
     hints:
       - One member has delivered. Which Readies did it have, and which of them have reached the others?
       - Of the 2f + 1 Readies of D1, only f + 1 are sure to reach everybody. Q2 does the rest, if Q1 has let only one

@@ -399,7 +399,8 @@ guarantees:
       - Store a deletion, for an unknown key too. Hash it and send it, and let no older entry replace it (M1).
   a-new-replica-gets-all-keys:
     says: a new replica gets all keys
-    dependsOn: [C1, M1.every-key-is-held, S1, S3.empty-buckets-too, S5.all-that-is-lacking]
+    dependsOn: [C1, M1.every-key-is-held, S1, S3.empty-buckets-too, S5.all-that-is-lacking,
+      S2.all-that-differs, S3.all-that-differs]
     hints:
       - One replica begins with nothing. Which keys does it still lack, and in which buckets do they lie?
       - Look at buckets that are empty at one replica and hold several keys at the other. S3 and S5 cover both.

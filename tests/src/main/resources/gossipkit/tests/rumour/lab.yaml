@@ -307,9 +307,9 @@ exercise:
         - Look at K1 for cold rumours, and for a Push or a Pull that makes a cold rumour hot again (C2).
         - Answer each held rumour with a Known, count each Known, and never reset a count.
     C2.cold-is-still-held:
-      says: a cold rumour is held until it is over
+      says: a cold rumour is held until it is over, and so is no news
       hints:
-        - Your class has forgotten a rumour that is not over. What do you remove when a rumour cools, and what does
+        - Your class treats a cold rumour as if it were not held. What do you remove when a rumour cools, and what does
           held() read?
         - Cooling changes hot(), but not held().
         - Remove a cold rumour from the hot ones only. Keep it in the map of held rumours.
@@ -567,7 +567,7 @@ guarantees:
     dependsOn: [H1.news-is-delivered, H1.delivered-as-it-came, H1.sent-as-it-came, Q1.everybody-hears,
       Q2.a-newcomer-catches-up, E2.kept-until-over]
     hints:
-      - Who has not delivered the rumour as it was published? Has a message with it ever reached that member?
+      - Who has not delivered the rumour unchanged? Has a message with it ever reached that member?
       - A member that all Pushes miss has to ask (Q1), and is told cold rumours too (Q2). What arrives is delivered as
         it came (H1).
       - Deliver each new rumour, also your own. Ask a random peer in one of pullEvery ticks, even if you hold nothing.
@@ -587,7 +587,7 @@ guarantees:
       C1.the-group-falls-quiet, C2.cold-stays-cold, Q2.not-what-the-pull-names, Q2.cold-stays-cold]
     hints:
       - Look at the end of the run. Is the rumour sent in a tick, or as the answer to a message?
-      - Ticks stop when Knowns arrive (K1) and are counted (C1). Answers stop when each Pull names all that is held (Q1,
+      - A tick stops pushing a rumour after coolAfter Knowns (K1, C1). An answer leaves out what the Pull names (Q1,
         Q2).
       - Name cold rumours too in your Knowns and Pulls. Tell only what is hot, never make a cold rumour hot again, and
         leave out of an answer what the Pull names.
@@ -609,7 +609,7 @@ classicMistakes:
     rule: C1
     symptomIn: [cool.the-telling-ends]
   B:
-    name: forgets what has cooled, so that it comes back as news
+    name: a rumour that has cooled comes back as news
     rule: C2
     symptomIn: [cool.what-is-cold-does-not-come-back-as-news]
   C:

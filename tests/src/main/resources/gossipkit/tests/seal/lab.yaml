@@ -372,7 +372,8 @@ guarantees:
     with: [fresh, limits]
     dependsOn: [A1.members-pass, A2.fresh-passes, A3.each-origin, A3.first-is-new, A3.higher-is-new,
       A3.inside-the-window, A5.true-signature-passes, A6, L1.full-at-first, L1.tokens-come-back, L2.a-bucket-for-each,
-      L3]
+      L3,
+      S2.all-fields, S4]
     hints:
       - Your own class has sealed each of these messages, and each comes once. Why does alice refuse one?
       - Look at the verdict. For FORGED read S2, for REPLAYED read S3 and A3, for STALE read S1, for TOO_MUCH read L1.

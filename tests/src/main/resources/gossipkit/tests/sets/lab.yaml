@@ -259,11 +259,12 @@ guarantees:
         others in a delta.
   removed-elements-stay-gone:
     says: an element that was removed stays gone
-    dependsOn: [E1, E4.element-is-gone, E4.dot-stays-seen, M1.dead-dot-dies, M1.seen-dots-are-kept, M1.elements-follow]
+    dependsOn: [E1, E4.element-is-gone, E4.dot-stays-seen, M1.dead-dot-dies, M1.seen-dots-are-kept, M1.elements-follow,
+      M2]
     hints:
       - Follow each add of this element through the run. Does its dot never die, or does it come back?
       - A remove ends all dots of the element (E4). States and deltas must tell of dead dots (D1), and a merge must keep
-        them dead (M1). A dot that dies is a change (M3).
+        them dead (M1). If a dot dies, the result of merge is true (M3).
       - A dot that a state has seen and does not list as alive is dead. Remove it, remember it as seen, and never take
         it over again.
   replicas-agree:
@@ -279,7 +280,7 @@ guarantees:
     hints:
       - Compare the counter with the calls in the run. Is a call missing, or is one counted twice?
       - Each replica raises only its own counts (C1), a delta has the new count (D1), and messages may come twice (C3).
-        A higher count is a change (M3).
+        If a count rises, the result of merge is true (M3).
       - Keep increments and decrements for each replica. A merge keeps the larger count, and counter() is the difference
         of the sums.
 

@@ -49,24 +49,24 @@ exercise:
       change later
   clauses:
     F1.start:
-      says: an item's first position is first mod m, with first as an unsigned number
+      says: an item's first position is hash.first() mod m, with hash.first() as an unsigned number
       hints:
-        - The bit at start is clear. Do you hash the unchanged item with the right salt, take the unsigned remainder of
-          all 64 bits of first, and begin with i = 0?
-        - Look for %, floorMod or Math.abs on a negative first, for a cast to a smaller type, and at where filter() puts
+        - The bit at the position start (F1) is 0. Do you hash the unchanged item with the right salt, take the unsigned remainder of
+          all 64 bits of hash.first(), and begin with i = 0?
+        - Look for %, floorMod or Math.abs on a negative hash.first(), for a cast to a smaller type, and at where filter() puts
           a bit.
         - Use Long.remainderUnsigned(hash.first(), m), with the salt of the settings. Position 0 is start itself.
     F1.step:
       says: each further position is one step on, with step = 1 + (second mod (m - 1))
       hints:
-        - The bit at start is set, but other positions are wrong. Are your hash and your step those of the report, and
+        - The bit at the position start (F1) is set, but other positions are wrong. Are your hash and your step those of the report, and
           can start + i * step overflow?
         - Compare your numbers with those in the report. Look for the 1 +, for m - 1, and for a signed remainder.
         - The step is 1 + Long.remainderUnsigned(hash.second(), m - 1). Compute (start + i * step) % m with long.
     F1.k-positions:
       says: an item has the k positions for i from 0 to k - 1
       hints:
-        - The bit at start is set, but your item sets too few bits or too many. What are the bounds of your loop, and is
+        - The bit at the position start (F1) is set, but your item sets too few bits or too many. What are the bounds of your loop, and is
           your step that of the report?
         - Look for <= in place of <, for a step that can be 0, and for a filter() that drops the last byte.
         - Loop with i from 0 to shape.hashes() - 1. The step is 1 + Long.remainderUnsigned(hash.second(), m - 1).
@@ -428,7 +428,8 @@ guarantees:
       - 100 items need 959 bits and 7 hashes. Each item sets 7 positions, and mightContain is true only if all 7 are set.
   the-estimate-is-near:
     says: the estimate is near the true count
-    dependsOn: [D4, H1, H2, H3.the-higher-rank-stays, E1, E2, E3.the-registers-of-now, E3.large-counts]
+    dependsOn: [D4, H1, H2, H3.the-higher-rank-stays, E1, E2, E3.the-registers-of-now, E3.large-counts,
+      M2, M3.false-if-it-does-not-fit]
     hints:
       - Are the registers wrong, or the number that you compute from them? Try the examples of tasks 3 and 5.
       - H1 to H3 say what the registers hold. E1 is the formula for many items, and E2 that for few.

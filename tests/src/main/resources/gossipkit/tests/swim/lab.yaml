@@ -652,9 +652,9 @@ exercise:
           too (P7).
         - Look up the target in your view. If it is ALIVE or SUSPECT, send Ping(a new seq, selfId) to its address.
     P7.only-active-target:
-      says: a relay does not ping a target that is DEAD, LEFT or unknown
+      says: a relay pings nobody if the target is DEAD, LEFT or unknown
       hints:
-        - Look at handleMessage for a PingReq. Does it check the state of the target before it sends the Ping?
+        - Look at handleMessage for a PingReq. Does it look up the target, check its state, and ping that member?
         - The updates of the PingReq are merged first, and may change that state (P7).
         - Send the Ping only if the target is ALIVE or SUSPECT in your view after the merge.
     P7.ack-is-forwarded:
@@ -1576,7 +1576,7 @@ guarantees:
   the-cluster-falls-quiet:
     says: when nothing happens, the cluster falls quiet
     with: [metadata_propagation, leave, fanout_limit]
-    dependsOn: [G6]
+    dependsOn: [G6, T3.crash-is-noticed, L3]
     hints:
       - Look at the end of the run. Which change or which message comes again and again, and what causes it?
       - An old claim must cause nothing, about another member (M3) or about you (S3, S4). An Ack ends its probe (P6).

@@ -58,10 +58,10 @@ exercise:
           contexts entry by entry.
         - For each replica, keep the larger of the two numbers. Then add the new event.
     V1.write-keeps:
-      says: a write stores its value, and removes no value whose write seen does not cover
+      says: after write(seen, value), read() returns that value, and each older one whose dot is not in seen
       hints:
         - Does write store each value under its own new event, and remove only the values that seen covers?
-        - Take the missing value and the name of its write. Does seen of the later write cover that name? What the
+        - Find the dot of the missing value, such as a:1. Does the later write's argument seen cover it? What the
           register knows does not matter here.
         - Keep a map from Dot to value, also for equal or empty values. Remove an entry only if its number is at most
           seen.upTo of its replica.

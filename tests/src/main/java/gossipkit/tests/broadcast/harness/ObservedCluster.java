@@ -116,12 +116,14 @@ public final class ObservedCluster {
     /** How many deliveries the living members have repeated or, if none, how many they lack. */
     public Measurement wrongDeliveries(String when) {
         long repeated = count(lack -> Math.max(0, -lack));
-        return repeated > 0 ? Measurement.of("repeated deliveries, " + when, repeated) : missingDeliveries(when);
+        return repeated > 0
+                ? Measurement.of(when + ", a message comes twice. Repeated deliveries", repeated)
+                : missingDeliveries(when);
     }
 
     /** How many deliveries the living members lack. */
     public Measurement missingDeliveries(String when) {
-        return measurement("missing deliveries, " + when, count(lack -> Math.max(0, lack)));
+        return measurement(when + ", a message is lost. Missing deliveries", count(lack -> Math.max(0, lack)));
     }
 
     private long count(IntUnaryOperator wrong) {

@@ -145,7 +145,7 @@ public final class Spread {
 
     /** How often a running member has not delivered a rumour as it was published. */
     public Measurement missingDeliveries() {
-        return measure("%s never delivers %s as it was published", "Missing deliveries", missing());
+        return measure("%s never delivers an unchanged %s", "Missing deliveries", missing());
     }
 
     /** How often a member has delivered a rumour again. */
@@ -160,7 +160,9 @@ public final class Spread {
         List<String> unheard = missing().stream().map(due -> due.rumour().id()).toList();
         List<RumourAt> late = new ArrayList<>(copies);
         late.removeIf(copy -> unheard.contains(copy.rumour().id()));
-        return measure("%s keeps sending %s after all have heard it", "Copies at the end of the run", late);
+        return measure(
+                "%s keeps sending %s after all have heard it",
+                "Copies sent in the last " + SILENCE_SECONDS + " s", late);
     }
 
     private List<RumourAt> missing() {

@@ -98,7 +98,8 @@ public final class WorkloadRun {
     private void startRelay() {
         Node first = new Node("r");
         Node second = new Node("s");
-        second.name += ", which gets a message only if the result of merge at r is true,";
+        second.name +=
+                " (its messages come through a replica r, which passes one on only if the result of its merge is true)";
         relay = message -> {
             if (first.replica.merge(message.state())) {
                 second.replica.merge(message.state());
@@ -167,7 +168,8 @@ public final class WorkloadRun {
         if (node.heard.surely().equals(node.heard.perhaps())) {
             long counter = node.replica.counter();
             long total = node.heard.count(Action.INCREMENT) - node.heard.count(Action.DECREMENT);
-            String what = node.name + " counts " + counter + ", but the calls that it should know add up to " + total;
+            String what = node.name + " counts " + counter
+                    + ", but the increments and decrements that have reached it add up to " + total;
             note(Fault.MISCOUNTED, what + ". Difference", Math.abs(counter - total));
         }
     }

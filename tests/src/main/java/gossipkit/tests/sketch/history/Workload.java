@@ -108,7 +108,8 @@ public record Workload(long salt) {
         for (int count : COUNTS) {
             items("item", count).subList(added, count).forEach(sketch::add);
             added = count;
-            String what = "the estimate of " + count + " different items with " + (1 << PRECISION) + " registers";
+            String what =
+                    "a sketch with " + (1 << PRECISION) + " registers got " + count + " different items. Its estimate";
             Measurement estimate = Measurement.of(what, sketch.estimate());
             estimate.demandAtLeast(count - count / 4, "about " + count);
             estimate.demandAtMost(count + count / 4, "about " + count);

@@ -216,7 +216,7 @@ final class ScenarioScripts {
 
     private void pauseFor(Duration time) {
         watched.inject(
-                "the only fault was that " + id(last) + " paused, always for less time than a suspect has to refute",
+                "there were only pauses of " + id(last) + ", each shorter than the suspicion timeout",
                 simulation -> simulation.pause(last, time.plusMillis(1)));
         cluster.runFor(time);
     }

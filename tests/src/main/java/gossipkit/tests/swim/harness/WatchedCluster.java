@@ -91,8 +91,8 @@ final class WatchedCluster {
     private void watchRemoval(SwimStep step, MemberId removed, Optional<MemberState> state) {
         boolean hasLeft = left.contains(removed) && !state.equals(Optional.of(MemberState.DEAD));
         if (!crashed.contains(removed) && !hasLeft && !left.contains(step.member())) {
-            String deed =
-                    state.map(now -> "declared " + removed + " " + now).orElse("dropped " + removed + " from its view");
+            String deed = state.map(now -> "declared " + removed + " " + now)
+                    .orElse("dropped " + removed + " from its view as if it were dead");
             blame(
                     Harm.FALSE_DEATH,
                     removed,

@@ -54,7 +54,7 @@ public final class Demands {
         Holdings.offer(() -> {
             Read read = register.read();
             return Holdings.of(register.toString(), texts(read.values()), texts(expected))
-                    .withNotes(Map.of("values", "events that it knows: " + read.context()));
+                    .withNotes(Map.of("values", "its read() returns the context " + read.context()));
         });
         List<Bytes> found = register.read().values();
         if (!expected.equals(found)) {

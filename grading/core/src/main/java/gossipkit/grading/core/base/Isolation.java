@@ -13,7 +13,9 @@ public record Isolation(String mode, Optional<String> box, String note) {
 
     /** In the grader's own process. */
     public static final Isolation NONE = new Isolation(
-            "none", Optional.empty(), "the submission ran inside the grader's own process: for your own code only");
+            "none",
+            Optional.empty(),
+            "the submission ran inside the grader's own process: do this only with code that you trust");
 
     /**
      * In a process of its own.

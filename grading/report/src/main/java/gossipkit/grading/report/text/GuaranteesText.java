@@ -31,7 +31,7 @@ public final class GuaranteesText {
         return lab.guarantees().stream()
                         .allMatch(guarantee -> guarantee.laterTasks().isEmpty())
                 ? ""
-                : ", in runs that need no task after task " + last;
+                : ". Their runs need only tasks 1 to " + last;
     }
 
     /** What came of it, in a word or two. */
@@ -49,7 +49,7 @@ public final class GuaranteesText {
     public static String remark(GuaranteeReport guarantee) {
         Optional<String> remark = switch (guarantee.state()) {
             case HOLDS -> stoppedLater(guarantee).or(() -> heldLater(guarantee));
-            case AT_RISK -> guarantee.brokenRule().map(rule -> "needs rule " + rule);
+            case AT_RISK -> guarantee.brokenRule().map(rule -> "rule " + rule + " is broken");
             case IN_PART, BROKEN -> Optional.empty();
             case NOT_SHOWN -> Optional.of(whyNotShown(guarantee.check()));
         };
@@ -68,13 +68,14 @@ public final class GuaranteesText {
                 .filter(run -> run.check().passed())
                 .map(run -> run.task().task())
                 .toList();
-        return Optional.of((tasks.size() == 1 ? "also with task " : "also with tasks ") + String.join(", ", tasks))
+        return Optional.of((tasks.size() == 1 ? "also in runs with task " : "also in runs with tasks ")
+                        + String.join(", ", tasks))
                 .filter(text -> !tasks.isEmpty());
     }
 
     private static String whyNotShown(CheckReport check) {
         return check.todo().map(todo -> "waits for TODO " + todo.task()).orElseGet(() -> switch (check.outcome()) {
-            case CRASHED -> "your code crashed in the run";
+            case CRASHED -> "your code crashed before the run could show it";
             case NOT_RUN -> "not run";
             default -> "the run had to be stopped";
         });
@@ -87,8 +88,7 @@ public final class GuaranteesText {
 
     /** Explains "at risk", if the report uses these words. */
     public static Optional<String> legend(GradeReport report) {
-        return Optional.of(
-                        "\"at risk\" does not prevent a pass: its runs went well, but a check found that rule broken")
+        return Optional.of("\"at risk\" is enough for a pass: it held in these runs, but could fail in others")
                 .filter(text -> GuaranteeReport.of(report).stream()
                         .anyMatch(guarantee -> guarantee.state() == GuaranteeReport.State.AT_RISK));
     }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 public final class SuspectsText {
 
     /** What they are. */
-    public static final String GUESS = "This is a guess, best first. The failing run executes these lines.";
+    public static final String GUESS = "This is a guess at the bug: lines of the failing run, the likeliest first.";
 
     private static final String LABEL = "suspects";
     private static final String CONTINUED = "    ";

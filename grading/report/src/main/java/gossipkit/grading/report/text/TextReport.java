@@ -133,7 +133,7 @@ public final class TextReport {
 
     private void otherFailures(List<FailureGroup> groups) {
         line("");
-        line("  " + paint.strong("Other failures") + ": they may follow from the first, so fix that one first");
+        line("  " + paint.strong("Other failures") + ": they may follow from the one above, so fix that one first");
         if (allFailures) {
             groups.forEach(this::inFull);
             return;

@@ -106,7 +106,7 @@ class ReportTest {
 
         assertThat(TextReport.of(report, Paint.PLAIN, "exercise", 1))
                 .containsSubsequence("  ping_ack.a  FAILED\n    rule P4", """
-                          Other failures: they may follow from the first, so fix that one first
+                          Other failures: they may follow from the one above, so fix that one first
                           refutation.c  FAILED: M1, expected one, found another (and 1 more like it)
                         """, "--all-failures");
         assertThat(TextReport.withAllFailures(report, Paint.PLAIN, "exercise", 1))
