@@ -41,7 +41,7 @@ public class MergeChecks {
     private static final int MANY = 200;
 
     @Example
-    @Check(rules = "M1")
+    @Check(rules = {"E4", "M1"})
     void whatWasRemovedDoesNotComeBack() {
         SetReplica a = Subject.make(SetReplica.class, "a");
         SetReplica b = Subject.make(SetReplica.class, "b");
@@ -50,6 +50,7 @@ public class MergeChecks {
         b.merge(old);
         demandElements("M1", b, "milk");
         b.remove("milk");
+        demandElements("E4", b);
         b.merge(old);
         demandElements("M1", b);
         a.merge(b.state());
