@@ -1,8 +1,8 @@
 package gossipkit.tests;
 
 /**
- * Where the stand-in of an imported lab's class hands its calls. The checks of such a lab call {@code new} on the
- * stand-in, and the grader makes each call on the implementation under test.
+ * Labs that release 1.2.0 imported have a class that calls this one, and must still compile. The grader puts the
+ * submission in the place of that class, so it never runs this code.
  */
 public final class Forward {
 

@@ -62,6 +62,17 @@ public final class Gate {
         return new Gate(AllowedTypes.inTests(vocabulary, types), DeniedMembers.IN_TESTS, Category::inTests, trap);
     }
 
+    /** Makes the gate of an imported lab. It also allows the types that {@code more} names. */
+    public static Gate forImportedLab(String vocabulary, List<String> more, Class<? extends Error> trap) {
+        return new Gate(
+                AllowedTypes.inProtocols(
+                        vocabulary,
+                        Stream.concat(more.stream(), Stream.of(trap.getName())).toArray(String[]::new)),
+                DeniedMembers.IN_PROTOCOLS,
+                category -> "a submission may not do that. Take what you need as an argument, and return the result",
+                trap);
+    }
+
     /** Whether that internal name or descriptor, of a class from {@link #rewrite}, names a forbidden type. */
     public static boolean namesForbiddenType(String name) {
         return name.contains(Placeholders.PACKAGE);

@@ -1,6 +1,7 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.JavaOptions;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Grader;
@@ -9,7 +10,7 @@ import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.Optional;
 
-/** Turns whatever ended a command into one line for the user, and an exit status. */
+/** Turns whatever ended a command into a message for the user, and an exit status. */
 public final class ErrorLine {
 
     private ErrorLine() {}
@@ -40,7 +41,7 @@ public final class ErrorLine {
             return "the disk is full: " + firstLine(failure) + ". Free some space and run the command again" + place;
         }
         if (failure instanceof UsageError) {
-            return firstLine(failure);
+            return failure.getMessage().strip();
         }
         if (failure instanceof InvalidPathException path) {
             return FileErrors.unopenable(path);
@@ -51,6 +52,9 @@ public final class ErrorLine {
                     + (tuning.isEmpty() ? "" : ". Allow a larger heap in " + String.join(" and ", tuning));
         }
         String what = failure instanceof Error ? failure.toString() : firstLine(failure);
+        if (failure instanceof GraderFault) {
+            what = failure.getMessage().strip();
+        }
         return "the grader itself failed: " + what + " (--debug shows the stack trace)";
     }
 

@@ -13,6 +13,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.DebugStop;
+import gossipkit.grading.remote.testrunner.CallMeter;
 import java.util.Optional;
 
 /** The program that {@link DebugSession} starts. One run finds the failing call, and a second one stops there. */
@@ -48,6 +49,11 @@ public final class DebuggedRun {
         } finally {
             discarded.close();
         }
+        if (compiled.lab().isImported() && CallMeter.debugLastCall()) {
+            System.out.println("  The debugger will stop in the last call that the test makes. Ctrl-C cancels.");
+            replay(log);
+            return;
+        }
         Optional<CallLog.Call> failing = log.failing(result.failure().flatMap(Failure::about));
         if (failing.isEmpty()) {
             System.out.println("  Nothing to debug: this run does not call your class.");
@@ -67,7 +73,8 @@ public final class DebuggedRun {
 
     private CheckResult replay(CallLog log) throws Ungradable {
         try (LoadedSubject loaded = subjects.load(compiled)) {
-            return new Replay(checks, new KillSwitch(KillSwitch.limit())).run(log.observe(loaded), token);
+            return new Replay(checks, new KillSwitch(KillSwitch.limit()))
+                    .run(loaded.lab().isImported() ? loaded : log.observe(loaded), token);
         }
     }
 }

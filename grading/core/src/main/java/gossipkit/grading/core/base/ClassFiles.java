@@ -3,11 +3,16 @@ package gossipkit.grading.core.base;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.SimpleRemapper;
+import org.objectweb.asm.commons.Remapper;
+import org.objectweb.asm.tree.ClassNode;
 
 /** Reads and changes the kit's own class files. */
 public final class ClassFiles {
@@ -26,10 +31,50 @@ public final class ClassFiles {
         }
     }
 
-    /** @param names the new internal name for each old one */
-    public static byte[] renamed(byte[] classFile, Map<String, String> names) {
+    /** A class file with other names for the top-level classes in it. The function gets and returns binary names. */
+    public static byte[] renamed(byte[] classFile, UnaryOperator<String> topLevelNames) {
         ClassWriter writer = new ClassWriter(0);
-        new ClassReader(classFile).accept(new ClassRemapper(writer, new SimpleRemapper(Opcodes.ASM9, names)), 0);
+        Remapper remapper = new Remapper(Opcodes.ASM9) {
+            @Override
+            public String map(String name) {
+                return renamed(name.replace('/', '.'), topLevelNames).replace('.', '/');
+            }
+        };
+        new ClassReader(classFile).accept(new ClassRemapper(writer, remapper), 0);
+        return writer.toByteArray();
+    }
+
+    /** Renames class files, and the binary names that they are listed by. */
+    public static SortedMap<String, byte[]> renamed(Map<String, byte[]> classes, UnaryOperator<String> topLevelNames) {
+        SortedMap<String, byte[]> renamed = new TreeMap<>();
+        classes.forEach((name, bytes) -> renamed.put(renamed(name, topLevelNames), renamed(bytes, topLevelNames)));
+        return renamed;
+    }
+
+    /** The binary name that a class gets when its top-level class is renamed. */
+    public static String renamed(String name, UnaryOperator<String> topLevelNames) {
+        return topLevelNames.apply(topLevel(name))
+                + name.substring(topLevel(name).length());
+    }
+
+    /** The top-level class in a binary name. */
+    public static String topLevel(String name) {
+        return name.contains("$") ? name.substring(0, name.indexOf('$')) : name;
+    }
+
+    /** The syntax tree of a class file. */
+    public static ClassNode parse(byte[] classFile) {
+        ClassNode type = new ClassNode();
+        new ClassReader(classFile).accept(type, 0);
+        return type;
+    }
+
+    /** The class file after a change that adds no jumps. */
+    public static byte[] edited(byte[] classFile, Consumer<ClassNode> change) {
+        ClassNode type = parse(classFile);
+        change.accept(type);
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.accept(writer);
         return writer.toByteArray();
     }
 }

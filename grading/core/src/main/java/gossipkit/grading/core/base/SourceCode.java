@@ -91,7 +91,10 @@ public final class SourceCode {
         if (isJava) {
             String code = ofJava(text);
             // A report names the line at which a JUnit test of an imported lab has failed.
-            return path.startsWith("gossipkit/tests/") && code.contains("org.junit.jupiter.") ? code + text : code;
+            return path.startsWith("gossipkit/tests/")
+                            && (code.contains("org.junit.jupiter.") || code.contains("@ gossipkit.tests.Checks"))
+                    ? code + text
+                    : code;
         }
         if (LIST_OF_NAMES.matcher(path).matches()) {
             return text.replaceAll("(?m)^#.*", "").strip().replaceAll("\\s*\n", "\n");

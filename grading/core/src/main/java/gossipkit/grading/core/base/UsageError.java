@@ -1,6 +1,6 @@
 package gossipkit.grading.core.base;
 
-/** The user asked for something that cannot be: reported in one line, exit status 2. */
+/** The user asked for something that cannot be: reported without a stack trace, exit status 2. */
 public final class UsageError extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

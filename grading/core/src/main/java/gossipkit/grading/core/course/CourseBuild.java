@@ -105,7 +105,7 @@ public final class CourseBuild {
         if (!Files.exists(checks)) {
             List<Path> classPath = new ArrayList<>(kit.classPath());
             classPath.add(vocabularies);
-            write(checks, CourseCompiler.compile(sources.checks(), classPath, releaseOfLab));
+            write(checks, ImportedChecks.compile(sources.checks(), classPath, releaseOfLab));
         }
         return List.of(vocabularies, checks, settings(index(sources, vocabularies, checks)));
     }

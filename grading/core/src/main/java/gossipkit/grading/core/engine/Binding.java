@@ -7,20 +7,17 @@ import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.CallName;
 import gossipkit.tests.Copies;
-import gossipkit.tests.Forward;
 import gossipkit.tests.Subject;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.util.Optional;
 
 /** Puts a subject where the checks find it. */
-public final class Binding implements Subject.Maker, Forward.Receiver {
+public final class Binding implements Subject.Maker {
 
     private final LoadedSubject subject;
     private final RunRecorder recorder;
     private final CallSample sample;
     private volatile GraderFault fault;
-    private StandInCalls standIn;
 
     private Binding(LoadedSubject subject, RunRecorder recorder, CallSample sample) {
         this.sample = sample;
@@ -53,26 +50,12 @@ public final class Binding implements Subject.Maker, Forward.Receiver {
      * For one run of an ordinary test.
      *
      * @param recorder null if nobody wants to know of the calls
-     * @param progress told of each call of a stand-in
      */
-    static Binding forPlainRun(LoadedSubject subject, long seed, RunRecorder recorder, Runnable progress) {
+    static Binding forPlainRun(LoadedSubject subject, long seed, RunRecorder recorder) {
         Binding binding = new Binding(subject, recorder, new CallSample());
-        binding.standIn = subject.lab().isImported() ? new StandInCalls(subject, recorder, progress) : null;
+
         bind(binding, seed);
         return binding;
-    }
-
-    /** Empty unless the lab is an imported one. */
-    Optional<StandInCalls> standIn() {
-        return Optional.ofNullable(standIn);
-    }
-
-    @Override
-    public Object call(Object target, String signature, Object[] arguments) throws Throwable {
-        WorkerThread.requireNotAbandoned();
-        return standIn()
-                .orElseThrow(() -> new GraderFault("only the checks of an imported lab can use its stand-in"))
-                .call(target, signature, arguments);
     }
 
     private static void bind(Binding binding, long seed) {
@@ -84,10 +67,7 @@ public final class Binding implements Subject.Maker, Forward.Receiver {
     @Override
     public Object make(Class<?> type, Object... arguments) {
         WorkerThread.requireNotAbandoned();
-        if (standIn != null) {
-            throw GuardedObject.stop(new GraderFault("a check of " + subject.lab() + " calls Subject.make: write "
-                    + subject.lab().exercise().constructorCall() + " instead"));
-        }
+
         Part part = subject.lab().parts().stream()
                 .filter(one -> one.type() == type)
                 .findFirst()

@@ -50,7 +50,7 @@ final class CheckLauncher {
 
     /** Runs one ordinary test. */
     static void run(CheckInfo check, DiscoverySelector selector, TestExecutionListener listener) {
-        LAUNCHER.execute(request(List.of(selector), check.isOfJqwik() ? "jqwik" : "junit-jupiter"), listener);
+        LAUNCHER.execute(request(List.of(selector), check.engine()), listener);
     }
 
     private static LauncherDiscoveryRequest request(List<? extends DiscoverySelector> selectors, String engine) {

@@ -2,29 +2,20 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.lab.Part;
-import gossipkit.grading.core.submission.RepeatableTests;
+import gossipkit.grading.core.linking.Instrumentation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * Defines the classes of an ordinary test anew for one run. So their static fields hold nothing of another subject.
  * Their clock and their random numbers are the same in each run, and they have no limits in seconds.
  */
 final class CheckLoader extends ClassLoader {
-
-    private static final String ASSERTIONS = "org/junit/jupiter/api/Assertions";
-    private static final String UNTIMED = CheckLoader.class.getPackageName().replace('.', '/') + "/Untimed";
 
     private final CheckInfo check;
 
@@ -56,14 +47,10 @@ final class CheckLoader extends ClassLoader {
                 : DiscoverySelectors.selectNestedMethod(around, type, method);
     }
 
-    /** Whether a class is of the check's package, or of the tests that an imported lab came with. */
+    /** Whether a class is of the check's package. */
     boolean defines(String name) {
         String packageName = name.substring(0, Math.max(0, name.lastIndexOf('.')));
-        Optional<Class<?>> standIn = check.lab().exercise().imported().map(Part.Imported::standIn);
-        return standIn.filter(type -> type.getName().equals(name)).isEmpty()
-                && (packageName.equals(check.type().getPackageName())
-                        || standIn.filter(type -> type.getPackageName().equals(packageName))
-                                .isPresent());
+        return packageName.equals(check.type().getPackageName());
     }
 
     @Override
@@ -76,25 +63,8 @@ final class CheckLoader extends ClassLoader {
             if (known != null) {
                 return known;
             }
-            byte[] bytes = repeatable(ClassFiles.read(getParent(), name));
+            byte[] bytes = Instrumentation.untimed(ClassFiles.read(getParent(), name));
             return defineClass(name, bytes, 0, bytes.length);
         }
-    }
-
-    /** That class of a test, with a clock and random numbers that are the same in each run, and without limits in seconds. */
-    private static byte[] repeatable(byte[] classFile) {
-        ClassNode type = new ClassNode();
-        new ClassReader(RepeatableTests.of(classFile)).accept(type, 0);
-        type.methods.forEach(method -> method.instructions.forEach(instruction -> {
-            if (instruction instanceof MethodInsnNode call
-                    && call.owner.equals(ASSERTIONS)
-                    && call.name.startsWith("assertTimeout")) {
-                call.owner = UNTIMED;
-                call.name = "run";
-            }
-        }));
-        ClassWriter writer = new ClassWriter(0);
-        type.accept(writer);
-        return writer.toByteArray();
     }
 }

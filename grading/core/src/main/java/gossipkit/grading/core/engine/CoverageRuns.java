@@ -30,8 +30,10 @@ final class CoverageRuns {
         this.seed = seed;
         this.killSwitch = killSwitch;
         Bonus bonus = new Bonus(copy.bonus().instances().map(CoverageRuns::recorded), Optional.empty());
-        this.recorded = new LoadedSubject(
-                copy.name(), copy.lab(), copy.isolation(), recorded(copy.instances()), bonus, copy.budget());
+        this.recorded = copy.lab().isImported()
+                ? copy
+                : new LoadedSubject(
+                        copy.name(), copy.lab(), copy.isolation(), recorded(copy.instances()), bonus, copy.budget());
     }
 
     /** The probes that the run reaches; empty if it has another outcome this time. */

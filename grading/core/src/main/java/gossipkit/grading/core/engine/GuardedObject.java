@@ -95,6 +95,11 @@ final class GuardedObject implements InvocationHandler {
         }
     }
 
+    /** A test has made so many calls directly. */
+    static void addCalls(long count) {
+        calls += count;
+    }
+
     /** How many calls all objects have got so far, their constructors included. */
     static long calls() {
         return calls;

@@ -27,7 +27,7 @@ final class PlainRun implements TestExecutionListener {
     private final CheckLoader loader;
     private final Stopwatch stopwatch = new Stopwatch();
     private final long callsBefore = GuardedObject.calls();
-    private Binding binding;
+
     private long callsBeforeTry = callsBefore;
     private int triesSinceFailure;
     private boolean held;
@@ -58,7 +58,10 @@ final class PlainRun implements TestExecutionListener {
      * @return why it did not pass; empty if it did
      */
     Optional<Diagnosis> on(LoadedSubject subject, long seed, KillSwitch killSwitch) throws TimedOut {
-        binding = Binding.forPlainRun(subject, seed, recorder, stopwatch::lap);
+        if (check.lab().isImported()) {
+            return ImportedRun.run(check, subject, seed, shrinkTriesMax, killSwitch);
+        }
+        Binding binding = Binding.forPlainRun(subject, seed, recorder);
         RepeatableJdk.reset(Subject.seedFor(check.id()));
         current = this;
         try {
@@ -131,11 +134,8 @@ final class PlainRun implements TestExecutionListener {
         }
         TryExecutionResult result;
         try {
-            binding.standIn().ifPresent(StandInCalls::beginTry);
             result = executor.execute(sample);
-            if (!result.isFalsified()) {
-                binding.standIn().ifPresent(StandInCalls::endTry);
-            }
+
         } catch (Throwable thrown) {
             result = TryExecutionResult.falsified(thrown);
         }
@@ -155,8 +155,7 @@ final class PlainRun implements TestExecutionListener {
         int calls = (int) (GuardedObject.calls() - callsBeforeTry);
         Optional<Diagnosis> found = GuardedObject.takeStop()
                 // The harness of a lab may put up with the TODO of a later task.
-                .filter(stop ->
-                        check.lab().isImported() || thrown != null || !(stop instanceof UnsupportedOperationException))
+                .filter(stop -> thrown != null || !(stop instanceof UnsupportedOperationException))
                 .map(Diagnosis::of)
                 .or(() -> Optional.ofNullable(thrown)
                         .map(one -> TestFailure.of(one, which, loader::defines, GuardedObject.calls() > callsBefore)))
@@ -171,7 +170,6 @@ final class PlainRun implements TestExecutionListener {
             }
             recorder.restart();
         }
-        binding.standIn().ifPresent(StandInCalls::restart);
         callsBeforeTry = GuardedObject.calls();
         return found;
     }

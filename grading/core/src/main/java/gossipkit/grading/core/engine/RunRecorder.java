@@ -50,13 +50,8 @@ final class RunRecorder implements AutoCloseable {
 
     /** A call has returned that result, or thrown it. */
     void called(String object, Method method, Object[] arguments, Object result) {
-        called(object, method.getName(), CallName.of(method, arguments), arguments, result);
-    }
-
-    /** @param call its short name, for what it printed */
-    void called(String object, String method, String call, Object[] arguments, Object result) {
-        calls.add(object, method, arguments, result);
-        takePrinted(object, call);
+        calls.add(object, method.getName(), arguments, result);
+        takePrinted(object, CallName.of(method, arguments));
     }
 
     /** One try of an ordinary test is over, and the next has a story of its own. */

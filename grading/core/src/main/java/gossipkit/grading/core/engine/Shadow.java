@@ -62,13 +62,16 @@ final class Shadow {
         Optional<Instances> bonus = mutant.bonus()
                 .instances()
                 .map(own -> pairs(own, original.bonus().instances().orElseThrow()));
-        this.subject = new LoadedSubject(
-                mutant.name(),
-                mutant.lab(),
-                mutant.isolation(),
-                pairs(mutant.instances(), original.instances()),
-                new Bonus(bonus, Optional.empty()),
-                mutant.budget());
+        // The tests of an imported lab call the mutant directly, so no answers are compared.
+        this.subject = mutant.lab().isImported()
+                ? mutant
+                : new LoadedSubject(
+                        mutant.name(),
+                        mutant.lab(),
+                        mutant.isolation(),
+                        pairs(mutant.instances(), original.instances()),
+                        new Bonus(bonus, Optional.empty()),
+                        mutant.budget());
     }
 
     /** What the checks are to be bound to. */

@@ -23,9 +23,27 @@ final class TestFailure {
 
     /** AssertJ quotes the stack of an exception, which differs between a process of its own and the grader's. */
     private static final Pattern STACK_LINE =
-            Pattern.compile("\\R\\s*(at \\S+\\(.*\\)|\\.\\.\\. ?\\(?\\d+ (more|remaining).*)(?=\\R|$)");
+            Pattern.compile("at [^\\s(]+\\(.*\\)|\\.\\.\\. ?\\(?\\d+ (more|remaining).*");
+
+    private static final Pattern ADDRESS_OR_PACKAGE =
+            Pattern.compile("(\\$\\d+)?/0x[0-9a-f]+|(?<=[\\w;])@([0-9a-f]{5,8}|1)\\b|gossipkit\\.([a-z]+\\.)+");
 
     private TestFailure() {}
+
+    /** A message and its place, without what differs between processes. It is one line, since AssertJ's first says nothing. */
+    static String text(String message, String place) {
+        String line = repeatable(message)
+                .lines()
+                .map(String::strip)
+                .filter(one -> !one.isEmpty() && !STACK_LINE.matcher(one).matches())
+                .collect(Collectors.joining(" "));
+        return Harmless.block(line, CHARS_MAX)
+                + (place.isEmpty() ? "" : " (" + Harmless.line(repeatable(place), CHARS_MAX) + ")");
+    }
+
+    private static String repeatable(String text) {
+        return ADDRESS_OR_PACKAGE.matcher(text).replaceAll("");
+    }
 
     /**
      * @param which names the case of a test that has several; or empty
@@ -53,19 +71,15 @@ final class TestFailure {
         String what = crashed
                 ? "the test threw " + Thrown.of(meant).text()
                 : Objects.requireNonNullElse(meant.getMessage(), "an assertion failed");
-        // In one line, since the first of AssertJ's says nothing by itself.
-        String text = CallWords.repeatable(STACK_LINE.matcher(what).replaceAll(""))
-                .strip()
-                .replaceAll("\\s*\\R\\s*", " ");
+
         Optional<String> line = Stream.of(meant.getStackTrace())
                 .filter(frame -> isOfTest.test(frame.getClassName()))
                 .findFirst()
                 .map(frame -> "at " + Thrown.place(frame));
-        String where = Stream.concat(line.stream(), Stream.of(CallWords.repeatable(which)))
+        String where = Stream.concat(line.stream(), Stream.of(which))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
-        Failure failure = Failure.of(Harmless.block(text, CHARS_MAX)
-                + (where.isEmpty() ? "" : " (" + Harmless.line(where, CHARS_MAX) + ")"));
+        Failure failure = Failure.of(text(what, where));
         return new Diagnosis(Outcome.FAILED, failure, found.kind() + " " + line.orElse(""), Optional.empty());
     }
 }

@@ -5,7 +5,7 @@ import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.Todo;
 import gossipkit.grading.remote.client.SubjectThrew;
-import gossipkit.grading.remote.objects.ThrownCopy;
+import gossipkit.grading.remote.host.ThrownCopy;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Arrays;
 import java.util.List;

@@ -25,7 +25,7 @@ public record Witness(String check, String method, long calls, Optional<Witness.
      *
      * @param length its number of calls
      * @param call the last one, with the member that gets it
-     * @param answers the original's as what is expected; empty in an imported lab, whose answers are encoded
+     * @param answers the original's as what is expected
      * @param diagram the run on the mutant up to that call, as text
      * @param token replays it
      */

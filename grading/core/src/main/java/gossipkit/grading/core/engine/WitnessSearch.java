@@ -91,7 +91,7 @@ final class WitnessSearch {
                 .map(last -> new Witness.Run(
                         last.number(),
                         Harmless.line(Legible.line(call(last)), Harmless.CHARS_MAX),
-                        Optional.ofNullable(sample.check().lab().isImported() ? null : answers),
+                        Optional.of(answers),
                         Diagram.of(story.get(), Optional.of(last.member())).map(Diagram::text),
                         token.toString()));
     }

@@ -7,8 +7,10 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -50,7 +52,7 @@ public final class CheckCatalogue {
                         ofLab.stream(),
                         hidden.stream()
                                 .flatMap(type -> checksIn(type, true))
-                                .map(check -> taken.contains(check.id()) ? check.renamed() : check))
+                                .map(check -> taken.contains(check.id()) ? check.renamed("-hidden") : check))
                 .sorted(ORDER)
                 .toList();
         Set<String> ids = new HashSet<>();
@@ -131,7 +133,18 @@ public final class CheckCatalogue {
                         + ", which the lab.yaml of " + lab + " does not have"));
         Set<String> leftOut =
                 lab.exercise().imported().map(Part.Imported::leftOut).orElse(Set.of());
-        return checksIn(item, hidden, type, List.of()).filter(check -> !leftOut.contains(check.id()));
+        Stream<CheckInfo> found = checksIn(item, hidden, type, List.of());
+        return (lab.isImported() && !hidden ? numbered(found) : found).filter(check -> !leftOut.contains(check.id()));
+    }
+
+    /** Tests that were not written for the kit may be overloaded, or differ only as {@code addOne} and {@code add_one} do. */
+    private static Stream<CheckInfo> numbered(Stream<CheckInfo> checks) {
+        Map<String, Integer> seen = new HashMap<>();
+        return checks.sorted(Comparator.comparing(check -> check.method().toString()))
+                .map(check -> {
+                    int number = seen.merge(check.id(), 1, Integer::sum);
+                    return number == 1 ? check : check.renamed("-no" + number);
+                });
     }
 
     private Stream<CheckInfo> checksIn(Item item, boolean hidden, Class<?> type, List<Class<?>> nested) {
@@ -151,7 +164,9 @@ public final class CheckCatalogue {
 
     /** Whether a method is a check, if its class is marked {@link Checks}. */
     public static boolean isCheck(Method method) {
-        return method.isAnnotationPresent(Check.class) || AnnotationSupport.isAnnotated(method, Testable.class);
+        return method.isAnnotationPresent(Check.class)
+                || AnnotationSupport.isAnnotated(method, Testable.class)
+                || CheckInfo.isOfJunit4(method);
     }
 
     private static boolean mayHoldChecks(Class<?> nested) {

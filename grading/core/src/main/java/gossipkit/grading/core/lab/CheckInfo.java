@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,9 +47,9 @@ public record CheckInfo(
         return of(lab, id, item, hidden, type, nested, method);
     }
 
-    /** This hidden check under an id of its own: a later release may give its name to one of the lab's checks. */
-    CheckInfo renamed() {
-        return of(lab, id + "-hidden", item, hidden, type, nested, method);
+    /** This check under another id, because its own is taken. */
+    CheckInfo renamed(String suffix) {
+        return of(lab, id + suffix, item, hidden, type, nested, method);
     }
 
     private static CheckInfo of(
@@ -72,6 +73,23 @@ public record CheckInfo(
                 type,
                 method,
                 nested);
+    }
+
+    /** Whether a method is a test of JUnit 4 or 3. It goes by names, since most graders lack that library. */
+    public static boolean isOfJunit4(Method method) {
+        return Stream.of(method.getAnnotations())
+                        .anyMatch(one -> one.annotationType().getName().matches("org\\.junit\\.(Test|.*\\.Theory)"))
+                || method.getName().startsWith("test")
+                        && Stream.<Class<?>>iterate(method.getDeclaringClass(), Objects::nonNull, Class::getSuperclass)
+                                .anyMatch(type -> type.getName().equals("junit.framework.TestCase"));
+    }
+
+    /** The id of the engine that runs it. */
+    public String engine() {
+        if (isOfJqwik()) {
+            return "jqwik";
+        }
+        return isOfJunit4(method) ? "junit-vintage" : "junit-jupiter";
     }
 
     /** Whether it is a property or an example of jqwik. */

@@ -164,7 +164,7 @@ public record Lab(
 
     /** The package of what the learner's class speaks of. */
     public String vocabulary() {
-        return exercise.type().getPackageName();
+        return exercise.hasInterface() ? exercise.type().getPackageName() : "gossipkit." + id;
     }
 
     /** All items, those of the bonus last. */

@@ -13,19 +13,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Reads the card of a lab. */
-final class LabCard {
+public final class LabCard {
 
     private static final int LAST = 100;
 
     private final CardNode card;
+    private final ClassLoader checks;
     private int rulesSoFar;
     private final Set<String> essential = new TreeSet<>();
     private final Map<String, List<String>> hints = new TreeMap<>();
     private final Map<String, Clause> clauses = new TreeMap<>();
 
-    private LabCard(CardNode card) {
+    private LabCard(CardNode card, ClassLoader checks) {
+        this.checks = checks;
         this.card = card;
     }
 
@@ -35,7 +38,12 @@ final class LabCard {
     }
 
     static Lab read(CardNode card) {
-        return new LabCard(card).lab();
+        return read(card, LabCard.class.getClassLoader());
+    }
+
+    /** Reads the card of an imported lab whose checks that class loader has. */
+    public static Lab read(CardNode card, ClassLoader checks) {
+        return new LabCard(card, checks).lab();
     }
 
     private Lab lab() {
@@ -66,7 +74,8 @@ final class LabCard {
     }
 
     private Part part(CardNode part, boolean bonus) {
-        Optional<Part.Imported> imported = part.find("imported").map(LabCard::imported);
+        Optional<Part.Imported> imported = part.find("imported")
+                .map(node -> imported(node, part.get("class").text()));
         List<Rule> rules = part.find("rules").map(CardNode::entries).orElse(Map.of()).entrySet().stream()
                 .map(rule ->
                         new Rule(rule.getKey(), ++rulesSoFar, rule.getValue().text()))
@@ -83,7 +92,9 @@ final class LabCard {
                     .forEach((check, texts) -> hints.put(id + "." + check, texts.oneOrMoreTexts()));
         });
 
-        Class<?> type = type(part.get("implements"), part.get("implements").text());
+        Class<?> type = imported.isPresent() && part.find("implements").isEmpty()
+                ? Object.class
+                : type(part.get("implements"), part.get("implements").text());
         return new Part(
                 part.get("class").text(),
                 type,
@@ -103,11 +114,21 @@ final class LabCard {
                 .toList();
     }
 
-    private static Part.Imported imported(CardNode node) {
+    private Part.Imported imported(CardNode node, String className) {
+        String stub = "gossipkit.tests." + card.get("id").text() + "." + className;
         return new Part.Imported(
-                type(node.get("standIn"), node.get("standIn").text()),
-                node.find("packages").map(CardNode::texts).orElse(List.of()),
-                new TreeSet<>(node.find("leftOut").map(CardNode::texts).orElse(List.of())));
+                ReflectionSupport.tryToLoadClass(stub, checks)
+                        .getOrThrow(missing -> node.wrong("needs a class that does not exist: " + stub)),
+                node.find("classes").map(CardNode::texts).orElse(List.of(className)),
+                list(node, "given"),
+                node.find("runsIn").map(CardNode::text).orElse(""),
+                list(node, "packages"),
+                new TreeSet<>(list(node, "leftOut")),
+                Math.max(1, node.find("limitFactor").map(CardNode::number).orElse(1)));
+    }
+
+    private static List<String> list(CardNode node, String key) {
+        return node.find(key).map(CardNode::texts).orElse(List.of());
     }
 
     private static int points(CardNode points) {

@@ -1,7 +1,6 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.remote.host.Contract;
-import gossipkit.grading.remote.objects.Crossing;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,7 +10,7 @@ import java.util.function.ToIntFunction;
  * What a lab asks of one class of the learner's.
  *
  * @param className its name, without the package
- * @param type the interface that it implements
+ * @param type the interface that it implements; {@code Object} if an imported lab demands none
  * @param constructor the parameters of its one public constructor
  * @param rules the rules that it has to follow, in the order of the instructions
  * @param items what it is marked by, in that order
@@ -36,11 +35,22 @@ public record Part(
     /**
      * What {@code lab import} has made of an exercise.
      *
-     * @param standIn the class that the checks call {@code new} on; it declares all that they may call
+     * @param stub the declarations of the learner's class, which the checks are compiled against
+     * @param classes the simple names of all classes that learners write
+     * @param given the simple names of the classes that they get
+     * @param runsIn the package that tests and submission see themselves in; empty for none
      * @param packages where the exercise was before: submissions may be there too
      * @param leftOut the ids of the tests that are no checks
+     * @param limitFactor multiplies the limits of steps and calls
      */
-    public record Imported(Class<?> standIn, List<String> packages, Set<String> leftOut) {}
+    public record Imported(
+            Class<?> stub,
+            List<String> classes,
+            List<String> given,
+            String runsIn,
+            List<String> packages,
+            Set<String> leftOut,
+            int limitFactor) {}
 
     /**
      * What it costs if answers depend on an order or a hash code that the JVM chooses.
@@ -61,13 +71,17 @@ public record Part(
 
     /** What can be called on the class, as both ends of a pipe know it. */
     public Contract contract() {
-        return imported.isPresent() ? Contract.ofWholeClass(type) : new Contract(type, constructor, view.orElse(null));
+        return new Contract(type, constructor, view.orElse(null));
     }
 
     /** A sentence for each constructor and method that uses what cannot go over a pipe. */
     public List<String> whatCannotCross() {
-        return imported.map(one -> Crossing.problems(type, one.standIn()))
-                .orElseGet(() -> Contract.problems(type, constructor));
+        return imported.isPresent() ? List.of() : Contract.problems(type, constructor);
+    }
+
+    /** Whether the class implements one of the lab's API types. Of the imported labs, only those of release 1.2.0 do. */
+    public boolean hasInterface() {
+        return type != Object.class;
     }
 
     /** The file that the class is in. */

@@ -7,28 +7,40 @@ import gossipkit.grading.remote.disguise.DisguisingWrapper;
 import gossipkit.grading.remote.host.LocalHost;
 import java.io.IOException;
 
-/** A trusted class that tests are run on. It lives in this process, in disguise, and serves one run at a time. */
+/**
+ * A trusted class that tests are run on. It lives in this process, in disguise, and serves one run at a time. That of an
+ * imported lab is sent to the process of the tests instead.
+ */
 public final class Implementation {
 
-    private final String name;
+    private final CompiledSubject compiled;
     private final LocalHost host;
     private long secret;
 
     /** @throws GraderFault if it is no class of its lab */
     public Implementation(CompiledSubject compiled) {
         Part part = compiled.lab().exercise();
-        this.name = compiled.name();
+        this.compiled = compiled;
         try {
-            this.host = new LocalHost(
-                    compiled.classes(), compiled.className(part), part.contract(), new DisguisingWrapper(() -> secret));
+            this.host = compiled.lab().isImported()
+                    ? null
+                    : new LocalHost(
+                            compiled.classes(),
+                            compiled.className(part),
+                            part.contract(),
+                            new DisguisingWrapper(() -> secret));
         } catch (ReflectiveOperationException e) {
-            throw new GraderFault(name + " cannot be loaded: " + e.getMessage(), e);
+            throw new GraderFault(name() + " cannot be loaded: " + e.getMessage(), e);
         }
     }
 
     /** As reports write it: {@code the reference}, {@code the variant generous}, {@code mutant:ID}. */
     public String name() {
-        return name;
+        return compiled.name();
+    }
+
+    CompiledSubject compiled() {
+        return compiled;
     }
 
     /** @param runSecret rules the random choices of the members that are made from now on */
@@ -41,6 +53,8 @@ public final class Implementation {
     }
 
     void endRun() {
-        host.endRun();
+        if (host != null) {
+            host.endRun();
+        }
     }
 }

@@ -2,6 +2,7 @@ package gossipkit.grading.core.owntests;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.owntests.TestList.Test;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.sandbox.TestProcess;
@@ -63,13 +64,16 @@ public final class TestRunner {
             Progress progress)
             throws Ungradable {
         process.load(compiled, seed);
+        Optional<LinkedBench> linked = Optional.of(sources.lab())
+                .filter(Lab::isImported)
+                .map(lab -> new LinkedBench(lab, compiled, process, seed));
         TestRunner runner = new TestRunner(sources, compiled);
         List<Test> tests = runner.find(process);
         if (!tests.isEmpty()) {
             TestBench ready = bench.get();
             Rounds rounds = Rounds.of(sources, ready.reference(), seed);
             Duration deadline = Session.ofThisThread().plus(Limits.COMPUTING_OF_TESTS);
-            Trial.Setting setting = new Trial.Setting(process, ready, rounds, tests.size(), deadline);
+            Trial.Setting setting = new Trial.Setting(process, ready, linked, rounds, tests.size(), deadline);
             for (int done = 0; done < tests.size(); done++) {
                 runner.run(tests.get(done), setting);
                 progress.ended(done + 1, tests.size());

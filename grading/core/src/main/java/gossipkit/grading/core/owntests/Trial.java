@@ -49,10 +49,17 @@ final class Trial {
     /**
      * What the trials of one learner's tests share.
      *
+     * @param linked present in an imported lab, where no call passes the grader, so that none can be replayed
      * @param tests how many there are
      * @param deadline the value of {@link #computed} after which no run begins
      */
-    record Setting(TestProcess process, TestBench bench, Rounds rounds, int tests, Duration deadline) {
+    record Setting(
+            TestProcess process,
+            TestBench bench,
+            Optional<LinkedBench> linked,
+            Rounds rounds,
+            int tests,
+            Duration deadline) {
 
         /** The CPU time of the tests and of the implementations so far. */
         Duration computed() {
@@ -132,7 +139,7 @@ final class Trial {
 
     private boolean isRepeated(Transcript transcript, Implementation other, Round round) throws Rejected {
         try (Session session = session(other, round, Limits.CALLS_OF_TEST)) {
-            return transcript.isRepeatedBy(session);
+            return setting.linked().isEmpty() && transcript.isRepeatedBy(session);
         }
     }
 
@@ -191,6 +198,7 @@ final class Trial {
     }
 
     private Run run(Implementation implementation, Round round, int callsMax) throws Rejected {
+        setting.linked().ifPresent(bench -> bench.use(implementation));
         Transcript transcript = new Transcript();
         try (Session session = session(implementation, round, callsMax)) {
             TestResult result =

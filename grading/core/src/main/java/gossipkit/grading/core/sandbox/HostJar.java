@@ -6,7 +6,6 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.remote.host.Host;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
-import gossipkit.grading.remote.objects.Port;
 import gossipkit.net.Bytes;
 import gossipkit.tests.purity.jdk.ConcurrentTreeMap;
 import java.io.IOException;
@@ -43,7 +42,7 @@ final class HostJar {
     static void addHost(JarOutputStream jar) throws IOException {
         addVocabularies(jar);
         add(jar, Host.class);
-        add(jar, Port.class);
+
         add(jar, MemberJvm.class);
         add(jar, ConcurrentTreeMap.class);
         add(jar, ClassReader.class);
@@ -54,7 +53,9 @@ final class HostJar {
     /** Adds the vocabularies of all labs and what they share, but neither the simulator nor what learners write, which lie beside them. */
     private static void addVocabularies(JarOutputStream jar) throws IOException {
         for (Lab lab : Labs.all()) {
-            add(jar, lab.exercise().type());
+            if (lab.exercise().hasInterface()) {
+                add(jar, lab.exercise().type());
+            }
         }
         add(jar, Bytes.class);
     }

@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.SubjectLoader;
@@ -14,6 +15,9 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Loads untrusted submissions: each runs in a process of its own, in the best box of this machine. */
 public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
@@ -22,6 +26,7 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
     private final Box box;
     private final CompilerProcess compiler;
     private final SpareHost hosts;
+    private final Map<Lab, CheckSandbox> ofImportedLabs = new ConcurrentHashMap<>();
 
     private IsolatedSubjects(TemporaryFolder folder) {
         this.folder = folder;
@@ -78,7 +83,9 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
 
     /** @throws Ungradable as {@link #load(SubjectSources)} */
     public CompiledSubject compile(SubjectSources sources) throws Ungradable {
-        hosts.prepare();
+        if (!sources.lab().isImported()) {
+            hosts.prepare();
+        }
         return compiler.compile(sources);
     }
 
@@ -91,7 +98,13 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
                 compiled.name(),
                 lab,
                 isolation(),
-                new RemoteInstances(hosts, compiled, lab.exercise(), budget),
+                lab.isImported()
+                        ? new LinkedSubject(
+                                compiled,
+                                Optional.of(ofImportedLabs
+                                        .computeIfAbsent(lab, CheckSandbox::new)
+                                        .open(budget)))
+                        : new RemoteInstances(hosts, compiled, lab.exercise(), budget),
                 compiled.bonus()
                         .load(bonus -> Bonus.of(
                                 new RemoteInstances(hosts, bonus, lab.bonus().orElseThrow(), budget))),
@@ -101,6 +114,7 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
     @Override
     public void close() {
         hosts.close();
+        ofImportedLabs.values().forEach(CheckSandbox::close);
         compiler.close();
         // A compiler that was killed leaves its own files there.
         folder.close();

@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.Limits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -58,7 +59,8 @@ public final class IsolatedTests implements AutoCloseable {
 
     /** A new process, for the tests of one learner. A box ends it when the thread ends that has started it. */
     public TestProcess newProcess() {
-        return new TestProcess(Jvm.testHost(box, jars()));
+        return new TestProcess(
+                TestProcess.hosts(Jvm.testHost(box, jars()), Limits.COMPUTING_OF_TEST), Limits.COMPUTING_OF_TEST);
     }
 
     @Override

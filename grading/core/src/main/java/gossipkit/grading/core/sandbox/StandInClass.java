@@ -1,12 +1,9 @@
 package gossipkit.grading.core.sandbox;
 
-import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.OwnTestsCompiler;
-import gossipkit.grading.remote.testrunner.Forward;
 import gossipkit.grading.remote.testrunner.StandIn;
-import java.util.Map;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -23,9 +20,7 @@ final class StandInClass {
     /** Its class file. */
     static byte[] of(Lab lab) {
         Part part = lab.exercise();
-        if (part.imported().isPresent()) {
-            return moved(part.imported().get().standIn(), OwnTestsCompiler.classUnderTest(lab));
-        }
+
         ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         type.visit(
                 Opcodes.V17,
@@ -41,14 +36,6 @@ final class StandInClass {
                 .forEach(method -> addMethod(type, Type.getType(part.type()), method));
         type.visitEnd();
         return type.toByteArray();
-    }
-
-    /** The checks of an imported lab have a stand-in already. Here it gets another name, and calls another class. */
-    private static byte[] moved(Class<?> standIn, String name) {
-        Map<String, String> names = Map.of(
-                Type.getInternalName(standIn), name.replace('.', '/'),
-                Type.getInternalName(gossipkit.tests.Forward.class), Type.getInternalName(Forward.class));
-        return ClassFiles.renamed(ClassFiles.read(standIn.getClassLoader(), standIn.getName()), names);
     }
 
     private static void addConstructor(ClassWriter type, Part part) {

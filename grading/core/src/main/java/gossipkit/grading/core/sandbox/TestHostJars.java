@@ -1,22 +1,28 @@
 package gossipkit.grading.core.sandbox;
 
-import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.core.submission.OwnTestsCompiler;
-import gossipkit.grading.core.submission.TestLibraries;
+import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.remote.client.RemoteObject;
+import gossipkit.grading.remote.testrunner.CheckRunner;
 import gossipkit.grading.remote.testrunner.SeedHook;
 import gossipkit.sim.Simulation;
+import gossipkit.tests.Check;
+import gossipkit.tests.FalseFirst;
+import gossipkit.tests.story.Story;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
 import net.jqwik.api.lifecycle.LifecycleHook;
+import net.jqwik.api.providers.ArbitraryProvider;
 
 /** All that a process with somebody's tests in it gets to see: libraries, the vocabulary, the simulator, the host. */
 final class TestHostJars {
@@ -25,40 +31,46 @@ final class TestHostJars {
 
     private TestHostJars() {}
 
-    /**
-     * Writes them.
-     *
-     * @param folder an empty one
-     * @throws GraderFault if they cannot be written
-     */
-    static void write(Path folder) {
-        try {
-            writeKit(folder.resolve(KIT));
-            for (Path library : TestLibraries.toRunWith()) {
-                // As a stream, so that the copy can be changed even if the original is read-only.
-                try (InputStream bytes = Files.newInputStream(library)) {
-                    Files.copy(bytes, folder.resolve(library.getFileName()));
+    /** Writes the jars for learners' tests into an empty folder. */
+    static void write(Path folder) throws IOException {
+        try (JarOutputStream jar = begin(folder, TestLibrary.OF_LEARNERS, SeedHook.class)) {
+            HostJar.add(jar, Simulation.class);
+            for (Lab lab : Labs.all()) {
+                if (!lab.isImported()) {
+                    HostJar.add(jar, OwnTestsCompiler.classUnderTest(lab), StandInClass.of(lab));
                 }
             }
-            LibraryPatches.applyIn(folder);
-        } catch (IOException e) {
-            throw new GraderFault("the host of tests cannot be prepared: " + e.getMessage(), e);
         }
+        LibraryPatches.applyIn(folder);
     }
 
-    private static void writeKit(Path file) throws IOException {
-        try (OutputStream bytes = Files.newOutputStream(file);
-                JarOutputStream jar = new JarOutputStream(bytes)) {
-            HostJar.addHost(jar);
-            HostJar.add(jar, Simulation.class);
-            HostJar.add(jar, RemoteObject.class);
-            HostJar.add(jar, SeedHook.class);
-            for (Lab lab : Labs.all()) {
-                HostJar.add(jar, OwnTestsCompiler.classUnderTest(lab), StandInClass.of(lab));
-            }
-            jar.putNextEntry(new ZipEntry("META-INF/services/" + LifecycleHook.class.getName()));
-            jar.write(SeedHook.class.getName().getBytes(StandardCharsets.UTF_8));
-            jar.closeEntry();
+    /** Writes the jars and resources for the checks of an imported lab. These are trusted, so no library is patched. */
+    static void write(Path folder, Lab lab) throws IOException {
+        try (JarOutputStream jar = begin(folder, TestLibrary.of(lab), CheckRunner.JqwikHook.class)) {
+            HostJar.add(jar, Check.class);
+            HostJar.add(jar, Story.class);
+            addService(jar, ArbitraryProvider.class, FalseFirst.class);
         }
+        ImportedClasses.of(lab).writeResources(folder.resolve(ImportedClasses.RESOURCES));
+    }
+
+    private static JarOutputStream begin(Path folder, List<TestLibrary> libraries, Class<?> hook) throws IOException {
+        for (Path library : TestLibrary.jars(libraries)) {
+            // As a stream, so that the copy can be changed even if the original is read-only.
+            try (InputStream bytes = Files.newInputStream(library)) {
+                Files.copy(bytes, folder.resolve(library.getFileName()));
+            }
+        }
+        JarOutputStream jar = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(folder.resolve(KIT))));
+        HostJar.addHost(jar);
+        HostJar.add(jar, RemoteObject.class);
+        HostJar.add(jar, SeedHook.class);
+        addService(jar, LifecycleHook.class, hook);
+        return jar;
+    }
+
+    private static void addService(JarOutputStream jar, Class<?> service, Class<?> provider) throws IOException {
+        jar.putNextEntry(new ZipEntry("META-INF/services/" + service.getName()));
+        jar.write(provider.getName().getBytes(StandardCharsets.UTF_8));
     }
 }

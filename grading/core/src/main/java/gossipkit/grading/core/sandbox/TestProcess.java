@@ -3,21 +3,28 @@ package gossipkit.grading.core.sandbox;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.CompiledTests;
+import gossipkit.grading.remote.host.Codec;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
-import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.Protocol;
+import gossipkit.grading.remote.host.StandIns;
+import gossipkit.grading.remote.testrunner.CheckAnswer;
+import gossipkit.grading.remote.testrunner.CheckRequest;
+import gossipkit.grading.remote.testrunner.LinkedClasses;
 import gossipkit.grading.remote.testrunner.TestMethod;
 import gossipkit.grading.remote.testrunner.TestProtocol;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
- * A warm process with one learner's tests in it. It has no implementation: the grader answers its calls, and only the
- * grader knows by which one. If a test ends the process, or must be stopped, the next run gets a new process.
+ * A warm process with tests in it. In an imported lab it has the implementation too. In any other, the grader answers
+ * its calls. If a test ends the process, or must be stopped, the next run gets a new process.
  */
 public final class TestProcess implements AutoCloseable {
 
@@ -27,9 +34,12 @@ public final class TestProcess implements AutoCloseable {
     /** No limit: each answer has one, and the caller watches {@link #computed}. */
     private static final Duration LIFE = Duration.ofDays(1);
 
-    private final List<String> command;
+    private final Hosts hosts;
+    private final Duration limit;
     private final Encoder request = new Encoder(Protocol.FRAME_BYTES_MAX);
-    private CompiledTests tests;
+    private Map<String, byte[]> tests;
+    private LinkedClasses subject = LinkedClasses.NONE;
+    private LinkedClasses sent;
     private long seed;
     private ChildProcess child;
     private boolean loaded;
@@ -49,25 +59,41 @@ public final class TestProcess implements AutoCloseable {
     }
 
     /** Starts it, so that it is ready when the tests are compiled. */
-    TestProcess(List<String> command) {
-        this.command = List.copyOf(command);
+    TestProcess(Hosts hosts, Duration limit) {
+        this.hosts = hosts;
+        this.limit = limit;
         start();
     }
 
+    static Hosts hosts(List<String> command, Duration limit) {
+        return () -> new ChildProcess(command, limit, LIFE);
+    }
+
     private void start() {
-        child = new ChildProcess(command, Limits.COMPUTING_OF_TEST, LIFE);
+        child = hosts.next();
+        sent = LinkedClasses.NONE;
         loaded = false;
         runs = 0;
     }
 
     /**
-     * Gives it its tests; call this once, before anything else.
+     * Gives it its tests; call this before anything else.
      *
      * @param randomSeed of all random numbers that the tests draw
      */
     public void load(CompiledTests compiled, long randomSeed) {
-        tests = compiled;
+        tests = new TreeMap<>(compiled.classes());
+        tests.replaceAll((name, bytes) -> StandIns.usedIn(bytes));
         seed = randomSeed;
+    }
+
+    void loadChecks(Map<String, byte[]> checks) {
+        tests = checks;
+    }
+
+    /** From now on the tests of an imported lab run on those classes. */
+    public void use(LinkedClasses classes) {
+        subject = classes;
     }
 
     private void prepare(int kind) {
@@ -82,6 +108,13 @@ public final class TestProcess implements AutoCloseable {
             loaded = true;
             sendTests();
         }
+        if (sent != subject) {
+            request.clear();
+            request.u8(TestProtocol.SUBJECT);
+            Codec.of(LinkedClasses.class).write(request, subject);
+            sendClasses();
+            sent = subject;
+        }
         runs++;
         request.clear();
         request.u8(kind);
@@ -91,10 +124,14 @@ public final class TestProcess implements AutoCloseable {
         request.clear();
         request.u8(TestProtocol.LOAD);
         request.i64(seed);
-        tests.classes().forEach((name, bytes) -> {
+        tests.forEach((name, bytes) -> {
             request.text(name);
             request.blob(bytes);
         });
+        sendClasses();
+    }
+
+    private void sendClasses() {
         try {
             exchange();
         } catch (IOException gone) {
@@ -146,6 +183,22 @@ public final class TestProcess implements AutoCloseable {
         }
     }
 
+    CheckAnswer check(CheckRequest check) {
+        prepare(TestProtocol.CHECK);
+        Codec.of(CheckRequest.class).write(request, check);
+        try {
+            return (CheckAnswer) Codec.of(CheckAnswer.class).read(exchange());
+        } catch (IOException gone) {
+            String stopped = child.wasIdle()
+                    ? "waits for ever"
+                    : "took more than " + limit.toSeconds() + " s of CPU time: " + EndlessCall.SLOW_OR_ENDLESS;
+            TestResult end = end();
+            throw end.outcome() == Outcome.TIMED_OUT
+                    ? new HostGone(HostGone.Reason.TIMED_OUT, "the test " + stopped)
+                    : new HostGone(HostGone.Reason.CRASHED, "the test " + end.message());
+        }
+    }
+
     /** The CPU time of all its processes so far; it is up to a second behind. */
     public Duration computed() {
         if (child != null) {
@@ -164,6 +217,7 @@ public final class TestProcess implements AutoCloseable {
     private static Outcome outcome(int kind) throws IOException {
         return switch (kind) {
             case TestProtocol.PASSED -> Outcome.PASSED;
+            case TestProtocol.STOPPED -> Outcome.TIMED_OUT;
             case TestProtocol.FAILED -> Outcome.FAILED;
             case TestProtocol.NOT_RUN, TestProtocol.TRAPPED -> Outcome.NOT_RUN;
             default -> throw new IOException("no kind of outcome");
@@ -175,8 +229,7 @@ public final class TestProcess implements AutoCloseable {
         try {
             if (child.wasTooSlow()) {
                 return new TestResult(
-                        Outcome.TIMED_OUT,
-                        "was stopped after " + Limits.COMPUTING_OF_TEST.toSeconds() + " s without a call or a result");
+                        Outcome.TIMED_OUT, "was stopped after " + limit.toSeconds() + " s without a call or a result");
             }
             if (child.wasKilledFromOutside()) {
                 throw new GraderFault("the process of the tests was killed from outside: is there enough memory?");

@@ -29,8 +29,13 @@ public final class Budget {
 
     /** A call took so many steps. */
     public synchronized void spendSteps(long taken) {
+        spendSteps(taken, taken);
+    }
+
+    /** Several calls took so many steps, in all and in the longest one. */
+    public synchronized void spendSteps(long taken, long ofLongestCall) {
         steps -= taken;
-        stepsOfCallMax = Math.max(stepsOfCallMax, taken);
+        stepsOfCallMax = Math.max(stepsOfCallMax, ofLongestCall);
     }
 
     /** The steps of all calls of this grade so far. */

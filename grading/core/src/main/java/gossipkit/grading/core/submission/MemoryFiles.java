@@ -2,17 +2,23 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.remote.host.SubmissionLoader;
 import gossipkit.net.Bytes;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.tools.FileObject;
@@ -29,6 +35,7 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
 
     private final TreeMap<String, ClassFile> made = new TreeMap<>();
     private final Predicate<String> visible;
+    private Function<String, Map<String, byte[]>> provided = packageName -> Map.of();
 
     /**
      * @param classPath jars and folders
@@ -42,18 +49,41 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
 
     /** The simulator lies in the same jar, the starter too: neither is for the subject to use. */
     static MemoryFiles vocabularyOnly(StandardJavaFileManager files, Lab lab) throws IOException {
-        Class<?> type = lab.exercise().type();
-        return new MemoryFiles(
+        Class<?> type = lab.exercise().hasInterface() ? lab.exercise().type() : Bytes.class;
+        MemoryFiles world = new MemoryFiles(
                 files,
                 Stream.of(type, Bytes.class).map(CodeSources::of).distinct().toList(),
-                Set.of(type.getPackageName(), SubmissionLoader.SHARED)::contains);
+                Set.of(lab.vocabulary(), SubmissionLoader.SHARED)::contains);
+        return world.providing(name -> lab.isImported() && name.matches("gossipkit\\.(exercise|solution)\\.\\w+")
+                ? ImportedClasses.of(lab).givenIn(name)
+                : Map.of());
+    }
+
+    /** Adds to each package the class files that the function gives for its name. */
+    MemoryFiles providing(Function<String, Map<String, byte[]>> classesOfPackage) {
+        provided = classesOfPackage;
+        return this;
+    }
+
+    @Override
+    public String inferBinaryName(Location location, JavaFileObject file) {
+        return file instanceof ClassFile own ? own.binaryName : super.inferBinaryName(location, file);
     }
 
     @Override
     public Iterable<JavaFileObject> list(
             Location location, String packageName, Set<JavaFileObject.Kind> kinds, boolean recurse) throws IOException {
         boolean hidden = location == StandardLocation.CLASS_PATH && !visible.test(packageName);
-        return hidden ? List.of() : super.list(location, packageName, kinds, recurse);
+        if (!hidden) {
+            return super.list(location, packageName, kinds, recurse);
+        }
+        List<JavaFileObject> files = new ArrayList<>();
+        provided.apply(packageName).forEach((name, bytes) -> {
+            ClassFile file = new ClassFile(name);
+            file.bytes.writeBytes(bytes);
+            files.add(file);
+        });
+        return files;
     }
 
     @Override
@@ -74,8 +104,16 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
 
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
+        private final String binaryName;
+
         ClassFile(String binaryName) {
             super(URI.create("memory:///" + binaryName.replace('.', '/') + ".class"), Kind.CLASS);
+            this.binaryName = binaryName;
+        }
+
+        @Override
+        public InputStream openInputStream() {
+            return new ByteArrayInputStream(bytes());
         }
 
         @Override

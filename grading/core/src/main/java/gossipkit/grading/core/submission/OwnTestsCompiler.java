@@ -1,8 +1,11 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.linking.ImportedClasses;
+import gossipkit.grading.core.linking.RepeatableTests;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
 import gossipkit.grading.remote.testrunner.Trap;
 import gossipkit.net.Address;
@@ -85,7 +88,9 @@ public final class OwnTestsCompiler {
         Lab lab = sources.lab();
         TreeMap<String, String> files = new TreeMap<>(tests);
         // No path of a learner has an empty folder name.
-        files.put("kit//" + lab.exercise().file(), StandIn.source(lab));
+        if (!lab.isImported()) {
+            files.put("kit//" + lab.exercise().file(), StandIn.source(lab));
+        }
         files.put("kit//Trap.java", TRAP);
         SortedMap<String, byte[]> classes = new TreeMap<>(javac.compile(
                 new SubjectSources(sources.name(), lab, files),
@@ -115,13 +120,19 @@ public final class OwnTestsCompiler {
     }
 
     private static Gate gate(Lab lab) {
-        return Gate.forTests(lab.vocabulary(), List.of(classUnderTest(lab), RepeatableJdk.class.getName()), Trap.class);
+        List<String> types = new ArrayList<>(List.of(RepeatableJdk.class.getName()));
+        SubjectPackage.classesOf(lab).forEach(name -> types.add(SubjectPackage.ofLearners(lab) + "." + name));
+        return Gate.forTests(lab.vocabulary(), types, Trap.class);
     }
 
     private static MemoryFiles world(StandardJavaFileManager files, Lab lab) throws IOException {
-        List<Path> classPath = new ArrayList<>(TestLibraries.toCompileWith());
+        List<Path> classPath = new ArrayList<>(TestLibrary.jars(TestLibrary.OF_LEARNERS));
+        classPath.add(CodeSources.of(Address.class));
         ActiveCourse.vocabularies().ifPresent(classPath::add);
-        return new MemoryFiles(files, classPath, name -> isVisible(name, lab));
+        return new MemoryFiles(files, classPath, name -> isVisible(name, lab))
+                .providing(name -> lab.isImported() && name.equals(SubjectPackage.ofLearners(lab))
+                        ? ImportedClasses.of(lab).apiIn(name)
+                        : Map.of());
     }
 
     private static boolean isVisible(String packageName, Lab lab) {

@@ -27,6 +27,10 @@ public record Relocation(Set<String> from, SortedMap<String, String> names) {
     static Optional<Relocation> of(Lab lab) {
         return lab.exercise().imported().map(imported -> {
             SortedMap<String, String> names = new TreeMap<>();
+            if (!lab.exercise().hasInterface()) {
+                imported.given().forEach(name -> names.put(name, SubjectPackage.ofLearners(lab) + "." + name));
+                return new Relocation(Set.copyOf(imported.packages()), names);
+            }
             try {
                 CodeSources.packageOf(lab.exercise().type()).keySet().stream()
                         .filter(name -> !name.contains("$"))
@@ -46,7 +50,9 @@ public record Relocation(Set<String> from, SortedMap<String, String> names) {
 
     /** Whether it is a copy of the vocabulary that came with the exercise. */
     boolean isCopy(Outline file) {
-        return covers(file) && !file.types().isEmpty() && names.keySet().containsAll(file.types());
+        return (covers(file) || names.values().containsAll(file.qualifiedTypes()))
+                && !file.types().isEmpty()
+                && names.keySet().containsAll(file.types());
     }
 
     /** The same files, with those that it covers in that package. */

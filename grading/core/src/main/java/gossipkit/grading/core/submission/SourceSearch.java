@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Part;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.LinkedHashMap;
@@ -58,6 +59,7 @@ final class SourceSearch {
         if (used.texts().get(wanted.file()).isBlank()) {
             throw new Ungradable(Verdict.NOT_FOUND, name, main.name() + " is empty: hand in your class");
         }
+        addOtherClasses(wanted.lab(), main, used);
         used = withBonus(wanted, main, helpers).orElse(used);
         passedOver.putAll(used.passedOver());
         FileSelection selection = new LeftOutFiles(inventory, wanted, main).selection(used, passedOver);
@@ -115,6 +117,23 @@ final class SourceSearch {
     private UsedFiles used(WantedClass wanted, SourceFile main, TypeIndex<SourceFile> helpers)
             throws IOException, Ungradable {
         return new UsedFiles(name, helpers, order, main).add(wanted.file(), main);
+    }
+
+    /** An imported lab may ask for classes that its first class does not use. A missing one fails only its tests. */
+    private void addOtherClasses(Lab lab, SourceFile main, UsedFiles used) throws IOException, Ungradable {
+        for (String type : lab.exercise().imported().map(Part.Imported::classes).orElse(List.of())) {
+            List<SourceFile> files = inventory.sources().stream()
+                    .filter(file -> file.declares(type)
+                            && !SubjectPackage.isProvided(file.outline().packageName()))
+                    .toList();
+            if (!files.isEmpty() && files.stream().map(SourceFile::path).noneMatch(used.paths()::contains)) {
+                Copies copies = rank(
+                        UsedFiles.preferNear(new Copies(name, type, files), main), WantedClass.of(lab, lab.exercise()));
+                SourceFile chosen = copies.choose();
+                passedOver.putAll(copies.passedOver());
+                used.add(chosen.outline().publicType().orElse(type) + ".java", chosen);
+            }
+        }
     }
 
     /** Copies of the kit's types are no helpers: the grader has its own. Neither are other copies of the class. */

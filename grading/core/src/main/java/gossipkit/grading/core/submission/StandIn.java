@@ -3,10 +3,8 @@ package gossipkit.grading.core.submission;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
-import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -37,7 +35,8 @@ public final class StandIn {
     static String source(Lab lab) {
         Part part = lab.exercise();
         if (part.imported().isPresent()) {
-            return sourceOf(part.imported().get().standIn(), SubjectPackage.ofLearners(lab));
+            return "package " + SubjectPackage.ofLearners(lab) + "; abstract class " + part.className()
+                    + (part.hasInterface() ? " implements " + name(part.type()) : "") + " {}";
         }
         String methods = Stream.of(part.type().getMethods())
                 .filter(method -> Modifier.isAbstract(method.getModifiers()))
@@ -47,20 +46,6 @@ public final class StandIn {
         return "package " + SubjectPackage.ofLearners(lab) + ";\npublic final class " + part.className()
                 + " implements " + name(part.type()) + " {\npublic " + part.className()
                 + parameters(part.constructor().toArray(Class<?>[]::new)) + " {}\n" + methods + "}\n";
-    }
-
-    private static String sourceOf(Class<?> standIn, String packageName) {
-        ClassSource source = new ClassSource(standIn, name -> name);
-        List<String> members = Stream.concat(
-                        Stream.of(standIn.getDeclaredFields())
-                                .filter(ClassSource::isConstant)
-                                .map(source::constant),
-                        Stream.<Executable>concat(
-                                        Stream.of(standIn.getConstructors()), Stream.of(standIn.getDeclaredMethods()))
-                                .filter(member -> !member.isSynthetic())
-                                .map(member -> source.member(member, "throw null;")))
-                .toList();
-        return source.file(packageName, "public final", List.of(standIn.getInterfaces()), members);
     }
 
     private static String parameters(Type[] types) {

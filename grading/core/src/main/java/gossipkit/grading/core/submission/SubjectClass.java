@@ -6,7 +6,10 @@ import gossipkit.grading.remote.host.SubmissionLoader;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.objectweb.asm.ClassTooLargeException;
+import org.objectweb.asm.MethodTooLargeException;
 
 /** Loads a compiled subject, without running any of it, and checks that its class can be used. */
 final class SubjectClass {
@@ -29,20 +32,33 @@ final class SubjectClass {
      *     interface of the lab, or lacks the constructor
      */
     Instances load() throws Ungradable {
+        if (part.imported().isPresent()) {
+            return linked();
+        }
         Class<?> type = find();
-        require(part.imported().isPresent() || Modifier.isPublic(type.getModifiers()), type + " is not public");
+        require(Modifier.isPublic(type.getModifiers()), type + " is not public");
         require(!type.isInterface(), type + " must be a class");
         require(!Modifier.isAbstract(type.getModifiers()), type + " is abstract: no object can be made of it");
         require(
                 part.type().isAssignableFrom(type),
                 type + " does not implement " + part.type().getName());
-        if (part.imported().isPresent()) {
-            return new WholeClass(part.type(), type);
-        }
+
         try {
             return new SubjectConstructor(constructor(type));
         } catch (IllegalAccessException e) {
             throw notFound(type + " cannot be used: " + e.getMessage());
+        }
+    }
+
+    private Instances linked() throws Ungradable {
+        require(subject.classes().containsKey(name), part.file() + " declares no class " + part.className());
+        require(
+                !part.hasInterface() || part.type().isAssignableFrom(find()),
+                "class " + name + " does not implement " + part.type().getName());
+        try {
+            return new LinkedSubject(subject, Optional.empty());
+        } catch (MethodTooLargeException | ClassTooLargeException e) {
+            throw notFound(e.getMessage() + ": split it");
         }
     }
 

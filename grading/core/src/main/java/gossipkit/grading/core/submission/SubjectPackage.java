@@ -3,6 +3,8 @@ package gossipkit.grading.core.submission;
 import com.sun.source.tree.CompilationUnitTree;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.linking.ImportedClasses;
+import java.util.List;
 
 /** The packages that a subject may lie in, and which one it does. */
 final class SubjectPackage {
@@ -15,6 +17,13 @@ final class SubjectPackage {
     /** The package of the learner's class. */
     static String ofLearners(Lab lab) {
         return OF_LEARNERS + lab;
+    }
+
+    /** The simple names of the classes that a learner's tests find in that package. */
+    static List<String> classesOf(Lab lab) {
+        return lab.isImported()
+                ? ImportedClasses.of(lab).apiNames()
+                : List.of(lab.exercise().className());
     }
 
     /** Whether the class of that lab may lie in that package. */

@@ -79,6 +79,7 @@ final class TestSearch {
                         relocation.filter(old -> old.isCopy(file.outline())).isEmpty())
                 .filter(file -> !SubjectPackage.isProvided(file.outline().packageName()))
                 .filter(file -> lab.parts().stream().noneMatch(part -> file.declares(part.className())))
+                .filter(file -> SubjectPackage.classesOf(lab).stream().noneMatch(file::declares))
                 .filter(file -> others.stream().noneMatch(other -> isIn(file, other)))
                 .toList();
     }

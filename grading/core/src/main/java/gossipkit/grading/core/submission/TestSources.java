@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.CompilerMessages.Located;
 import gossipkit.grading.core.submission.SourceMembers.Member;
@@ -56,7 +57,10 @@ final class TestSources {
         String text = file.getCharContent(true);
         Outline outline = Outline.of(text);
         Matcher junit4 = JUNIT_4.matcher(text);
-        String className = sources.lab().exercise().className();
+        Optional<String> underTest = outline.types().stream()
+                .map(ClassFiles::topLevel)
+                .filter(SubjectPackage.classesOf(sources.lab())::contains)
+                .findFirst();
         if (junit4.find()) {
             String reason = "this is JUnit 4, but the kit runs JUnit 5. Import org.junit.jupiter.api.Test and"
                     + " org.junit.jupiter.api.Assertions, and write @BeforeEach for @Before.";
@@ -65,8 +69,8 @@ final class TestSources {
             String wanted = SubjectPackage.ofLearners(sources.lab());
             String reason = "the file is not in the package " + wanted + ". Begin it with \"package " + wanted + ";\"";
             removeFile(file, 1, Verdict.NOT_FOUND, reason);
-        } else if (outline.types().contains(className)) {
-            removeFile(file, 1, Verdict.NOT_FOUND, "the file declares " + className + ", the class under test.");
+        } else if (underTest.isPresent()) {
+            removeFile(file, 1, Verdict.NOT_FOUND, "the file declares " + underTest.get() + ", the class under test.");
         }
     }
 
@@ -139,7 +143,9 @@ final class TestSources {
         String advice = NOT_VISIBLE.matcher(text).matches()
                 ? " A graded test cannot use your other classes in src/main, methods that you have added to "
                         + sources.lab().exercise().className() + ", or other libraries. Use the methods of "
-                        + sources.lab().exercise().type().getSimpleName() + "."
+                        + (sources.lab().isImported()
+                                ? "the starter"
+                                : sources.lab().exercise().type().getSimpleName()) + "."
                 : "";
         return LeftOut.NOT_COMPILED + text.substring(0, Math.min(text.length(), ERROR_CHARS_MAX)) + "." + advice;
     }

@@ -19,8 +19,12 @@ record WantedClass(Lab lab, String name, Predicate<SourceFile> isStarter) {
      * kit's own copy cannot tell: learners edit it, and their handout may be older.
      */
     static WantedClass of(Lab lab, Part part) {
-        long methods = Arrays.stream(part.type().getDeclaredMethods())
-                .filter(method -> Modifier.isAbstract(method.getModifiers()))
+        long methods = Arrays.stream((part.hasInterface()
+                                ? part.type()
+                                : part.imported().orElseThrow().stub())
+                        .getDeclaredMethods())
+                .filter(method ->
+                        part.hasInterface() ? Modifier.isAbstract(method.getModifiers()) : !method.isSynthetic())
                 .count();
         return new WantedClass(lab, part.className(), file -> file.outline().stubs() >= Math.max(1, methods));
     }

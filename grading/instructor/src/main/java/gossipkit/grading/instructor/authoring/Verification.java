@@ -131,6 +131,13 @@ public final class Verification {
         doing.accept("the starter");
         Path starterFile = subjects.kit().exercise(lab).resolve(lab.exercise().file());
         GradeReport report = outcomes.grade(load(starter), SEED, Optional.empty());
+        if (lab.isImported()) {
+            return new Finding(
+                            "the starter does not pass",
+                            report.verdict() == Verdict.GRADED && !report.passed(),
+                            "it gets " + report.score())
+                    .blaming(starterFile, "take code out of it, or raise the pass mark");
+        }
         return new Finding(
                         "the starter gets 0.0" + (lab.bonus().isPresent() ? " and bonus 0.0" : ""),
                         isNothing(report),

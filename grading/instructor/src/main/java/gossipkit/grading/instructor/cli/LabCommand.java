@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.cli;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
@@ -7,15 +8,20 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.LabTemplate;
 import gossipkit.grading.instructor.authoring.NewLab;
+import gossipkit.grading.instructor.importing.ImportOptions;
 import gossipkit.grading.instructor.importing.LabImport;
 import gossipkit.grading.instructor.importing.LabTrial;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -50,7 +56,7 @@ final class LabCommand implements Callable<Integer> {
     @Command(
             name = "import",
             description = {
-                "Make a lab of an interface, a reference and its JUnit 5 or jqwik tests, and put it into the course that --course names.",
+                "Make a lab of a reference solution and its JUnit or jqwik tests, and put it into the course that --course names.",
                 "Each test class becomes an item. See grading/docs/IMPORTING.md."
             })
     int importFrom(
@@ -60,14 +66,34 @@ final class LabCommand implements Callable<Integer> {
             @Option(
                             names = "--class",
                             paramLabel = "CLASS",
-                            description = "The class that learners write, if the tests use several.")
-                    Optional<String> className) {
+                            description =
+                                    "A class that learners write; may be repeated (default: each class with logic that the tests use).")
+                    List<String> classes,
+            @Option(
+                            names = "--given",
+                            paramLabel = "CLASS",
+                            description = "A class that learners get; may be repeated.")
+                    List<String> given,
+            @Option(
+                            names = "--starter",
+                            paramLabel = "DIR",
+                            description = "Your own starter (default: a generated one).")
+                    Optional<Path> starter,
+            @Option(
+                            names = "--include-disabled",
+                            description = "Also count tests that are marked @Disabled or @Ignore.")
+                    boolean includeDisabled) {
         CourseFolder course = ActiveCourse.folder()
                 .orElseThrow(() -> new UsageError("an imported lab belongs to a course: add --course DIR. "
                         + KitCommand.of("course", "new", "DIR") + " writes one"));
+        ImportOptions options = new ImportOptions(
+                Objects.requireNonNullElse(classes, List.of()),
+                Objects.requireNonNullElse(given, List.of()),
+                starter,
+                includeDisabled);
         String summary;
         try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), name)) {
-            summary = new LabImport(course, name, progress::show).from(folder, className);
+            summary = new LabImport(course, name, progress::show).from(folder, options);
         }
         PrintWriter out = spec.commandLine().getOut();
         out.println(summary + "\nNext: " + KitCommand.of("verify", "--lab", name));
@@ -78,9 +104,16 @@ final class LabCommand implements Callable<Integer> {
     @Command(
             name = "try",
             hidden = true,
-            description = "The second half of lab import, with the new lab on the class path.")
+            description = "Repeat the trial run of an imported lab, and write its result as JSON.")
     int tryImported(@Parameters(index = "0") String name, @Parameters(index = "1") Path result) throws IOException {
-        new LabTrial(equipment, Labs.of(name)).run(result);
+        Lab lab = Labs.of(name);
+        if (!lab.isImported()) {
+            throw new UsageError(name + " is not an imported lab");
+        }
+        new ObjectMapper()
+                .writeValue(
+                        result.toFile(),
+                        LabTrial.run(CheckCatalogue.of(lab), equipment.kit().rootOf(lab), what -> {}));
         return ExitStatus.OK.code();
     }
 

@@ -66,7 +66,7 @@ public final class OwnTestsText {
     public static List<String> advice(OwnTestsReport report) {
         List<String> advice = new ArrayList<>();
         String untouched = ids(report, rule -> !rule.isTouched());
-        if (!untouched.isEmpty()) {
+        if (!untouched.isEmpty() && !report.lab().isImported()) {
             advice.add("No test touches " + untouched + ": on your calls, their mutants answer like the reference."
                     + " Write tests with other calls.");
         }

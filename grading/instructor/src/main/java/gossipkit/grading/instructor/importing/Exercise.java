@@ -1,180 +1,193 @@
 package gossipkit.grading.instructor.importing;
 
+import com.sun.source.tree.Tree;
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.instructor.importing.ExerciseFolder.Source;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells what each type of an exercise is: vocabulary, a part of the reference, or a part of the tests. */
+/** Decides who gets each type of an exercise. */
 final class Exercise {
+    /** What a type is in the lab. A helper is used by the reference alone. */
+    enum Role {
+        LEARNERS,
+        GIVEN,
+        TEST,
+        HELPER,
+        UNUSED
+    }
 
     private final ExerciseFolder folder;
-    private final Source reference;
-    private final List<Source> interfaces;
-    private final Set<Source> ofReference;
-    private final Set<Source> ofTests;
-    private final Uses uses;
-    private final Set<Source> vocabulary;
+    private final Optional<ExerciseFolder> starter;
+    private final List<Source> named;
+    private final Map<Source, JavaText> trees;
+    private final Map<Source, Role> roles = new HashMap<>();
+
+    /** The names that tests, given types and the starter's declarations use. */
+    private final Set<String> needed = new HashSet<>();
 
     /**
-     * @param className the reference, if the user has named it
-     * @throws UsageError if these parts cannot be separated
+     * Reads and compiles what the tests use.
+     *
+     * @throws UsageError if that does not compile, or leaves nothing for learners to write
      */
-    Exercise(ExerciseFolder folder, Optional<String> className) {
-        ReferenceSearch search = new ReferenceSearch(folder);
-        this.folder = folder;
-        this.reference = search.find(className);
-        this.interfaces = search.interfacesOf(reference);
-        this.ofReference = folder.reachedFrom(List.of(reference), Source::isOfTests);
-        ofReference.removeIf(Source::isOfTests);
-        this.ofTests = folder.reachedFrom(
-                folder.sources().stream().filter(Source::isOfTests).toList(), this::isReference);
-        ofTests.remove(reference);
-        this.uses = new Uses(
-                reference.type(), ofTests.stream().<Class<?>>map(Source::type).toList());
-        this.vocabulary = folder.reachedFrom(sharedTypes(), this::isReference);
-        requireSeparable();
-        ofReference.removeAll(vocabulary);
-        ofTests.removeAll(vocabulary);
-    }
-
-    private boolean isReference(Source source) {
-        return source == reference;
-    }
-
-    /** What both a learner's class and the tests need. */
-    private List<Source> sharedTypes() {
-        List<Source> shared = new ArrayList<>(interfaces);
-        ofReference.stream()
-                .filter(one -> ofTests.contains(one) || Throwable.class.isAssignableFrom(one.type()))
-                .forEach(shared::add);
-        Api.declaredBy(reference.type())
-                .filter(uses::has)
-                .flatMap(Api::typesOf)
-                .flatMap(type -> folder.sourceOf(type).stream())
-                .filter(one -> !isReference(one))
-                .forEach(shared::add);
-        boolean hasTestFolder = ofTests.stream().anyMatch(Source::isInTestFolder);
-        ofTests.stream()
-                .filter(one -> !one.isOfTests() && (hasTestFolder || inheritsFromAClass(one)))
-                .filter(one -> folder.reachedFrom(List.of(one), this::isReference).stream()
-                        .noneMatch(used -> isReference(used) || used.isOfTests()))
-                .forEach(shared::add);
-        return shared;
-    }
-
-    private boolean inheritsFromAClass(Source source) {
-        return Stream.ofNullable(source.type().getSuperclass())
-                .anyMatch(parent -> folder.sourceOf(parent).isPresent());
-    }
-
-    private void requireSeparable() {
-        String name = reference.name();
-        for (Source shared : vocabulary) {
-            if (!isReference(shared) && shared.text().words().contains(name)) {
-                throw refused(
-                        shared,
-                        "uses " + name + ", but learners get this file and write " + name
-                                + " themselves. Move that code, such as a static factory, into " + name);
-            }
-            if (!shared.type().isInterface()
-                    && !isReference(shared)
-                    && shared.type().isAssignableFrom(reference.type())) {
-                throw refused(
-                        shared,
-                        "is a superclass of " + name
-                                + " and is used outside of it. Only interfaces can be shared with the tests");
+    Exercise(Path root, ImportOptions options, JavaRelease release) throws IOException {
+        folder = new ExerciseFolder(root, options.starter());
+        starter = options.starter().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ExerciseFolder(options.starter().get(), Optional.of(root)));
+        named = options.classes().stream().map(this::find).toList();
+        named.forEach(one -> roles.put(one, Role.LEARNERS));
+        for (String name : options.given()) {
+            if (roles.put(find(name), Role.GIVEN) == Role.LEARNERS) {
+                throw find(name).refusal("is named by both --class and --given: remove one");
             }
         }
-        if (uses.extendIt()) {
-            throw refused(
-                    reference, "has a subclass among the tests, but they run in another process than a submission");
+        List<Source> start = new ArrayList<>(testClasses());
+        start.addAll(roles.keySet());
+        List<Source> used = folder.reachedFrom(start);
+        requireDistinctNames(used);
+        trees = JavaText.analyze(used, release);
+        used.stream().filter(folder::isOfTests).forEach(test -> roles.putIfAbsent(test, Role.TEST));
+        assignRoles(used);
+    }
+
+    private Source find(String name) {
+        List<String> known = folder.sources().stream()
+                .filter(one -> !folder.hasTests(one))
+                .map(Source::name)
+                .toList();
+        return folder.sources().stream()
+                .filter(one -> name.equals(one.name()) || name.equals(one.qualifiedName()))
+                .findFirst()
+                .orElseThrow(() -> new UsageError("there is no class " + name + " in " + folder.root()
+                        + NearestNames.orAll(name, known, "its classes are")));
+    }
+
+    private List<Source> testClasses() {
+        List<Source> tests = folder.sources().stream()
+                .filter(test -> folder.hasTests(test) && !roles.containsKey(test))
+                .filter(test -> named.isEmpty() || !Collections.disjoint(folder.reachedFrom(List.of(test)), named))
+                .toList();
+        if (tests.isEmpty()) {
+            throw new UsageError("there is no test of JUnit or jqwik in " + folder.root()
+                    + (named.isEmpty() ? "" : " that uses " + named.get(0).name())
+                    + ": name a folder that has both the reference and its tests");
         }
-        for (String field : uses.fields()) {
-            throw refused(
-                    reference,
-                    "has the field " + field
-                            + ", which the tests use. They can use only methods, and constants that are numbers or strings");
-        }
-        for (Class<?> nested : reference.type().getDeclaredClasses()) {
-            boolean isShared = Api.declaredBy(reference.type())
-                            .filter(uses::has)
-                            .flatMap(Api::typesOf)
-                            .anyMatch(nested::equals)
-                    || ofTests.stream()
-                            .anyMatch(test -> test.text()
-                                    .text()
-                                    .matches("(?s).*\\b" + Pattern.quote(name + "." + nested.getSimpleName())
-                                            + "\\b.*"));
-            if (isShared) {
-                throw refused(
-                        reference,
-                        "has the nested type " + nested.getSimpleName()
-                                + ", which the tests use. Move it into a file of its own, or into the interface");
+        return tests;
+    }
+
+    static void requireDistinctNames(List<Source> sources) {
+        Map<String, Source> byName = new HashMap<>();
+        for (Source source : sources) {
+            Source other = byName.put(source.name(), source);
+            if (other != null) {
+                throw source.refusal("is also declared in " + other.file()
+                        + ".\nIf one is the starter, name its folder with --starter. Otherwise rename or remove one.");
             }
         }
     }
 
-    private UsageError refused(Source source, String why) {
-        return new UsageError(folder.root().resolve(source.file()) + ": " + source.name() + " " + why);
+    /** Whatever learners can see needs the types that it names, and these may name further ones. */
+    private void assignRoles(List<Source> used) {
+        used.stream()
+                .filter(one -> Logic.isException(trees.get(one)) && !hasLogic(one)
+                        || inStarter(one).isPresent())
+                .forEach(one -> roles.putIfAbsent(one, defaultRole(one, true)));
+        int known = -1;
+        while (known < roles.size() + needed.size()) {
+            known = roles.size() + needed.size();
+            Stream.of(Role.TEST, Role.GIVEN, Role.LEARNERS)
+                    .forEach(role -> with(role).forEach(this::addWhatItNeeds));
+        }
+        used.forEach(one -> roles.putIfAbsent(one, Role.HELPER));
+        if (with(Role.LEARNERS).isEmpty()) {
+            throw with(Role.TEST)
+                    .get(0)
+                    .refusal("uses no class that "
+                            + (starter.isPresent() ? "differs from the starter" : "has logic of its own")
+                            + ": name the classes that learners write with --class");
+        }
+    }
+
+    private void addWhatItNeeds(Source source) {
+        boolean isWhole = roles.get(source) != Role.LEARNERS;
+        Set<String> words = isWhole ? source.words() : skeleton(source).names();
+        words.forEach(word -> needed.add(word.replace("\"", "")));
+        folder.usedBy(source).stream()
+                .filter(other -> isWhole || words.contains(other.name()))
+                .forEach(other -> roles.putIfAbsent(other, defaultRole(other, isWhole)));
+    }
+
+    private Role defaultRole(Source source, boolean isUsedByWhatLearnersGet) {
+        Optional<Source> begun = inStarter(source);
+        if (begun.isPresent()) {
+            return source.hasSameCode(begun.get()) ? Role.GIVEN : Role.LEARNERS;
+        } else if (!named.isEmpty() && isUsedByWhatLearnersGet) {
+            return Role.GIVEN;
+        }
+        boolean hasOwnTests = with(Role.TEST).stream()
+                .anyMatch(test -> test.name().replaceFirst("^Test|Tests?$", "").equals(source.name()));
+        return hasLogic(source)
+                        || hasOwnTests && trees.get(source).types().get(0).getKind() == Tree.Kind.CLASS
+                ? Role.LEARNERS
+                : Role.GIVEN;
+    }
+
+    /** The type of that name in the teacher's starter. */
+    Optional<Source> inStarter(Source source) {
+        return starter.stream()
+                .flatMap(one -> one.sources().stream())
+                .filter(one -> one.name().equals(source.name()))
+                .findFirst();
+    }
+
+    boolean hasLogic(Source source) {
+        return Logic.isIn(trees.get(source));
+    }
+
+    Skeleton skeleton(Source source) {
+        return new Skeleton(trees.get(source), needed);
+    }
+
+    JavaText tree(Source source) {
+        return trees.get(source);
     }
 
     ExerciseFolder folder() {
         return folder;
     }
 
-    Source reference() {
-        return reference;
+    Optional<ExerciseFolder> starter() {
+        return starter;
     }
 
-    /** The interface that the card names. */
-    Source labInterface() {
-        return interfaces.get(0);
-    }
-
-    /** What the tests use of the reference. */
-    Uses uses() {
-        return uses;
-    }
-
-    Set<Source> vocabulary() {
-        return vocabulary;
-    }
-
-    /** The reference, and the types that only it uses. */
-    Set<Source> solution() {
-        return ofReference;
-    }
-
-    /** The tests, and the types that only they use. */
-    Set<Source> tests() {
-        return ofTests;
-    }
-
-    /** Those that neither the reference nor the tests use. */
-    List<Source> unused() {
+    /** The types with one of those roles, by their paths. */
+    List<Source> with(Role... wanted) {
         return folder.sources().stream()
-                .filter(one -> Stream.of(vocabulary, ofReference, ofTests).noneMatch(part -> part.contains(one)))
+                .filter(one -> List.of(wanted).contains(roles.getOrDefault(one, Role.UNUSED)))
                 .toList();
     }
 
-    /** Whether learners and tests can name that type. */
-    boolean isShared(Class<?> type) {
-        return type == reference.type()
-                || folder.sourceOf(type).map(vocabulary::contains).orElse(true);
-    }
-
-    /** The packages that it was written in. */
-    SortedSet<String> packages() {
-        return folder.sources().stream()
-                .map(one -> one.type().getPackageName())
-                .collect(Collectors.toCollection(TreeSet::new));
+    /** The class by which a submission is found: if possible one that is in the starter, has a file of its own, and was named first. */
+    Source mainClass() {
+        return with(Role.LEARNERS).stream()
+                .min(Comparator.comparing((Source one) -> inStarter(one).isEmpty())
+                        .thenComparing(one -> !one.file().endsWith(one.name() + ".java"))
+                        .thenComparing(one -> named.indexOf(one) != 0)
+                        .thenComparing(one -> with(Role.TEST).stream()
+                                .noneMatch(test -> test.name().contains(one.name()))))
+                .orElseThrow();
     }
 }

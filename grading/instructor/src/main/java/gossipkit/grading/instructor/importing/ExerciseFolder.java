@@ -1,178 +1,89 @@
 package gossipkit.grading.instructor.importing;
 
-import com.github.javaparser.ast.body.TypeDeclaration;
 import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TextFile;
-import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
-import java.io.Writer;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import javax.tools.Diagnostic;
-import javax.tools.DiagnosticCollector;
-import javax.tools.JavaCompiler;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
+import java.util.stream.Stream;
 
-/** The Java files of an exercise as its author wrote them, compiled. */
-final class ExerciseFolder implements AutoCloseable {
+/** The files of an exercise or of its starter, as their author wrote them. */
+final class ExerciseFolder {
+    /** Where an exercise of Exercism has its reference. Its {@code src/main} holds the starter. */
+    private static final String EXERCISM = ".meta/src/reference/";
 
-    private static final Pattern NOT_A_SOURCE =
-            Pattern.compile("(target|build|out|bin)/.*|(.*/)?(\\..*|(module|package)-info\\.java)");
-    private static final Pattern TEST_LIBRARY = Pattern.compile("\\b(org\\.junit|net\\.jqwik|org\\.assertj)\\.");
-    private static final Pattern JUNIT_4 =
-            Pattern.compile("import\\s+(static\\s+)?(org\\.junit\\.[A-Z*]|junit\\.framework)");
+    private static final Pattern IGNORED =
+            Pattern.compile("(target|build|out|bin)/.*|(.*/)?(\\..*|(module|package)-info\\.java|.*\\.class)");
+    private static final Pattern RESOURCE_ROOT = Pattern.compile("^(.*?/)?resources/");
+    private static final Pattern TEST_LIBRARY = Pattern.compile(
+            "\\b(org\\.(junit|assertj|hamcrest)|junit\\.framework|net\\.jqwik|com\\.google\\.common\\.truth)\\.");
+    private static final Pattern TEST_MARK = Pattern.compile(
+            "@[\\w.]*(Test|TestFactory|TestTemplate|Property|Example|Theory)\\b|extends\\s+[\\w.]*TestCase\\b");
 
     private final Path root;
-    private final URLClassLoader loader;
-    private final SortedMap<String, Source> sources = new TreeMap<>();
+    private final SortedMap<String, Path> files = new TreeMap<>();
+    private final List<Source> sources = new ArrayList<>();
 
-    /**
-     * A top-level type.
-     *
-     * @param file its path in the folder
-     * @param text a file with this type alone
-     */
-    record Source(String file, Class<?> type, JavaText text) {
-
-        String name() {
-            return type.getSimpleName();
-        }
-
-        boolean isInTestFolder() {
-            return file.matches("(.*/)?tests?/.*");
-        }
-
-        boolean isOfTests() {
-            return isInTestFolder() || TEST_LIBRARY.matcher(text.text()).find();
-        }
-    }
-
-    /**
-     * @param classes an empty folder to compile into
-     * @throws UsageError if there are no sources, or they do not compile
-     */
-    ExerciseFolder(Path root, Path classes) throws IOException {
-        this.root = root;
-        SortedMap<String, String> texts = read();
-        compile(texts, classes);
-        this.loader = new URLClassLoader(
-                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
-        texts.forEach(this::add);
-    }
-
-    private SortedMap<String, String> read() throws IOException {
-        if (!Files.isDirectory(root)) {
-            throw new UsageError(
-                    root + " is no folder: name the folder with the interface, the reference and the tests");
-        }
-        SortedMap<String, String> texts = new TreeMap<>();
-        CodeSources.filesIn(root.toRealPath()).forEach((name, file) -> {
-            if (name.endsWith(".java") && !NOT_A_SOURCE.matcher(name).matches()) {
-                texts.put(name, TextFile.read(file));
+    /** Reads the folder, but not another one that may lie in it. */
+    ExerciseFolder(Path root, Optional<Path> except) throws IOException {
+        this.root = realFolder(root);
+        Optional<Path> inner = except.isEmpty()
+                ? except
+                : Optional.of(realFolder(except.get())).filter(other -> !this.root.startsWith(other));
+        boolean isOfExercism = Files.isDirectory(root.resolve(EXERCISM));
+        CodeSources.filesIn(this.root).forEach((name, file) -> {
+            boolean isStarter =
+                    inner.filter(file::startsWith).isPresent() || isOfExercism && name.startsWith("src/main/java/");
+            if (!isStarter && !IGNORED.matcher(name.replace(EXERCISM, "")).matches()) {
+                files.put(name, file);
             }
         });
-        if (texts.isEmpty()) {
-            throw new UsageError("there is no Java file in " + root);
+        files.values().stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .forEach(file -> sources.addAll(Source.in(file, read(file))));
+        if (sources.isEmpty()) {
+            throw new UsageError("there is no Java class in " + root + ": name the folder that has the sources");
         }
-        texts.forEach((name, text) -> {
-            if (JUNIT_4.matcher(text).find()) {
-                throw new UsageError(root.resolve(name)
-                        + " uses JUnit 4, but the kit runs JUnit 5: import org.junit.jupiter.api.Test"
-                        + " and org.junit.jupiter.api.Assertions, and write @BeforeEach for @Before");
-            }
-        });
-        return texts;
+        List.copyOf(sources).stream().filter(this::isOfTests).forEach(this::renameIfTaken);
     }
 
-    private void compile(SortedMap<String, String> texts, Path classes) {
-        JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
-        if (javac == null) {
-            throw new UsageError("this Java has no compiler: install a JDK");
+    private static Path realFolder(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            throw new UsageError(folder + " is no folder: name the folder that has the sources");
         }
-        List<String> options =
-                new ArrayList<>(ThisJava.compilerOptions(Labs.java().ofCourse()));
-        options.addAll(
-                List.of("-cp", System.getProperty("java.class.path"), "-sourcepath", "", "-d", classes.toString()));
-        DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
-        List<JavaFileObject> files = new ArrayList<>();
-        texts.forEach((name, text) ->
-                files.add(new SimpleJavaFileObject(root.resolve(name).toUri(), JavaFileObject.Kind.SOURCE) {
-                    @Override
-                    public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-                        return text;
-                    }
-                }));
-        javac.getTask(Writer.nullWriter(), null, messages, options, null, files).call();
-        for (Diagnostic<? extends JavaFileObject> message : messages.getDiagnostics()) {
-            if (message.getKind() == Diagnostic.Kind.ERROR) {
-                String place = message.getSource() == null
-                        ? root.toString()
-                        : Path.of(message.getSource().toUri()) + ", line " + message.getLineNumber();
-                String cause = message.getMessage(Locale.ENGLISH).replaceAll("\\s+", " ");
-                throw new UsageError(place + ": does not compile: " + cause
-                        + (cause.contains("does not exist")
-                                ? ". An exercise can use the JDK, and its tests JUnit 5, jqwik and AssertJ"
-                                : ""));
-            }
-        }
+        return folder.toRealPath();
     }
 
-    private void add(String file, String text) {
-        JavaText whole = JavaText.parse(file, text);
-        String prefix = whole.unit()
-                .getPackageDeclaration()
-                .map(one -> one.getNameAsString() + ".")
-                .orElse("");
-        for (TypeDeclaration<?> type : whole.unit().getTypes()) {
-            List<JavaText.Edit> withoutOthers = whole.unit().getTypes().stream()
-                    .filter(other -> other != type)
-                    .map(other -> new JavaText.Edit(
-                            other.getComment().map(whole::start).orElse(whole.start(other)), whole.end(other), ""))
-                    .map(cut -> new JavaText.Edit(
-                            cut.start(),
-                            cut.end(),
-                            whole.text().substring(cut.start(), cut.end()).replaceAll("[^\n]", "")))
-                    .toList();
-            Source source = new Source(
-                    file, load(prefix + type.getNameAsString()), JavaText.parse(file, whole.with(withoutOthers)));
-            Source other = sources.put(source.name(), source);
-            if (other != null) {
-                throw new UsageError(other.file() + " and " + file + " both declare a type " + source.name()
-                        + ": rename one, or remove it");
-            }
-        }
+    static String read(Path file) {
+        return TextFile.read(file).replace("\r\n", "\n").replace('\r', '\n');
     }
 
-    private Class<?> load(String name) {
-        try {
-            Class<?> type = Class.forName(name, false, loader);
-            if (type.getClassLoader() != loader) {
-                throw new UsageError("the kit has a class " + name + " itself: give the exercise a package of its own");
-            }
-            return type;
-        } catch (ClassNotFoundException e) {
-            throw new GraderFault(name + " was compiled, but cannot be loaded", e);
+    /** A lab has one package, so a class of the tests gives way to a namesake in another package. */
+    private void renameIfTaken(Source test) {
+        if (sources.stream()
+                .anyMatch(other ->
+                        other.name().equals(test.name()) && !other.packageName().equals(test.packageName()))) {
+            String name = test.packageName().replaceFirst(".*\\.", "").toUpperCase(Locale.ROOT) + "_" + test.name();
+            Pattern word = Pattern.compile("(\"(?:[^\"\\\\\n]++|\\\\.)*+\")|\\b" + Pattern.quote(test.name()) + "\\b");
+            sources.replaceAll(user -> user.uses(test)
+                    ? Source.in(
+                                    user.file(),
+                                    word.matcher(user.text()).replaceAll(found -> found.group(1) == null ? name : "$0"))
+                            .get(0)
+                    : user);
         }
     }
 
@@ -180,36 +91,86 @@ final class ExerciseFolder implements AutoCloseable {
         return root;
     }
 
-    /** All top-level types, by name. */
-    Collection<Source> sources() {
-        return sources.values();
+    /** All top-level types, by their paths. */
+    List<Source> sources() {
+        return sources;
     }
 
-    /** The top-level type that this one is, or is nested in; empty for a type of the JDK or of a library. */
-    Optional<Source> sourceOf(Class<?> type) {
-        return type.getClassLoader() == loader
-                ? Optional.ofNullable(sources.get(type.getNestHost().getSimpleName()))
-                : Optional.empty();
+    String pathOf(Path file) {
+        return root.relativize(file).toString().replace('\\', '/');
     }
 
-    /** Those types and all that they use, directly or not. What a type in {@code ends} uses is not followed. */
-    Set<Source> reachedFrom(Collection<Source> start, Predicate<Source> ends) {
-        Set<Source> reached = new TreeSet<>(Comparator.comparing(Source::name));
+    boolean isOfTests(Source source) {
+        return pathOf(source.file()).matches("(.*/)?tests?/.*")
+                || TEST_LIBRARY.matcher(source.text()).find()
+                        && source.words().stream()
+                                .anyMatch(
+                                        word -> word.matches(
+                                                "assert.+|fail|Arbitrary|Arguments|.*(Matcher|Extension|Callback|Rule|Watcher|Provider)"))
+                || hasTests(source);
+    }
+
+    /** Whether it declares tests, or may inherit some. */
+    boolean hasTests(Source source) {
+        return declaresTests(source)
+                || source.name().contains("Test")
+                        && reachedFrom(List.of(source)).stream().anyMatch(ExerciseFolder::declaresTests);
+    }
+
+    private static boolean declaresTests(Source source) {
+        return TEST_LIBRARY.matcher(source.text()).find()
+                && TEST_MARK.matcher(source.text()).find();
+    }
+
+    /** The types that one type names. */
+    List<Source> usedBy(Source source) {
+        boolean findsByName = sources.stream()
+                .anyMatch(one -> one.words().contains("forName") || one.words().contains("loadClass"));
+        return sources.stream()
+                .filter(other -> source.uses(other)
+                        || (findsByName || source.words().contains("MethodSource")) && source.quotes(other))
+                .toList();
+    }
+
+    /** Those types and all that they use, directly or not. */
+    List<Source> reachedFrom(Collection<Source> start) {
+        Set<Source> reached = new HashSet<>();
         Deque<Source> next = new ArrayDeque<>(start);
         while (!next.isEmpty()) {
             Source one = next.remove();
-            if (reached.add(one) && !ends.test(one)) {
-                one.text().words().stream()
-                        .filter(sources::containsKey)
-                        .map(sources::get)
-                        .forEach(next::add);
+            if (reached.add(one)) {
+                next.addAll(usedBy(one));
             }
         }
-        return reached;
+        return sources.stream().filter(reached::contains).toList();
     }
 
-    @Override
-    public void close() throws IOException {
-        loader.close();
+    /** The files that those tests may read, by their names on the class path: all in a resource folder, and those that they name. */
+    SortedMap<String, Path> resources(Collection<Source> tests) {
+        SortedMap<String, Path> resources = new TreeMap<>();
+        files.forEach((path, file) -> {
+            String name = file.getFileName().toString();
+            if (name.endsWith(".java")) {
+                return;
+            }
+            if (RESOURCE_ROOT.matcher(path).find()) {
+                resources.put(RESOURCE_ROOT.matcher(path).replaceFirst(""), file);
+            }
+            if (tests.stream()
+                    .anyMatch(test -> test.text().contains("\"" + name + "\"")
+                            || test.text().contains("/" + name + "\""))) {
+                resources.putIfAbsent(name, file);
+            }
+        });
+        return resources;
+    }
+
+    /** The instructions, if it has any. */
+    Optional<String> readme() {
+        return Stream.of("README.md", ".docs/instructions.md")
+                .map(root::resolve)
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .map(ExerciseFolder::read);
     }
 }

@@ -1,121 +1,216 @@
 package gossipkit.grading.instructor.importing;
 
-import com.github.javaparser.JavaParser;
-import com.github.javaparser.ParserConfiguration;
-import com.github.javaparser.Position;
-import com.github.javaparser.ast.CompilationUnit;
-import com.github.javaparser.ast.Node;
-import com.github.javaparser.ast.body.AnnotationDeclaration;
-import com.github.javaparser.ast.body.BodyDeclaration;
-import com.github.javaparser.ast.body.ClassOrInterfaceDeclaration;
-import com.github.javaparser.ast.body.ConstructorDeclaration;
-import com.github.javaparser.ast.body.EnumDeclaration;
-import com.github.javaparser.ast.body.TypeDeclaration;
-import com.github.javaparser.ast.expr.Name;
-import com.github.javaparser.ast.expr.SimpleName;
-import com.github.javaparser.ast.nodeTypes.NodeWithModifiers;
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreePath;
+import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.Trees;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.submission.TestLibrary;
+import gossipkit.tests.Checks;
+import java.io.File;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
 
-/** A source file with its syntax tree. It is changed by edits of its text, so all else stays as its author wrote it. */
-record JavaText(String text, CompilationUnit unit) {
+/** A source file with javac's syntax tree. It is changed by edits of its text, so all else stays as its author wrote it. */
+record JavaText(String text, CompilationUnitTree unit, JavacTask task) {
+    private static final Pattern LITERAL_OR_COMMENT = Pattern.compile(
+            "(?s)\"\"\"(?:[^\"\\\\]++|\\\\.|\"(?!\"\"))*+\"\"\"|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)++'|(//[^\\n]*|/\\*.*?\\*/)");
 
     /** The characters from {@code start} up to {@code end} are replaced. */
     record Edit(int start, int end, String replacement) {}
 
-    /** @param file its name, for the error */
-    static JavaText parse(String file, String text) {
-        ParserConfiguration java17 = new ParserConfiguration().setLanguageLevel(ParserConfiguration.LanguageLevel.RAW);
-        String plain = text.replace("\r\n", "\n").replace('\r', '\n');
-        var parsed = new JavaParser(java17).parse(plain);
-        if (!parsed.isSuccessful()) {
-            throw new UsageError(file + " cannot be read as Java 17: "
-                    + parsed.getProblem(0)
-                            .getVerboseMessage()
-                            .lines()
-                            .findFirst()
-                            .orElse(""));
+    /** Parses a file; empty if it has a syntax error. */
+    static Optional<JavaText> parse(String text) {
+        DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
+        JavacTask task = newTask(List.of(file(Path.of("Source.java"), text)), List.of("-proc:none"), messages);
+        try {
+            return Optional.of(new JavaText(text, task.parse().iterator().next(), task))
+                    .filter(any -> firstError(messages).isEmpty());
+        } catch (IOException e) {
+            throw new GraderFault("javac cannot read a text in memory", e);
         }
-        return new JavaText(plain, parsed.getResult().orElseThrow());
     }
 
-    int start(Node node) {
-        return index(node.getBegin().orElseThrow());
-    }
+    /**
+     * Compiles sources together. Their trees then know their symbols and types.
+     *
+     * @throws UsageError with the first error
+     */
+    static Map<Source, JavaText> analyze(Collection<Source> sources, JavaRelease release) throws IOException {
+        List<String> options = ThisJava.compilerOptions(release);
 
-    int end(Node node) {
-        return index(node.getEnd().orElseThrow()) + 1;
-    }
-
-    private int index(Position position) {
-        int lineStart = 0;
-        for (int line = 1; line < position.line; line++) {
-            lineStart = text.indexOf('\n', lineStart) + 1;
+        options.addAll(List.of(
+                "-sourcepath",
+                "",
+                "-cp",
+                classPath().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))));
+        DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
+        JavacTask task = newTask(
+                sources.stream().map(one -> file(one.file(), one.text())).toList(), options, messages);
+        Iterator<? extends CompilationUnitTree> units = task.parse().iterator();
+        if (firstError(messages).isEmpty()) {
+            task.analyze();
         }
-        return lineStart + position.column - 1;
+        firstError(messages).ifPresent(error -> {
+            throw refusal(error, release);
+        });
+        Map<Source, JavaText> texts = new HashMap<>();
+        sources.forEach(one -> texts.put(one, new JavaText(one.text(), units.next(), task)));
+        return texts;
     }
 
-    String textOf(Node node) {
+    /** What the tests of an exercise can use. */
+    static List<Path> classPath() {
+        return Stream.concat(
+                        TestLibrary.jars(List.of(TestLibrary.values())).stream(),
+                        Stream.of(CodeSources.of(Checks.class)))
+                .toList();
+    }
+
+    private static UsageError refusal(Diagnostic<? extends JavaFileObject> error, JavaRelease release) {
+        String place = error.getSource() == null
+                ? "the exercise"
+                : Path.of(error.getSource().toUri()) + ", line " + error.getLineNumber();
+        String remedy = error.getCode().equals("compiler.err.doesnt.exist")
+                ? "An exercise can use the JDK, and its tests JUnit 4 and 5, jqwik, AssertJ, Hamcrest and Truth. Do without other libraries, or add their sources."
+                : "Correct it. If it needs a newer Java than " + release.number() + ", set java in course.yaml.";
+        return new UsageError(place + ": does not compile: "
+                + error.getMessage(Locale.ENGLISH).replaceAll("\\s+", " ") + "\n" + remedy);
+    }
+
+    private static Optional<Diagnostic<? extends JavaFileObject>> firstError(
+            DiagnosticCollector<JavaFileObject> messages) {
+        return messages.getDiagnostics().stream()
+                .filter(one -> one.getKind() == Diagnostic.Kind.ERROR)
+                .findFirst();
+    }
+
+    private static JavacTask newTask(
+            List<JavaFileObject> files, List<String> options, DiagnosticCollector<JavaFileObject> messages) {
+        JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
+        if (javac == null) {
+            throw new UsageError("this Java has no compiler: install a JDK");
+        }
+        return (JavacTask) javac.getTask(Writer.nullWriter(), null, messages, options, null, files);
+    }
+
+    private static JavaFileObject file(Path path, String text) {
+        return new SimpleJavaFileObject(path.toUri(), JavaFileObject.Kind.SOURCE) {
+            @Override
+            public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+                return text;
+            }
+
+            @Override
+            public boolean isNameCompatible(String simpleName, Kind kind) {
+                return !simpleName.endsWith("-info");
+            }
+        };
+    }
+
+    Trees trees() {
+        return Trees.instance(task);
+    }
+
+    List<ClassTree> types() {
+        return unit.getTypeDecls().stream()
+                .filter(ClassTree.class::isInstance)
+                .map(ClassTree.class::cast)
+                .toList();
+    }
+
+    /** All nodes that stand in the text, each before its children. */
+    List<TreePath> nodes() {
+        List<TreePath> nodes = new ArrayList<>();
+        new TreePathScanner<Void, Void>() {
+            @Override
+            public Void scan(Tree node, Void nothing) {
+                if (node != null && isWritten(node)) {
+                    nodes.add(new TreePath(getCurrentPath(), node));
+                }
+                return super.scan(node, nothing);
+            }
+        }.scan(new TreePath(unit), null);
+        return nodes;
+    }
+
+    /** Whether the node stands in the text. javac adds others, such as a default constructor. */
+    boolean isWritten(Tree node) {
+        return end(node) > 0;
+    }
+
+    Element symbolOf(Tree node) {
+        return trees().getElement(trees().getPath(unit, node));
+    }
+
+    int start(Tree node) {
+        return (int) trees().getSourcePositions().getStartPosition(unit, node);
+    }
+
+    int end(Tree node) {
+        return (int) trees().getSourcePositions().getEndPosition(unit, node);
+    }
+
+    int lineAt(int position) {
+        return (int) unit.getLineMap().getLineNumber(position);
+    }
+
+    String textOf(Tree node) {
         return text.substring(start(node), end(node));
     }
 
-    /** The text after those edits, which do not overlap. */
+    /** A part of the text, without its comments. */
+    String code(int start, int end) {
+        return LITERAL_OR_COMMENT
+                .matcher(text.substring(start, end))
+                .replaceAll(found -> found.group(1) == null ? "$0" : " ")
+                .strip();
+    }
+
+    Edit replacing(Tree node, String replacement) {
+        return new Edit(start(node), end(node), replacement);
+    }
+
+    /** The text after those edits, which do not overlap. All other lines keep their numbers. */
     String with(List<Edit> edits) {
         StringBuilder edited = new StringBuilder(text);
         edits.stream()
-                .sorted(Comparator.comparingInt(Edit::start).reversed())
-                .forEach(edit -> edited.replace(edit.start(), edit.end(), edit.replacement()));
+                .sorted(Comparator.comparingInt(Edit::start)
+                        .thenComparingInt(Edit::end)
+                        .reversed())
+                .forEach(edit -> {
+                    int lost = lineAt(edit.end())
+                            - lineAt(edit.start())
+                            - edit.replacement().replaceAll("[^\n]", "").length();
+                    edited.replace(edit.start(), edit.end(), edit.replacement() + "\n".repeat(Math.max(0, lost)));
+                });
         return edited.toString();
-    }
-
-    /** The names that its code uses; comments and strings do not count. */
-    Set<String> words() {
-        Set<String> words = new HashSet<>();
-        unit.findAll(SimpleName.class).forEach(name -> words.add(name.getIdentifier()));
-        unit.findAll(Name.class).forEach(name -> words.add(name.getIdentifier()));
-        return words;
-    }
-
-    /** The text with all that is not private made public: the lab has several packages where the exercise had one. */
-    String madePublic() {
-        List<Edit> edits = new ArrayList<>();
-        for (BodyDeclaration<?> member : unit.findAll(BodyDeclaration.class)) {
-            if (member instanceof NodeWithModifiers<?> declared
-                    && mayBePublic(member)
-                    && !isPublicOrPrivate(declared)) {
-                edits.add(declared.getModifiers().stream()
-                        .filter(word -> textOf(word).equals("protected"))
-                        .findFirst()
-                        .map(word -> new Edit(start(word), end(word), "public"))
-                        .orElseGet(() -> new Edit(afterAnnotations(member), afterAnnotations(member), "public ")));
-            }
-        }
-        return with(edits);
-    }
-
-    private boolean isPublicOrPrivate(NodeWithModifiers<?> member) {
-        return member.getModifiers().stream().anyMatch(word -> textOf(word).matches("public|private"));
-    }
-
-    private static boolean mayBePublic(Node member) {
-        Node parent = member.getParentNode().orElseThrow();
-        boolean isPublicAnyway = parent instanceof AnnotationDeclaration
-                || parent instanceof ClassOrInterfaceDeclaration type && type.isInterface();
-        return parent instanceof CompilationUnit
-                || parent instanceof TypeDeclaration
-                        && !isPublicAnyway
-                        && !(parent instanceof EnumDeclaration && member instanceof ConstructorDeclaration);
-    }
-
-    private int afterAnnotations(BodyDeclaration<?> member) {
-        int index = member.getAnnotations().getLast().map(this::end).orElse(start(member));
-        while (Character.isWhitespace(text.charAt(index))) {
-            index++;
-        }
-        return index;
     }
 }

@@ -1,37 +1,33 @@
 package gossipkit.grading.instructor.importing;
 
-import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.core.base.FileErrors;
-import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.TemporaryFolder;
-import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.CourseBuild;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.CardNode;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.LabCard;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.instructor.authoring.KitProcess;
-import gossipkit.grading.instructor.importing.ExerciseFolder.Source;
-import gossipkit.grading.report.text.Columns;
+import gossipkit.grading.core.linking.ImportedClasses;
+import gossipkit.grading.instructor.importing.Exercise.Role;
+import java.io.File;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import javax.lang.model.SourceVersion;
 
 /** Makes a lab of an exercise. It tries the lab in a temporary course, and writes into the real one only at the end. */
 public final class LabImport {
-
-    private static final int PROBLEMS_SHOWN = 10;
 
     private final String lab;
     private final Path target;
@@ -60,148 +56,115 @@ public final class LabImport {
     /**
      * Imports the exercise in that folder.
      *
-     * @param className the class that learners write, if the user has named it
      * @return what was done, for the user
      * @throws UsageError if it cannot be a lab; then nothing is written
      */
-    public String from(Path folder, Optional<String> className) {
-        try (TemporaryFolder work = TemporaryFolder.create("import");
-                ExerciseFolder sources = new ExerciseFolder(
-                        folder, Files.createDirectory(work.path().resolve("classes")))) {
-            Exercise exercise = new Exercise(sources, className);
-            LabFiles files = new LabFiles(lab, exercise);
+    public String from(Path folder, ImportOptions options) {
+        try (TemporaryFolder work = TemporaryFolder.create("import")) {
+            progress.accept("compiling");
+            Exercise exercise = new Exercise(folder, options, Labs.java().of(lab));
             List<Task> all = Task.of(exercise);
-            LabTrial.Result trial = tried(files.of(all, List.of()), work.path());
+            requireTasks(all, exercise);
+            LabTrial.Result trial = tried(new LabFiles(lab, exercise, all, LabTrial.Result.NONE), options, work.path());
             List<Task> tasks =
-                    all.stream().filter(task -> checksOf(task, trial) > 0).toList();
-            if (tasks.isEmpty()) {
-                throw new UsageError("no test in " + folder + " both runs and calls "
-                        + exercise.reference().name());
+                    all.stream().filter(task -> task.count(trial.checks()) > 0).toList();
+            requireTasks(tasks, exercise);
+            if (trial.passedByStarter().equals(trial.checks())) {
+                throw exercise.mainClass()
+                        .refusal(
+                                "passes all tests as a starter, so learners would have nothing to do. Add a test, or name a starter that has less with --starter");
             }
-            SortedMap<String, String> texts = files.of(tasks, trial.leftOut().keySet());
-            trial.diffs().forEach((id, diff) -> texts.put(files.diff(id), diff));
-            install(texts);
-            return summary(exercise, files, tasks, trial);
+            LabFiles files = new LabFiles(lab, exercise, tasks, trial);
+            install(files, options);
+            return new ImportSummary(files, exercise, trial).text(target);
+        } catch (UsageError refused) {
+            throw new UsageError(
+                    refused.getMessage()
+                            + "\nNothing was written. grading/docs/IMPORTING.md says what an exercise may do.",
+                    refused);
         } catch (IOException e) {
             throw new UsageError("cannot import " + folder + " into " + target + ": " + FileErrors.reason(e), e);
         }
     }
 
-    private static long checksOf(Task task, LabTrial.Result trial) {
-        return trial.checks().stream()
-                .filter(id -> id.startsWith(task.id() + "."))
-                .count();
+    private static void requireTasks(List<Task> tasks, Exercise exercise) {
+        if (tasks.isEmpty()) {
+            throw exercise.mainClass()
+                    .refusal("is used by no test that runs. Add one, or count disabled tests with --include-disabled");
+        }
     }
 
-    private LabTrial.Result tried(SortedMap<String, String> files, Path work) throws IOException {
+    private LabTrial.Result tried(LabFiles files, ImportOptions options, Path work) throws IOException {
         CourseFolder course = new CourseFolder(Files.createDirectory(work.resolve("course")));
         Files.writeString(course.settings(), "");
         Path folder = course.labs().resolve(lab);
-        write(files, folder);
-        Path result = work.resolve("result.json");
-        Path log = work.resolve("log.txt");
-        Process trial = new ProcessBuilder(KitProcess.command(
-                        List.of(),
-                        List.of(
-                                "lab",
-                                "try",
-                                lab,
-                                result.toString(),
-                                "--course",
-                                course.root().toString())))
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        int status = await(trial);
-        if (status != ExitStatus.OK.code()) {
-            String said = TextFile.read(log)
-                    .strip()
-                    .replaceAll("(?m)^kit[^:]*: ", "")
-                    .replaceAll(Pattern.quote(folder.toString()) + "(\\S*[/\\\\])?", "")
-                    .replaceFirst("^: ", "");
-            throw status == ExitStatus.USAGE.code()
-                    ? new UsageError("the exercise cannot be imported: " + said)
-                    : new GraderFault("the imported lab could not be tried: " + said);
+        write(files, options, folder);
+        List<URL> jars = new ArrayList<>();
+        for (Path jar : compiled(course, work.resolve("jars"))) {
+            jars.add(jar.toUri().toURL());
         }
-        LabTrial.Result tried = LabTrial.Result.read(result);
-        if (!tried.problems().isEmpty()) {
-            int more = tried.problems().size() - PROBLEMS_SHOWN;
-            throw new UsageError("the exercise cannot be imported:"
-                    + tried.problems().stream()
-                            .limit(PROBLEMS_SHOWN)
-                            .map(problem -> "\n  " + problem)
-                            .collect(Collectors.joining())
-                    + (more > 0 ? "\n  and " + more + " more" : "")
-                    + "\nNothing was written. grading/docs/IMPORTING.md says what an exercise may do.");
+        try (URLClassLoader checks =
+                new URLClassLoader(jars.toArray(URL[]::new), getClass().getClassLoader())) {
+            Lab draft = LabCard.read(CardNode.read("lab.yaml", files.card()), checks)
+                    .with(Labs.java().of(lab));
+            List<Class<?>> classes = files.tasks().stream()
+                    .<Class<?>>map(task -> Class.forName(
+                            checks.getUnnamedModule(),
+                            "gossipkit.tests." + lab + "." + task.test().name()))
+                    .toList();
+            return LabTrial.run(new CheckCatalogue(draft, classes, List.of()), folder, progress);
         }
-        return tried;
     }
 
-    @SuppressWarnings("try")
-    private int await(Process trial) {
-        try (ShutdownHook hook = new ShutdownHook(trial::destroy)) {
-            for (int seconds = 1; !trial.waitFor(1, TimeUnit.SECONDS); seconds++) {
-                progress.accept("running the tests on the reference and its mutants, " + seconds + " s");
-            }
-            return trial.exitValue();
-        } catch (InterruptedException e) {
-            trial.destroy();
-            Thread.currentThread().interrupt();
-            throw new GraderFault("interrupted", e);
+    private List<Path> compiled(CourseFolder course, Path cache) {
+        try {
+            return CourseBuild.jars(
+                    course, new CourseBuild.Kit(JavaText.classPath(), Labs.namesOfKit(), ""), cache, Labs.java()::of);
+        } catch (UsageError refused) {
+            String message = refused.getMessage()
+                    .replaceAll(Pattern.quote(course.labs().toString()) + "\\S*[/\\\\]", "")
+                    .replace(course.labs() + File.separator, "");
+            throw new UsageError(
+                    message
+                            + (message.contains("does not compile")
+                                    ? "\nIn the lab, all classes share one package, and tests see only the declarations of the learner's classes. Rename what clashes, or hand the class out with --given."
+                                    : ""),
+                    refused);
         }
     }
 
     /** Whole or not at all. A course ignores a folder whose name begins with a dot. */
-    private void install(SortedMap<String, String> files) throws IOException {
+    private void install(LabFiles files, ImportOptions options) throws IOException {
         Path labs = Files.createDirectories(target.getParent());
         try (TemporaryFolder unfinished = new TemporaryFolder(Files.createTempDirectory(labs, "." + lab))) {
-            write(files, unfinished.path().resolve(lab));
+            write(files, options, unfinished.path().resolve(lab));
             Files.move(unfinished.path().resolve(lab), target);
         }
     }
 
-    private static void write(SortedMap<String, String> files, Path folder) throws IOException {
-        for (Map.Entry<String, String> file : files.entrySet()) {
-            Path path = folder.resolve(file.getKey());
-            Files.createDirectories(path.getParent());
-            Files.writeString(path, file.getValue());
+    private void write(LabFiles files, ImportOptions options, Path folder) throws IOException {
+        Exercise exercise = files.exercise();
+        SortedMap<String, String> texts = LabSources.of(lab, exercise, files.tasks(), options.includeDisabled());
+        texts.put(files.resourcePath("lab.yaml"), files.card());
+        texts.put(files.instructionsPath(), files.instructions());
+        files.trial()
+                .mutants()
+                .diffs()
+                .forEach((id, diff) ->
+                        texts.put("mutants/src/main/resources/gossipkit/mutants/" + lab + "/" + id + ".diff", diff));
+        for (Map.Entry<String, String> file : texts.entrySet()) {
+            Files.writeString(withParents(folder.resolve(file.getKey())), file.getValue());
+        }
+        for (Map.Entry<String, Path> file :
+                exercise.folder().resources(exercise.with(Role.TEST)).entrySet()) {
+            Files.copy(
+                    file.getValue(),
+                    withParents(folder.resolve(files.resourcePath(ImportedClasses.RESOURCES + file.getKey()))));
         }
     }
 
-    private String summary(Exercise exercise, LabFiles files, List<Task> tasks, LabTrial.Result trial) {
-        List<List<String>> rows = new ArrayList<>(List.of(List.of("task", "item", "test class", "checks", "points")));
-        tasks.forEach(task -> rows.add(List.of(
-                "" + (tasks.indexOf(task) + 1),
-                task.id(),
-                task.test().name(),
-                "" + checksOf(task, trial),
-                "" + task.points(tasks))));
-        List<String> lines = new ArrayList<>(List.of(
-                "Wrote the lab " + lab + " to " + target,
-                "",
-                new Columns(Set.of(3, 4)).text(rows),
-                "Learners write:   " + exercise.reference().name(),
-                "Learners get:     " + names(exercise.vocabulary()) + ", the starter and the tests",
-                "You keep:         the source of " + names(exercise.solution()),
-                "Known mistakes:   " + trial.diffs().size() + " of " + trial.mutations()
-                        + " mutants: those that the tests kill"));
-        trial.leftOut().forEach((id, why) -> lines.add("Does not count:   " + id + ": " + why));
-        if (!exercise.unused().isEmpty()) {
-            lines.add("Not imported:     " + names(exercise.unused())
-                    + ", which neither the reference nor the tests use");
-        }
-        lines.addAll(List.of(
-                "",
-                "Read these two files in that folder before you hand them out:",
-                "  " + files.instructions()
-                        + (files.hasReadme()
-                                ? ", which begins with your README.md"
-                                : ", which does not describe the task yet"),
-                "  " + files.starter()));
-        return String.join("\n", lines);
-    }
-
-    private static String names(Collection<Source> sources) {
-        return sources.stream().map(Source::name).collect(Collectors.joining(", "));
+    private static Path withParents(Path file) throws IOException {
+        Files.createDirectories(file.getParent());
+        return file;
     }
 }

@@ -1,211 +1,199 @@
 package gossipkit.grading.instructor.importing;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import gossipkit.grading.cli.Equipment;
-import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.engine.Grader;
-import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.result.CheckReport;
-import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.result.Outcome;
-import gossipkit.grading.core.sandbox.IsolatedSubjects;
-import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.linking.ImportedClasses;
+import gossipkit.grading.core.sandbox.CheckSandbox;
+import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.report.text.FailureText;
+import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.testrunner.CallLimits;
+import gossipkit.grading.remote.testrunner.CheckAnswer;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Tries a lab that was just written. It runs in a process that has the lab on its class path. */
+/** Runs the tests of a new lab on its reference, its starter and its mutants. */
 public final class LabTrial {
-
-    private static final long SEED = 1;
+    private static final int LIMIT_FACTOR_MAX = 1_000;
+    private static final int PROBLEMS_SHOWN = 10;
+    private static final int MESSAGE_CHARS_MAX = 600;
 
     /** As many as {@code verify} uses for a mutant. */
     private static final int SEEDS = 4;
 
-    private static final int MESSAGE_CHARS_MAX = 300;
-
-    private final Equipment equipment;
-    private final Subjects subjects;
     private final Lab lab;
-    private final List<String> problems = new ArrayList<>();
+    private final TrialBench bench;
     private final SortedMap<String, String> leftOut = new TreeMap<>();
-    private final SortedMap<String, String> diffs = new TreeMap<>();
-    private final List<CheckInfo> checks = new ArrayList<>();
-    private int mutations;
+    private final List<String> passedByStarter = new ArrayList<>();
+    private final SortedSet<String> missingInStarter = new TreeSet<>();
+
+    /** The checks that count, with what the reference uses in each. */
+    private final Map<CheckInfo, Usage> checks = new LinkedHashMap<>();
 
     /**
-     * What came of it.
+     * What the trial has found.
      *
-     * @param problems why the exercise cannot be a lab; if there are any, the rest is incomplete
      * @param checks the ids of the tests that count
      * @param leftOut why each of the others does not, by its id
-     * @param diffs the mutants that the tests kill, by id
-     * @param mutations how many were tried
+     * @param missingInStarter the declarations that learners must add or change
      */
-    record Result(
-            List<String> problems,
+    public record Result(
             List<String> checks,
             SortedMap<String, String> leftOut,
-            SortedMap<String, String> diffs,
-            int mutations) {
-
-        static Result read(Path file) throws IOException {
-            return new ObjectMapper().readValue(file.toFile(), Result.class);
-        }
+            List<String> passedByStarter,
+            SortedSet<String> missingInStarter,
+            int limitFactor,
+            MutantSearch.Result mutants) {
+        /** For the lab that is yet to be tried. */
+        static final Result NONE = new Result(
+                List.of(),
+                new TreeMap<>(),
+                List.of(),
+                new TreeSet<>(),
+                1,
+                new MutantSearch.Result(new TreeMap<>(), 0, 0, 0));
     }
 
-    /** @param lab an imported one */
-    public LabTrial(Equipment equipment, Lab lab) {
-        this.equipment = equipment;
-        this.subjects = equipment.subjects();
+    private LabTrial(Lab lab, TrialBench bench) {
         this.lab = lab;
+        this.bench = bench;
     }
 
-    /** Writes the result into that file. */
-    public void run(Path file) throws IOException {
-        problems.addAll(lab.exercise().whatCannotCross());
-        try {
-            if (problems.isEmpty()) {
-                tryAll();
-            }
+    /**
+     * Tries the lab in that folder.
+     *
+     * @throws UsageError if the reference fails, or it or the starter does not compile
+     */
+    public static Result run(CheckCatalogue catalogue, Path folder, Consumer<String> progress) throws IOException {
+        try (CheckSandbox sandbox = new CheckSandbox(catalogue.lab());
+                LinkedSubject.Sandbox process = sandbox.open(new Budget())) {
+            return new LabTrial(catalogue.lab(), new TrialBench(new Subjects(), process))
+                    .run(catalogue.checks(), folder, progress);
         } catch (Ungradable why) {
-            if (why.verdict() == Verdict.GRADER_ERROR) {
-                throw why.asFault();
+            throw why.verdict() == Verdict.GRADER_ERROR
+                    ? why.asFault()
+                    : new UsageError(why.subject() + " cannot be graded: " + why.reason()
+                            + "\nCorrect that. It can use the JDK and the given classes, but no library and no test.");
+        }
+    }
+
+    private Result run(List<CheckInfo> all, Path folder, Consumer<String> progress) throws IOException, Ungradable {
+        SubjectSources reference = read("the reference", folder.resolve(LabSources.folder("solution", lab.id())));
+        Pattern chance = Pattern.compile("(?i)random|shuffle|net/jqwik|Subject.*seed");
+        int seeds = ImportedClasses.of(lab).mentions(chance)
+                        || reference.files().values().stream().anyMatch(chance.asPredicate())
+                ? SEEDS
+                : 1;
+        progress.accept("running the tests on the reference");
+        tryReference(bench.link(bench.subjects().compile(reference)), all, seeds);
+        tryStarter(bench.subjects()
+                .compile(read("the starter", folder.resolve(LabSources.folder("exercise", lab.id())))));
+        return new Result(
+                checks.keySet().stream().map(CheckInfo::id).toList(),
+                leftOut,
+                passedByStarter,
+                missingInStarter,
+                limitFactor(),
+                new MutantSearch(bench, reference, checks, seeds).run(progress));
+    }
+
+    private SubjectSources read(String name, Path folder) throws IOException {
+        SortedMap<String, String> files = new TreeMap<>();
+        CodeSources.filesIn(folder).forEach((path, file) -> files.put(path, TextFile.read(file)));
+        return new SubjectSources(name, lab, files);
+    }
+
+    private void tryReference(LinkedSubject reference, List<CheckInfo> all, int seeds) {
+        Set<String> problems = new LinkedHashSet<>();
+        for (int seed = 1; seed <= seeds && problems.isEmpty(); seed++) {
+            for (CheckInfo check : all) {
+                CheckAnswer answer = bench.run(reference, check, seed, CallLimits.times(LIMIT_FACTOR_MAX));
+                switch (answer.ending().kind()) {
+                    case PASSED -> checks.putIfAbsent(check, answer.usage());
+                    case SKIPPED -> leftOut.put(check.id(), "it is skipped, or does not run to its end");
+                    case FORBIDDEN -> problems.add(answer.ending().message());
+                    default ->
+                        problems.add("the reference fails " + check.id() + (seed > 1 ? " with the seed " + seed : "")
+                                + ": " + reason(answer.ending(), check));
+                }
             }
-            problems.add(why.subject() + " cannot be graded: " + why.reason());
         }
-        new ObjectMapper()
-                .writeValue(
-                        file.toFile(),
-                        new Result(problems, checks.stream().map(CheckInfo::id).toList(), leftOut, diffs, mutations));
-    }
-
-    private void tryAll() throws Ungradable {
-        CheckCatalogue catalogue;
-        try {
-            catalogue = new CheckCatalogue(lab, CheckCatalogue.shownClasses(lab), List.of());
-        } catch (GraderFault sameId) {
-            problems.add(sameId.getMessage() + ": give the two methods different names");
-            return;
-        }
-        Grader grader = new Grader(catalogue, SuiteSettings.outcomesOnly());
-        SubjectSources reference = subjects.reference(lab).sources().named("the reference");
-        for (int seed = 0; seed < SEEDS && problems.isEmpty(); seed++) {
-            requirePass(grader.grade(subjects.load(reference), SEED + seed, Optional.empty()), "");
-        }
-        if (problems.isEmpty()) {
-            try (IsolatedSubjects isolated = equipment.isolated().get();
-                    LoadedSubject loaded = isolated.load(reference)) {
-                requirePass(grader.grade(loaded, SEED, Optional.empty()), " in the sandbox");
-            }
-        }
-        if (problems.isEmpty()) {
-            checksOf(grader.grade(subjects.load(subjects.starter(lab).sources()), SEED, Optional.empty()))
-                    .filter(CheckReport::passed)
-                    .forEach(check -> leftOut.put(
-                            check.id(),
-                            "it passes without calling " + lab.exercise().className()));
-            catalogue.checks().stream()
-                    .filter(check -> !leftOut.containsKey(check.id()))
-                    .forEach(checks::add);
-            findMutants(reference, grader);
+        checks.keySet().removeIf(check -> leftOut.containsKey(check.id()));
+        if (!problems.isEmpty()) {
+            int more = problems.size() - PROBLEMS_SHOWN;
+            throw new UsageError(
+                    "the exercise cannot be imported:"
+                            + problems.stream()
+                                    .limit(PROBLEMS_SHOWN)
+                                    .map(problem -> "\n  " + problem)
+                                    .collect(Collectors.joining())
+                            + (more > 0 ? "\n  and " + more + " more" : "")
+                            + "\nCorrect the reference or the test, or remove the test. Each test runs alone, and has no files but its resources.");
         }
     }
 
-    private void requirePass(GradeReport report, String where) {
-        if (report.verdict() != Verdict.GRADED) {
-            problems.add("the reference cannot be graded" + where + ": "
-                    + report.reason().orElse(""));
-            return;
-        }
-        checksOf(report).filter(check -> !check.passed()).forEach(check -> {
-            if (check.outcome() == Outcome.NOT_RUN) {
-                leftOut.put(check.id(), "it is skipped, or does not run to its end");
-            } else {
-                problems.add("the reference fails " + check.id() + where + ": "
-                        + FailureText.reason(check, MESSAGE_CHARS_MAX));
-            }
-        });
+    private static String reason(Ending ending, CheckInfo check) {
+        String place = ending.testPlace().isEmpty()
+                ? check.type().getSimpleName() + ".java, in " + check.method().getName()
+                : ending.testPlace();
+        return Harmless.line(ending.message().strip().replaceAll("\\s+", " "), MESSAGE_CHARS_MAX) + " (at "
+                + Harmless.line(place, MESSAGE_CHARS_MAX) + ")";
     }
 
-    private static Stream<CheckReport> checksOf(GradeReport report) {
-        return report.items().stream().flatMap(item -> item.checks().stream());
-    }
-
-    private void findMutants(SubjectSources reference, Grader grader) throws Ungradable {
-        Map<String, Integer> numbers = new HashMap<>();
-        for (SourceMutations.Mutation mutation : SourceMutations.of(reference, subjects.compile(reference))) {
-            SortedMap<String, String> files = new TreeMap<>(reference.files());
-            files.put(mutation.file(), mutation.text());
-            Optional<Item> killer =
-                    load(new SubjectSources("a mutant", lab, files)).flatMap(mutant -> killerOf(mutant, grader));
-            if (killer.isPresent()) {
-                // Learners see ids and titles, so these must not name what is private.
-                boolean isPublic = mutation.method().equals(lab.exercise().className())
-                        || Stream.of(lab.exercise()
-                                        .imported()
-                                        .orElseThrow()
-                                        .standIn()
-                                        .getMethods())
-                                .map(Method::getName)
-                                .anyMatch(mutation.method()::equals);
-                String place = mutation.method().equals(lab.exercise().className())
-                        ? "a constructor"
-                        : isPublic ? mutation.method() + "()" : "private code";
-                String stem =
-                        lab + "-" + CheckInfo.kebab(place.replaceAll("^a |\\(\\)| code", "")) + "-" + mutation.kind();
-                String id = stem + "-" + numbers.merge(stem, 1, Integer::sum);
-                List<String> header = List.of(
-                        "id: " + id,
-                        "title: " + mutation.what() + " in " + place,
-                        "origin: pit",
-                        "declared: " + killer.get().id(),
-                        "wrong: PIT, in line " + mutation.line() + " of " + mutation.file() + ": "
-                                + mutation.description());
-                diffs.put(id, subjects.mutants().module().diff(id, header, reference.files(), files));
+    /** A test that passes on the starter may still inspect it. Only one that passes without any class is worthless. */
+    private void tryStarter(CompiledSubject compiled) {
+        LinkedSubject starter = bench.link(compiled);
+        LinkedSubject nothing = bench.link(compiled.with(new TreeMap<>()));
+        CallLimits limits = CallLimits.times(limitFactor());
+        for (CheckInfo check : List.copyOf(checks.keySet())) {
+            Ending ending = bench.run(starter, check, 1, limits).ending();
+            if (ending.message().startsWith(CheckAnswer.MISSING)) {
+                missingInStarter.add(ending.message());
+            } else if (ending.kind() == Kind.PASSED
+                    && bench.run(nothing, check, 1, limits).ending().kind() == Kind.PASSED) {
+                leftOut.put(check.id(), "it passes without the learner's classes");
+                checks.remove(check);
+            } else if (ending.kind() == Kind.PASSED) {
+                passedByStarter.add(check.id());
             }
         }
     }
 
-    /** Empty if it does not compile, as when a {@code +} between strings has become a {@code -}. */
-    private Optional<LoadedSubject> load(SubjectSources mutant) {
-        try {
-            LoadedSubject loaded = subjects.load(mutant);
-            mutations++;
-            return Optional.of(loaded);
-        } catch (Ungradable why) {
-            if (why.verdict() == Verdict.GRADER_ERROR) {
-                throw why.asFault();
-            }
-            return Optional.empty();
+    private int limitFactor() {
+        double share = (double) checks.values().stream().mapToLong(Usage::steps).sum() / Limits.STEPS_OF_GRADE;
+        for (Usage used : checks.values()) {
+            share = Math.max(
+                    share,
+                    Math.max(
+                            (double) used.stepsOfCallMax() / Limits.STEPS_OF_CALL,
+                            (double) used.callsOfCaseMax() / Limits.CALLS_OF_CHECK));
         }
-    }
-
-    /** The item of the first check that kills it with each seed. */
-    private Optional<Item> killerOf(LoadedSubject mutant, Grader grader) {
-        return checks.stream()
-                .filter(check -> LongStream.range(SEED, SEED + SEEDS)
-                        .allMatch(seed ->
-                                grader.firstKiller(mutant, seed, List.of(check)).isPresent()))
-                .map(CheckInfo::item)
-                .findFirst();
+        return (int) Math.max(1, Math.ceil(share * TrialBench.HEADROOM));
     }
 }

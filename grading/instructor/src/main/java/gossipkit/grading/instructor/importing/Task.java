@@ -1,58 +1,50 @@
 package gossipkit.grading.instructor.importing;
 
-import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
-import gossipkit.grading.instructor.importing.ExerciseFolder.Source;
-import java.lang.reflect.Modifier;
+import gossipkit.grading.instructor.importing.Exercise.Role;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javax.lang.model.element.Modifier;
 
 /**
  * A test class, which becomes an item.
  *
  * @param id of the item
- * @param uses what it calls of the reference
+ * @param words the names in it, and in the other classes of the tests that it uses
  */
-record Task(String id, Source test, Uses uses) {
+record Task(String id, Source test, Set<String> words) {
+    static final int POINTS = 100;
 
-    private static final int POINTS = 100;
-
-    /** Those that need little of the class come first. */
+    /** The tasks that need little of the learner's classes come first. */
     static List<Task> of(Exercise exercise) {
-        List<Source> classes = exercise.tests().stream()
-                .filter(one -> !Modifier.isAbstract(one.type().getModifiers()) && hasTests(one.type()))
+        List<Source> classes = exercise.with(Role.TEST).stream()
+                .filter(test -> isConcrete(exercise.tree(test)))
+                .filter(exercise.folder()::hasTests)
                 .toList();
-        if (classes.isEmpty()) {
-            throw new UsageError("there is no test of JUnit 5 or jqwik in "
-                    + exercise.folder().root());
-        }
+        Set<String> declared = exercise.with(Role.LEARNERS).stream()
+                .flatMap(one -> exercise.skeleton(one).names().stream())
+                .collect(Collectors.toSet());
         return classes.stream()
-                .map(test -> new Task(idOf(test, classes), test, usesOf(test, exercise)))
-                .sorted(Comparator.comparingInt((Task task) -> task.uses().count())
+                .map(test -> new Task(idOf(test, classes), test, wordsOf(test, exercise)))
+                .sorted(Comparator.comparingLong((Task task) ->
+                                declared.stream().filter(task.words()::contains).count())
                         .thenComparing(Task::id))
                 .toList();
     }
 
-    private static boolean hasTests(Class<?> type) {
-        return Stream.<Class<?>>iterate(type, one -> one != null && one.getClassLoader() != null, Class::getSuperclass)
-                .flatMap(one -> Stream.of(one.getNestMembers()))
-                .flatMap(one -> Stream.concat(Stream.of(one.getDeclaredMethods()), Stream.of(one.getMethods())))
-                .anyMatch(CheckCatalogue::isCheck);
+    private static boolean isConcrete(JavaText test) {
+        return !test.symbolOf(test.types().get(0)).getModifiers().contains(Modifier.ABSTRACT);
     }
 
-    private static Uses usesOf(Source test, Exercise exercise) {
-        return new Uses(
-                exercise.reference().type(),
-                exercise
-                        .folder()
-                        .reachedFrom(List.of(test), one -> !exercise.tests().contains(one))
-                        .stream()
-                        .filter(exercise.tests()::contains)
-                        .<Class<?>>map(Source::type)
-                        .toList());
+    private static Set<String> wordsOf(Source test, Exercise exercise) {
+        return exercise.folder().reachedFrom(List.of(test)).stream()
+                .filter(exercise.with(Role.TEST)::contains)
+                .flatMap(one -> one.words().stream())
+                .collect(Collectors.toSet());
     }
 
     /** {@code deposit} for {@code DepositTest}, unless that is taken. */
@@ -76,5 +68,10 @@ record Task(String id, Source test, Uses uses) {
     /** Its equal share of 100 points. The first tasks get what is left over. */
     int points(List<Task> all) {
         return POINTS / all.size() + (all.indexOf(this) < POINTS % all.size() ? 1 : 0);
+    }
+
+    /** How many of the checks with those ids are its own. */
+    long count(Collection<String> checks) {
+        return checks.stream().filter(check -> check.startsWith(id + ".")).count();
     }
 }

@@ -1,2 +1,2 @@
-/** {@code lab import}: makes a lab of an interface, a reference and ordinary tests. */
+/** {@code lab import}: makes a lab of a reference solution and ordinary tests. */
 package gossipkit.grading.instructor.importing;

@@ -23,6 +23,8 @@ public record Survivor(PitTarget target, PitMutation mutation) {
     public String evidence() {
         if (mutation.status().equals(PitMutation.NO_COVERAGE)) {
             return "No run of the checks reaches this code.";
+        } else if (target.lab().isImported()) {
+            return "The tests reach this code, and pass.";
         } else if (mutation.witness().isEmpty()) {
             return "Its answers were not compared, because the result is from a mutations.xml.";
         }

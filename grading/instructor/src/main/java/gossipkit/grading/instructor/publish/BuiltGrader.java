@@ -12,6 +12,7 @@ import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.remote.host.Host;
 import gossipkit.grading.report.text.TextReport;
 import gossipkit.net.Bytes;
@@ -84,6 +85,15 @@ public final class BuiltGrader {
         if (labs.stream().anyMatch(lab -> needsTestLibraries(lab, withHiddenChecks))) {
             addTestLibraries(kit);
         }
+        for (Lab lab : labs) {
+            if (lab.isImported()) {
+                addLibrariesOf(lab);
+            }
+        }
+        if (labs.stream()
+                .allMatch(lab -> lab.isImported() && !TestLibrary.of(lab).contains(TestLibrary.ASSERTJ))) {
+            testLibraries.keySet().removeIf(path -> path.matches("(org/assertj|net/bytebuddy)/.*"));
+        }
         // Maven keeps what it has once fetched: other classes need another version.
         version = KitVersion.text() + "-" + hash().substring(0, 8);
     }
@@ -107,6 +117,18 @@ public final class BuiltGrader {
 
     private void addTestLibraries(Path kit) throws IOException {
         testLibraries.putAll(contents(new KitFolder(kit).learnersTestLibraries(), path -> path.endsWith(".jar")));
+    }
+
+    /** JUnit 4, Hamcrest and Truth travel only with the labs that use them, since platforms limit the size of a package. */
+    private void addLibrariesOf(Lab lab) throws IOException {
+        for (Path jar : TestLibrary.jars(TestLibrary.of(lab).stream()
+                .filter(one -> !TestLibrary.OF_LEARNERS.contains(one))
+                .toList())) {
+            String[] name = jar.getFileName().toString().replace(".jar", "").split("-(?=\\d)", 2);
+            libraries.put(pathOf(name[0], name[1]) + ".jar", Files.readAllBytes(jar));
+            testLibraries.put(
+                    pathOf(name[0], name[1]) + ".pom", pom(name[0], name[1]).getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     /** Whether a check of the lab names a class of JUnit Jupiter or AssertJ, or may do so in code that it calls. */
@@ -149,7 +171,7 @@ public final class BuiltGrader {
         for (Map.Entry<String, SortedMap<String, byte[]>> module : modules.entrySet()) {
             String path = pathOf(module.getKey(), version);
             files.put(path + ".jar", JarBytes.of(module.getValue()));
-            files.put(path + ".pom", pom(module.getKey()).getBytes(StandardCharsets.UTF_8));
+            files.put(path + ".pom", pom(module.getKey(), version).getBytes(StandardCharsets.UTF_8));
         }
         files.put(LAUNCHER, launcher(files.keySet()));
         return files;
@@ -218,7 +240,7 @@ public final class BuiltGrader {
     }
 
     /** The learners' module needs the others and all libraries; those need nothing of which it does not know. */
-    private String pom(String module) {
+    private String pom(String module, String moduleVersion) {
         List<String> needed = new ArrayList<>();
         if (module.equals("gossipkit-learners")) {
             MODULES.keySet().stream()
@@ -236,7 +258,7 @@ public final class BuiltGrader {
                   <dependencies>
                 %s  </dependencies>
                 </project>
-                """.formatted(GROUP, module, version, String.join("", needed));
+                """.formatted(GROUP, module, moduleVersion, String.join("", needed));
     }
 
     /** In a Maven repository, the path of a jar says what it is called: group, artifact and version. */

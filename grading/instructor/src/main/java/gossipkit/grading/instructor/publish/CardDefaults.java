@@ -32,6 +32,9 @@ final class CardDefaults {
                 .put(Card.path(kit, kit.solution(lab)), "the reference")
                 .put(Card.path(kit, kit.variants(lab)), "right implementations unlike the reference")
                 .put(KitCommand.SCRIPT, "the command line");
+        if (!lab.exercise().hasInterface()) {
+            deploy.withObject("files").remove("exercise/src/main/java/gossipkit/" + lab);
+        }
         Subjects subjects = new Subjects(kit);
         ObjectNode validation = deploy.withObject("validation");
         ObjectNode reference = expect(validation, "expected_pass", subjects.reference(lab), 100.0);

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -92,7 +93,7 @@ final class CheckClasses {
     }
 
     private static boolean isTest(Method method) {
-        return AnnotationSupport.isAnnotated(method, Testable.class);
+        return AnnotationSupport.isAnnotated(method, Testable.class) || CheckInfo.isOfJunit4(method);
     }
 
     private Optional<String> problemOf(Method method, boolean ofGuarantee) {

@@ -35,6 +35,9 @@ final class ClassesReview {
     Finding starterAndReference() {
         List<Flaw> flaws = new ArrayList<>(flawsOf(kit.exercise(lab)));
         flaws.addAll(flawsOf(kit.solution(lab)));
+        if (!lab.exercise().hasInterface()) {
+            return Finding.of("starter and reference compile", lab.exercise().className(), flaws);
+        }
         return Finding.of(
                 "starter and reference fit the interface", lab.exercise().type().getName(), flaws);
     }

@@ -15,17 +15,13 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.instructor.authoring.Flaw;
-import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.platform.commons.annotation.Testable;
-import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Finds the hidden checks and the mutants of a course that would not count. It runs before each command. */
@@ -82,16 +78,12 @@ public final class CourseReview {
                 throw refusal(source.flaw("the checks of an abstract class cannot run", declaration));
             }
         } else if (marked.stream().noneMatch(type::isAssignableFrom)
-                && Stream.of(type.getDeclaredMethods()).anyMatch(CourseReview::isCheck)) {
+                && Stream.of(type.getDeclaredMethods()).anyMatch(CheckCatalogue::isCheck)) {
             throw refusal(source.flaw(
                     "these checks would not run. Write @Checks(\"TASK\") above the class; the tasks are "
                             + String.join(", ", items),
                     declaration));
         }
-    }
-
-    private static boolean isCheck(Method method) {
-        return method.isAnnotationPresent(Check.class) || AnnotationSupport.isAnnotated(method, Testable.class);
     }
 
     /** The catalogue refuses two checks with one id, but does not know their files. */

@@ -46,12 +46,14 @@ public final class LabReview {
         Optional<CheckCatalogue> checks = checks();
         checks.ifPresent(all -> tell(CardReview.review(kit, all)));
         tell(InstructionsReview.review(kit, lab, checks));
-        tell(StarterReview.review(kit, lab));
+        if (!lab.isImported()) {
+            tell(StarterReview.review(kit, lab));
+        }
         if (!lab.isImported() || new Quiz(kit, lab).exists()) {
             tell(QuizReview.review(kit, lab));
         }
         ClassesReview classes = new ClassesReview(equipment.subjects(), lab);
-        boolean crosses = tell(classes.crossing());
+        boolean crosses = lab.isImported() || tell(classes.crossing());
         boolean compiles = tell(classes.starterAndReference());
         Finding samples = classes.samples();
         boolean samplesCompile = lab.isImported() && samples.kept() || tell(samples);

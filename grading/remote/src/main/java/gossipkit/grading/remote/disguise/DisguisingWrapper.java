@@ -3,7 +3,6 @@ package gossipkit.grading.remote.disguise;
 import gossipkit.grading.remote.host.Contract;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.Wrapper;
-import gossipkit.grading.remote.objects.ObjectServer;
 import java.lang.reflect.Constructor;
 import java.util.NoSuchElementException;
 import java.util.SplittableRandom;
@@ -24,9 +23,7 @@ public final class DisguisingWrapper implements Wrapper {
     /** A member's random numbers follow from the secret and the test's own: equal arguments give equal members. */
     @Override
     public Object create(Contract contract, Constructor constructor, Object[] arguments) throws Throwable {
-        if (contract.isOfWholeClass()) {
-            return ((ObjectServer) constructor.call(arguments)).withoutLines();
-        }
+
         vocabulary = contract.type().getPackageName();
         SplittableRandom chance = new SplittableRandom(secret.getAsLong());
         Object[] secretArguments = arguments.clone();

@@ -1,6 +1,5 @@
 package gossipkit.grading.remote.host;
 
-import gossipkit.grading.remote.objects.Port;
 import java.lang.reflect.Method;
 
 /** How calls are named in messages. */
@@ -13,9 +12,7 @@ public final class CallName {
 
     /** {@code tick()}, {@code handleMessage(Ping)}, {@code write(...)}. */
     public static String of(Method method, Object[] arguments) {
-        if (method.getDeclaringClass() == Port.class) {
-            return (String) arguments[0];
-        }
+
         if (arguments == null || arguments.length == 0) {
             return method.getName() + "()";
         }

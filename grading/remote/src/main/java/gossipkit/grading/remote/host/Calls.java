@@ -1,7 +1,6 @@
 package gossipkit.grading.remote.host;
 
 import gossipkit.grading.remote.host.Contract.Operation;
-import gossipkit.grading.remote.objects.ObjectServer;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -50,11 +49,9 @@ final class Calls {
         this.contract = contract;
         this.submission = submission;
         this.wrapper = wrapper;
-        this.constructor = contract.isOfWholeClass()
-                ? null
-                : lookup.findConstructor(type, MethodType.methodType(void.class, contract.constructor()))
-                        .asSpreader(Object[].class, contract.constructor().size())
-                        .asType(ANY_CONSTRUCTOR);
+        this.constructor = lookup.findConstructor(type, MethodType.methodType(void.class, contract.constructor()))
+                .asSpreader(Object[].class, contract.constructor().size())
+                .asType(ANY_CONSTRUCTOR);
         this.methods = new ArrayList<>();
         for (Operation operation : contract.operations()) {
             methods.add(lookup.unreflect(operation.method())
@@ -71,7 +68,7 @@ final class Calls {
     void next(Decoder request, Encoder answer) throws IOException {
         int call = request.u8();
         if (call == Protocol.END_RUN) {
-            objects.values().forEach(Hosted::close);
+
             objects.clear();
             return;
         }
@@ -136,10 +133,8 @@ final class Calls {
         Object[] arguments = contract.readNew(from, clock);
         Statics statics = submission.newMember(otherOrder);
         statics.enter();
-        Wrapper.Constructor construct = contract.isOfWholeClass()
-                ? name -> new ObjectServer(contract.type(), type, statics::enter)
-                : this::construct;
-        return to -> objects.put(number, new Hosted(wrapper.create(contract, construct, arguments), statics));
+
+        return to -> objects.put(number, new Hosted(wrapper.create(contract, this::construct, arguments), statics));
     }
 
     private Object construct(Object[] arguments) throws Throwable {

@@ -22,15 +22,16 @@ final class ClassWithStandIns extends ClassVisitor {
     private boolean isInterface;
     private boolean needsHashCode;
 
-    ClassWithStandIns(ClassVisitor next) {
+    ClassWithStandIns(ClassVisitor next, boolean addsHashCode) {
         super(Opcodes.ASM9, next);
+        needsHashCode = addsHashCode;
     }
 
     @Override
     public void visit(int version, int access, String name, String signature, String parent, String[] interfaces) {
         className = name;
         isInterface = (access & Opcodes.ACC_INTERFACE) != 0;
-        needsHashCode = !isInterface && parent.equals("java/lang/Object");
+        needsHashCode &= !isInterface && parent.equals("java/lang/Object");
         super.visit(version, access, name, signature, StandIns.subclassOf(parent), interfaces);
     }
 

@@ -1,6 +1,5 @@
 package gossipkit.grading.remote.host;
 
-import gossipkit.grading.remote.objects.PackedArrays;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.ParameterizedType;

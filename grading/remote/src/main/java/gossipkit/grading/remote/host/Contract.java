@@ -1,7 +1,5 @@
 package gossipkit.grading.remote.host;
 
-import gossipkit.grading.remote.objects.Crossing;
-import gossipkit.grading.remote.objects.Port;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -17,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +29,6 @@ public final class Contract {
     private final List<Operation> operations;
     private final Map<Method, Operation> byMethod = new HashMap<>();
     private final Operation view;
-    private final boolean wholeClass;
 
     /**
      * A method, with the codecs for what it takes and returns.
@@ -76,15 +74,12 @@ public final class Contract {
      * @throws IllegalArgumentException if something of it cannot go over the pipe
      */
     public Contract(Class<?> type, List<Class<?>> constructor, String view) {
-        this(type, constructor, view, false);
-    }
 
-    private Contract(Class<?> type, List<Class<?>> constructor, String view, boolean wholeClass) {
         this.type = type;
-        this.wholeClass = wholeClass;
+
         TypeArguments known = new TypeArguments(type);
         this.constructor = List.copyOf(constructor);
-        Method[] methods = Stream.of((wholeClass ? Port.class : type).getMethods())
+        Method[] methods = Stream.of(type.getMethods())
                 .filter(method -> !Modifier.isStatic(method.getModifiers()))
                 .sorted(Comparator.comparing(Method::getName).thenComparing(Method::toGenericString))
                 .toArray(Method[]::new);
@@ -100,16 +95,6 @@ public final class Contract {
                 .orElse(null);
     }
 
-    /**
-     * For a class that tests use directly, with all its constructors and methods. Its one member is a {@link Port},
-     * which is made with the name of the class.
-     *
-     * @param type the interface that the class implements
-     */
-    public static Contract ofWholeClass(Class<?> type) {
-        return new Contract(type, List.of(String.class), null, true);
-    }
-
     /** A sentence for each method of the interface, and for the constructor, that uses what cannot go over the pipe. */
     public static List<String> problems(Class<?> type, List<Class<?>> constructor) {
         TypeArguments known = new TypeArguments(type);
@@ -120,16 +105,21 @@ public final class Contract {
                         .map(known::resolve)
                         .filter(used -> used != void.class && !Codecs.exists(used))
                         .limit(1)
-                        .map(used -> Crossing.sentence(Crossing.nameOf(method), used)));
+                        .map(used -> sentence(nameOf(method), used)));
         Stream<String> ofConstructor = constructor.stream()
                 .filter(used -> used != RandomGenerator.class && used != InstantSource.class && !Codecs.exists(used))
-                .map(used -> Crossing.sentence("the constructor", used));
+                .map(used -> sentence("the constructor", used));
         return Stream.concat(ofConstructor, ofMethods.sorted()).toList();
     }
 
-    /** Whether it is one of {@link #ofWholeClass}. */
-    public boolean isOfWholeClass() {
-        return wholeClass;
+    private static String sentence(String member, Type type) {
+        return member + " uses " + type.getTypeName() + ", which cannot be sent to the process of a submission";
+    }
+
+    private static String nameOf(Method method) {
+        return Stream.of(method.getParameterTypes())
+                .map(Class::getSimpleName)
+                .collect(Collectors.joining(", ", method.getName() + "(", ")"));
     }
 
     /** Writes what {@link #read} reads. */
@@ -138,13 +128,11 @@ public final class Contract {
         Lists.write(to, constructor, (frame, parameter) -> frame.text(parameter.getTypeName()));
         Lists.nullable(
                 to, view, (frame, operation) -> frame.text(operation.method().getName()));
-        to.bool(wholeClass);
     }
 
     /** The contract that another process has written. */
     static Contract read(Decoder from) throws IOException {
-        return new Contract(
-                type(from), Lists.read(from, Contract::type), Lists.nullable(from, Decoder::text), from.bool());
+        return new Contract(type(from), Lists.read(from, Contract::type), Lists.nullable(from, Decoder::text));
     }
 
     private static Class<?> type(Decoder from) throws IOException {

@@ -12,7 +12,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /** Puts a call of {@link Steps#count} before each jump back, and at the beginning of each method. */
-final class CountedClass extends ClassVisitor {
+public final class CountedClass extends ClassVisitor {
 
     private static final String STEPS = Type.getInternalName(Steps.class);
 
@@ -38,6 +38,11 @@ final class CountedClass extends ClassVisitor {
         } catch (RuntimeException e) {
             throw new ClassFormatError("this is no class file that the kit can read: " + e);
         }
+    }
+
+    /** A visitor for a class that tests may inspect by reflection: it adds neither a field nor a {@code hashCode()}. */
+    public static ClassVisitor keepingMembers(ClassVisitor next) {
+        return StandIns.usedIn(new CountedClass(next), false);
     }
 
     @Override

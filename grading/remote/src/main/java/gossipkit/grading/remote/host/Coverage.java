@@ -42,6 +42,11 @@ public final class Coverage {
         return taken;
     }
 
+    /** Adds the probes that a whole test has reached, here or in another process. */
+    public static void add(BitSet probes) {
+        REACHED.or(probes);
+    }
+
     /** The code has come to that probe. */
     public static void reach(int probe) {
         if (inCall) {

@@ -18,7 +18,8 @@ public final class DefaultZone {
         return OF_MACHINE;
     }
 
-    static void fix() {
+    /** Makes UTC the default. */
+    public static void fix() {
         TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
     }
 }

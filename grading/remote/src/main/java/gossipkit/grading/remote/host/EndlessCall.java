@@ -37,12 +37,12 @@ public final class EndlessCall extends Error {
     }
 
     /** @param loop as for {@link Steps#count} */
-    static EndlessCall at(int loop) {
+    static EndlessCall at(int loop, long budget) {
         String place = SubmissionLine.running()
                 .map(line -> loop > 0 ? " in the loop at " + line.file() + ":" + loop : " at " + line)
                 .orElse("");
-        return stopped(String.format(Locale.ROOT, "took more than %,d steps and was stopped", Limits.STEPS_OF_CALL)
-                + place + ": " + SLOW_OR_ENDLESS);
+        return stopped(String.format(Locale.ROOT, "took more than %,d steps and was stopped", budget) + place + ": "
+                + SLOW_OR_ENDLESS);
     }
 
     /** @param method the name of the method that would block */

@@ -26,8 +26,8 @@ record FailedInitialiser(String thrown, StackTraceElement[] stack) {
         Throwable first = thrown instanceof ExceptionInInitializerError && cause != null ? cause : thrown;
         StackTraceElement[] stack = ThrownText.stackOf(first);
         return Arrays.stream(stack)
-                        .anyMatch(frame ->
-                                frame.getMethodName().equals(INITIALISER) && submission.defines(frame.getClassName()))
+                        .anyMatch(frame -> frame.getMethodName().equals(INITIALISER)
+                                && submission.isOfSubmission(frame.getClassName()))
                 ? Optional.of(new FailedInitialiser(first.getClass().getName(), stack))
                 : Optional.empty();
     }

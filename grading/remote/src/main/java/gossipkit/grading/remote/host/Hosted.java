@@ -1,7 +1,6 @@
 package gossipkit.grading.remote.host;
 
 import gossipkit.grading.remote.host.Contract.Operation;
-import gossipkit.grading.remote.objects.ObjectServer;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
@@ -26,15 +25,6 @@ final class Hosted {
 
     Statics statics() {
         return statics;
-    }
-
-    /** It will not be called again. A call that still waits for a callback ends here, within the limit of steps. */
-    void close() {
-        if (itself instanceof ObjectServer server) {
-            Steps.begin();
-            server.close();
-            Steps.end();
-        }
     }
 
     Object itself() {

@@ -58,7 +58,7 @@ public final class Limits {
     /** What all runs of all of them may compute. */
     public static final Duration COMPUTING_OF_TESTS = Duration.ofMinutes(20);
 
-    /** How many calls and callbacks one test of an imported lab may make, or one try of a property. */
+    /** How many calls one test of an imported lab may make, or one try of a property. */
     public static final int CALLS_OF_CHECK = 300_000;
 
     /** How often one of them may call members. */

@@ -26,7 +26,8 @@ public record Observations(Optional<String> forbiddenCall, boolean usedOrder, Li
         }
     }
 
-    Observations withForbiddenCall(String message) {
+    /** These observations with a forbidden call, unless they have one. */
+    public Observations withForbiddenCall(String message) {
         return new Observations(forbiddenCall.or(() -> Optional.of(message)), usedOrder, orderLines);
     }
 

@@ -42,7 +42,7 @@ public final class Printed extends OutputStream {
     }
 
     /** What was printed since this was last asked. */
-    synchronized byte[] takeRecent() {
+    public synchronized byte[] takeRecent() {
         byte[] bytes = recent.toByteArray();
         recent.reset();
         return bytes;

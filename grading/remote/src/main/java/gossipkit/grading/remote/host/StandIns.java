@@ -11,7 +11,9 @@ import gossipkit.grading.remote.host.jdk.SystemCalls;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -45,7 +47,18 @@ public final class StandIns {
 
     /** A visitor that passes a class on with the stand-ins in it. */
     public static ClassVisitor usedIn(ClassVisitor next) {
-        return new ClassWithStandIns(new ClassRemapper(next, new SimpleRemapper(Opcodes.ASM9, TYPES)));
+        return usedIn(next, true);
+    }
+
+    static ClassVisitor usedIn(ClassVisitor next, boolean addsHashCode) {
+        return new ClassWithStandIns(new ClassRemapper(next, new SimpleRemapper(Opcodes.ASM9, TYPES)), addsHashCode);
+    }
+
+    /** A class file with the stand-ins in it. */
+    public static byte[] usedIn(byte[] classFile) {
+        ClassWriter writer = new ClassWriter(0);
+        new ClassReader(classFile).accept(usedIn(writer), 0);
+        return writer.toByteArray();
     }
 
     /** The class to make or extend in place of that one. */

@@ -31,7 +31,7 @@ public final class Steps {
 
     private static EndlessCall spentAt(int loop) {
         if (spent == null) {
-            spent = EndlessCall.at(loop);
+            spent = EndlessCall.at(loop, budget);
         }
         return spent;
     }
@@ -47,7 +47,7 @@ public final class Steps {
     }
 
     /** Ends the call under way at its next step, even if it catches what it was thrown. */
-    static void spendAll() {
+    public static void spendAll() {
         if (budget != UNLIMITED) {
             left = 0;
         }
@@ -55,9 +55,21 @@ public final class Steps {
 
     /** A call begins, which may take {@link Limits#STEPS_OF_CALL}. */
     public static void begin() {
-        budget = Limits.STEPS_OF_CALL;
+        begin(Limits.STEPS_OF_CALL);
+    }
+
+    /** A call begins, which may take so many steps. */
+    public static void begin(long steps) {
+        budget = steps;
         left = budget;
         spent = null;
+    }
+
+    /** The next call begins with the same budget. Returns how many steps the last one took. */
+    public static long renew() {
+        long taken = budget - left;
+        left = budget;
+        return taken;
     }
 
     /** The call is over; how many steps it took. */

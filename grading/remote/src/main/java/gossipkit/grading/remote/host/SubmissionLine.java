@@ -3,18 +3,19 @@ package gossipkit.grading.remote.host;
 import java.util.Optional;
 
 /** A line in the source of a submission. */
-record SubmissionLine(SubmissionLoader submission, String file, int number) {
+record SubmissionLine(SubmissionScope submission, String file, int number) {
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
     /** The newest one on this thread's stack. Methods that the kit has added have no lines, so their caller counts. */
     static Optional<SubmissionLine> running() {
         return STACK.walk(frames -> frames.filter(
-                        frame -> frame.getDeclaringClass().getClassLoader() instanceof SubmissionLoader)
+                        frame -> frame.getDeclaringClass().getClassLoader() instanceof SubmissionScope scope
+                                && scope.isOfSubmission(frame.getClassName()))
                 .filter(frame -> frame.getLineNumber() > 0)
                 .findFirst()
                 .map(frame -> new SubmissionLine(
-                        (SubmissionLoader) frame.getDeclaringClass().getClassLoader(),
+                        (SubmissionScope) frame.getDeclaringClass().getClassLoader(),
                         frame.getFileName(),
                         frame.getLineNumber())));
     }

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
  * Defines a submission's classes, which count their steps. Beyond them it knows the JDK's {@code java.*} and the
  * vocabulary; whatever else is on the class path does not exist for the submission, not even a class of the same name.
  */
-public final class SubmissionLoader extends ClassLoader {
+public final class SubmissionLoader extends ClassLoader implements SubmissionScope {
 
     /** The package of what the vocabularies of all labs share. */
     public static final String SHARED = "gossipkit.net";
@@ -75,7 +75,8 @@ public final class SubmissionLoader extends ClassLoader {
         return observations;
     }
 
-    void reachedForbidden(String message) {
+    @Override
+    public void reachedForbidden(String message) {
         observe(seen -> seen.withForbiddenCall(message));
     }
 
@@ -97,7 +98,8 @@ public final class SubmissionLoader extends ClassLoader {
         return labInterface;
     }
 
-    boolean defines(String className) {
+    @Override
+    public boolean isOfSubmission(String className) {
         return classes.containsKey(className);
     }
 

@@ -1,6 +1,5 @@
 package gossipkit.grading.remote.host;
 
-import gossipkit.grading.remote.objects.ThrownCopy;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,7 +65,7 @@ final class ThrownText {
 
     static Optional<StackTraceElement> newestFrame(StackTraceElement[] stack, SubmissionLoader submission) {
         return Arrays.stream(stack)
-                .filter(frame -> submission.defines(frame.getClassName()))
+                .filter(frame -> submission.isOfSubmission(frame.getClassName()))
                 .findFirst();
     }
 

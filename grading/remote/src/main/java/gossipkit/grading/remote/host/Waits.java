@@ -85,7 +85,10 @@ public final class Waits {
     public static void before(Object receiver, int permits, Class<?> superclass, String signature) {
         if (receiver != null
                 && isOfJdk(superclass == null ? receiver.getClass() : superclass, signature)
-                && wouldBlock(receiver, signature, permits)) {
+                && wouldBlock(receiver, signature, permits)
+                && SubmissionLine.running()
+                        .filter(line -> line.submission().hasThreads())
+                        .isEmpty()) {
             throw Steps.stop(EndlessCall.waitingIn(signature.substring(0, signature.indexOf('('))));
         }
     }

@@ -2,9 +2,12 @@ package gossipkit.grading.remote.testrunner;
 
 import java.util.List;
 import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.discovery.MethodSelector;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherDiscoveryListener;
@@ -14,7 +17,7 @@ import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** JUnit Jupiter and jqwik, set up so that no result depends on the clock or on an earlier run. */
+/** The test engines, set up so that no result depends on the clock or on an earlier run. */
 final class Engines {
 
     private static final Map<String, String> SETTINGS = Map.of(
@@ -26,6 +29,13 @@ final class Engines {
             // So that the tests of a class with a mistake in its annotations are found, and can be named.
             "junit.platform.discovery.issue.failure.phase", "execution",
             "junit.platform.stacktrace.pruning.enabled", "false");
+
+    /** Silenced, or their notes would be taken for a submission's output. A logger that nobody holds forgets its level. */
+    private static final List<Logger> LOGS = List.of(Logger.getLogger("net.jqwik"), Logger.getLogger("org.junit"));
+
+    static {
+        LOGS.forEach(log -> log.setLevel(Level.OFF));
+    }
 
     private final Launcher launcher = LauncherFactory.create(LauncherConfig.builder()
             .enableLauncherSessionListenerAutoRegistration(false)
@@ -47,6 +57,24 @@ final class Engines {
                 request(tests.stream().map(DiscoverySelectors::selectUniqueId).toList())
                         .filters(EngineFilter.includeEngines(
                                 tests.get(0).getEngineId().orElseThrow()))
+                        .build(),
+                listener);
+    }
+
+    /** Runs one method of the classes that the thread's context class loader has. */
+    void execute(CheckRequest check, TestExecutionListener listener) {
+        int last = check.classes().size() - 1;
+        MethodSelector method = DiscoverySelectors.selectMethod(check.classes().get(last) + "#" + check.method());
+        DiscoverySelector selector = last == 0
+                ? method
+                : DiscoverySelectors.selectNestedMethod(
+                        check.classes().subList(0, last),
+                        method.getClassName(),
+                        method.getMethodName(),
+                        method.getParameterTypeNames());
+        launcher.execute(
+                request(List.of(selector))
+                        .filters(EngineFilter.includeEngines(check.engine()))
                         .build(),
                 listener);
     }

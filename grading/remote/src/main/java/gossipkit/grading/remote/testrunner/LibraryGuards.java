@@ -79,7 +79,9 @@ public final class LibraryGuards {
         // Soft assertions copy the errors that they have collected.
         boolean isOfError = owner.getPackageName().equals("org.opentest4j");
         if (!isOwn(owner) && !isOfLab(owner) && !isGetterOfJdk && !isOfError) {
-            String what = StandIn.class.isAssignableFrom(owner) ? "the class under test" : nameOf(member);
+            String what = StandIn.class.isAssignableFrom(owner) || owner.getClassLoader() instanceof TestLoader
+                    ? "the class under test"
+                    : nameOf(member);
             throw Trap.reached("lets AssertJ look into " + what + ": it may only look into the values of the lab and"
                     + " into classes of your tests. Call the method yourself, or use a lambda.");
         }
@@ -87,7 +89,7 @@ public final class LibraryGuards {
     }
 
     private static boolean isOwn(Class<?> type) {
-        return type.getClassLoader() instanceof TestLoader;
+        return type.getClassLoader() instanceof TestLoader loader && !loader.isWrittenByLearner(type.getName());
     }
 
     private static boolean isOfLab(Class<?> type) {

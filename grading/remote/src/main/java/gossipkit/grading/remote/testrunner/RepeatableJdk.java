@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.testrunner;
 
+import java.io.InputStream;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Clock;
@@ -50,7 +51,7 @@ public final class RepeatableJdk {
     }
 
     /** For the constructor of a generator that was given no seed. */
-    public static long seed() {
+    public static synchronized long seed() {
         return seeds.nextLong();
     }
 
@@ -102,7 +103,7 @@ public final class RepeatableJdk {
     }
 
     @Replaces("java/time/Instant.now")
-    public static Instant instant() {
+    public static synchronized Instant instant() {
         now = now.plusNanos(NANOS_PER_READING);
         return now;
     }
@@ -119,13 +120,17 @@ public final class RepeatableJdk {
     }
 
     @Replaces("java/lang/Thread.sleep")
-    public static void sleep(long millis) {
+    public static void sleep(long millis) throws InterruptedException {
         sleep(TimeUnit.MILLISECONDS, millis);
     }
 
     @Replaces("java/util/concurrent/TimeUnit.sleep")
-    public static void sleep(TimeUnit unit, long time) {
+    public static void sleep(TimeUnit unit, long time) throws InterruptedException {
         now = now.plusNanos(unit.toNanos(Math.max(0, time)));
+        // A test that has started threads sleeps to let them work.
+        if (!TestThreads.others().isEmpty()) {
+            unit.sleep(time);
+        }
     }
 
     @Replaces("java/time/InstantSource.system")
@@ -161,5 +166,10 @@ public final class RepeatableJdk {
     @Replaces("java/time/ZonedDateTime.now")
     public static ZonedDateTime zonedDateTime() {
         return ZonedDateTime.now(clock());
+    }
+
+    /** For a submission that reads what a test has put into {@code System.in}. */
+    public static InputStream in() {
+        return System.in;
     }
 }

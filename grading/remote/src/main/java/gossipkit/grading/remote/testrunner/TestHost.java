@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.testrunner;
 
+import gossipkit.grading.remote.host.Codec;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Frames;
@@ -7,20 +8,19 @@ import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.Printed;
 import gossipkit.grading.remote.host.Protocol;
 import gossipkit.grading.remote.host.SetOrder;
-import gossipkit.grading.remote.host.StandIns;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.platform.engine.UniqueId;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
 
-/** The process: it gets the tests of one learner, and runs them as often as it is told. */
+/** The process: it gets the tests of one learner or of an imported lab, and runs them as often as it is told. */
 public final class TestHost {
 
     private final Frames frames = Frames.ofStandardStreams();
@@ -28,12 +28,16 @@ public final class TestHost {
     private final Map<String, byte[]> classes = new HashMap<>();
     private final Engines engines = new Engines();
 
+    private LinkedClasses subject = LinkedClasses.NONE;
+    private CallMeter meter;
+
     private TestHost() {}
 
     /** Serves the grader at the other end of the standard streams. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         SetOrder.choose(false);
         Printed.install();
+        System.setIn(InputStream.nullInputStream());
         new TestHost().serve();
         // Threads that tests have left behind must not keep the process alive.
         Runtime.getRuntime().halt(0);
@@ -57,6 +61,10 @@ public final class TestHost {
         switch (request.u8()) {
             case TestProtocol.LOAD -> load(request);
             case TestProtocol.FIND -> find(request.text());
+            case TestProtocol.SUBJECT ->
+                subject = (LinkedClasses) Codec.of(LinkedClasses.class).read(request);
+            case TestProtocol.CHECK ->
+                check((CheckRequest) Codec.of(CheckRequest.class).read(request));
             default -> run(request.bool(), request.text(), Lists.read(request, Decoder::text));
         }
         frames.send(answer);
@@ -65,12 +73,12 @@ public final class TestHost {
     private void load(Decoder request) throws IOException {
         SeedHook.seed = request.i64();
         while (request.hasMore()) {
-            String name = request.text();
-            byte[] bytes = request.blob();
-            ClassWriter writer = new ClassWriter(0);
-            new ClassReader(bytes).accept(StandIns.usedIn(writer), 0);
-            classes.put(name, writer.toByteArray());
+            classes.put(request.text(), request.blob());
         }
+    }
+
+    private void check(CheckRequest request) {
+        Codec.of(CheckAnswer.class).write(answer, CheckRunner.run(classes, subject, request));
     }
 
     private void find(String className) throws InterruptedException {
@@ -98,18 +106,20 @@ public final class TestHost {
             } catch (Error | RuntimeException pastTheEngine) {
                 outcome.fail(pastTheEngine);
             }
+            meter.stopped().ifPresent(outcome::stop);
             outcome.writeTo(answer);
         });
     }
 
     /** Runs code of the tests with its own classes, thread, clock and random numbers: no run may learn from another. */
     private void isolated(boolean otherOrder, BiConsumer<TestLoader, GraderPipe> work) throws InterruptedException {
-        TestLoader loader = new TestLoader(classes);
+        TestLoader loader = new TestLoader(classes, subject, Optional.empty());
         GraderPipe pipe = new GraderPipe(frames);
         StandIn.places = new MemberPlaces(pipe);
-        Forward.to(pipe);
+
         RepeatableJdk.reset(SeedHook.seed);
         Trap.take();
+        meter = CallMeter.begin(CallLimits.times(subject.limitFactor()));
         Thread thread = new Thread(
                 () -> {
                     new MemberJvm(otherOrder, () -> {}).enter();

@@ -1,9 +1,21 @@
 package gossipkit.grading.remote.testrunner;
 
+import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.host.SubmissionScope;
+import java.io.File;
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Defines the tests for one run, so that no run sees the static fields of another. */
-final class TestLoader extends ClassLoader {
+/**
+ * Defines the tests for one run, so that no run sees the static fields of another. In an imported lab it defines the
+ * submission too: only classes of one loader can use each other's package-private members.
+ */
+public final class TestLoader extends ClassLoader implements SubmissionScope {
 
     static {
         registerAsParallelCapable();
@@ -11,12 +23,52 @@ final class TestLoader extends ClassLoader {
 
     private final Map<String, byte[]> tests;
 
-    /** @param tests class files by binary name */
-    TestLoader(Map<String, byte[]> tests) {
+    private final LinkedClasses subject;
+    private final Optional<Path> resources;
+
+    /** Makes a loader for those class files of tests, by binary name. Their resources are the files of a folder. */
+    public TestLoader(Map<String, byte[]> tests, LinkedClasses subject, Optional<Path> resources) {
         super(TestLoader.class.getClassLoader());
         this.tests = tests;
+        this.subject = subject;
+        this.resources = resources;
         // As under Maven, and in editors.
         setDefaultAssertionStatus(true);
+        subject.classes().keySet().forEach(name -> setClassAssertionStatus(name, subject.assertions()));
+    }
+
+    @Override
+    public boolean isOfSubmission(String name) {
+        return subject.classes().containsKey(name);
+    }
+
+    boolean isWrittenByLearner(String name) {
+        return isOfSubmission(name) && !subject.given().contains(name.replaceFirst("\\$.*", ""));
+    }
+
+    @Override
+    public void reachedForbidden(String message) {
+        CallMeter.stop(new ForbiddenCall(message));
+    }
+
+    @Override
+    public boolean hasThreads() {
+        return !TestThreads.others().isEmpty();
+    }
+
+    /** All tests share one package here, so a resource beside a test is also found by its file name alone. */
+    @Override
+    protected URL findResource(String name) {
+        Optional<File> file = resources.stream()
+                .flatMap(folder -> Stream.of(name, name.substring(name.lastIndexOf('/') + 1))
+                        .map(path -> new File(folder.toFile(), path)))
+                .filter(File::exists)
+                .findFirst();
+        try {
+            return file.isEmpty() ? null : file.get().toURI().toURL();
+        } catch (MalformedURLException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     boolean defines(String name) {
@@ -26,8 +78,11 @@ final class TestLoader extends ClassLoader {
     /** The gate has checked these class files, so no class of the same name on the class path may replace one. */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        byte[] bytes = tests.get(name);
-        if (bytes == null) {
+        byte[] bytes = tests.getOrDefault(name, subject.classes().get(name));
+        if (bytes == null && subject.required().contains(name)) {
+            CallMeter.stop(new NoClassDefFoundError(name));
+            throw new ClassNotFoundException(name);
+        } else if (bytes == null) {
             return getParent().loadClass(name);
         }
         synchronized (getClassLoadingLock(name)) {

@@ -1,6 +1,7 @@
 package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.host.Encoder;
+import gossipkit.grading.remote.host.EndlessCall;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -68,6 +69,11 @@ final class TestOutcome implements TestExecutionListener {
         }
     }
 
+    /** The implementation was stopped, which outweighs whatever the test made of that. */
+    void stop(Throwable reason) {
+        failure = reason;
+    }
+
     private void noteTrap() {
         Optional<Trap> latest = Trap.take();
         trap = trap.or(() -> latest);
@@ -81,6 +87,8 @@ final class TestOutcome implements TestExecutionListener {
         noteTrap();
         if (trap.isPresent()) {
             write(answer, TestProtocol.TRAPPED, trap.get().getMessage(), lineOf(trap.get()));
+        } else if (failure instanceof EndlessCall) {
+            write(answer, TestProtocol.STOPPED, "the test was stopped: it took too many steps or calls", line);
         } else if (failure != null) {
             write(answer, TestProtocol.FAILED, message, line);
         } else if (succeeded) {

@@ -16,6 +16,12 @@ public final class TestProtocol {
     /** Whether sets have the other order, the id of a test, and the ids of the tests to run before it. */
     public static final int RUN = 2;
 
+    /** The {@link LinkedClasses} that the tests of an imported lab run on from now on. The answer is empty. */
+    public static final int SUBJECT = 3;
+
+    /** A {@link CheckRequest} follows. The answer is a {@link CheckAnswer}. */
+    public static final int CHECK = 4;
+
     /** The first byte of an answer to {@link #RUN}: the test held. A message, a file and a line follow each kind. */
     public static final int PASSED = 0;
 
@@ -30,6 +36,9 @@ public final class TestProtocol {
 
     /** It reached a {@link Trap}. */
     public static final int TRAPPED = 4;
+
+    /** An implementation in the process of the tests has reached a limit. */
+    public static final int STOPPED = 5;
 
     private TestProtocol() {}
 }

@@ -2,7 +2,6 @@ package gossipkit.grading.remote.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.remote.objects.words.Words;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

@@ -1,0 +1,146 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.linking.ImportedClasses;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.Todo;
+import gossipkit.grading.core.sandbox.CheckSandbox;
+import gossipkit.grading.core.sandbox.HostGone;
+import gossipkit.grading.core.submission.LinkedSubject;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.host.Coverage;
+import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.host.ThrownCopy;
+import gossipkit.grading.remote.testrunner.CallLimits;
+import gossipkit.grading.remote.testrunner.CheckAnswer;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import gossipkit.grading.remote.testrunner.CheckRequest;
+import gossipkit.grading.remote.testrunner.CheckRunner;
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Subject;
+import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs the checks of an imported lab, in the subject's sandbox or else in this process. */
+public final class ImportedRun {
+    /** For labs with a higher limit. Each has a thread, so they are kept. */
+    private static final Map<Duration, KillSwitch> SLOWER = new HashMap<>();
+
+    private ImportedRun() {}
+
+    /** Runs one check, and returns why it did not pass. */
+    static Optional<Diagnosis> run(
+            CheckInfo check, LoadedSubject loaded, long seed, int shrinkTries, KillSwitch killSwitch) throws TimedOut {
+        LinkedSubject subject = (LinkedSubject) loaded.instances();
+        int factor = subject.classes().limitFactor();
+        CheckRequest request = request(check, subject, seed, shrinkTries, CallLimits.times(factor));
+        CheckAnswer answer;
+        try {
+            subject.observations().requireAllowed();
+            loaded.budget().require();
+            answer = subject.sandbox().isPresent()
+                    ? subject.sandbox().get().run(subject.classes(), request)
+                    : runHere(check.lab(), subject, request, killSwitch);
+        } catch (HostGone | EndlessCall | ForbiddenCall stopped) {
+            return Optional.of(Diagnosis.of(stopped));
+        }
+        loaded.budget()
+                .spendSteps(answer.usage().steps() / factor, answer.usage().stepsOfCallMax() / factor);
+        GuardedObject.addCalls(answer.usage().calls());
+        Coverage.add(BitSet.valueOf(answer.probes()));
+        // A submission could print the arguments of a hidden check into its report.
+        if (!check.hidden()) {
+            System.out.print(new String(answer.printed(), StandardCharsets.UTF_8));
+        }
+        if (answer.ending().kind() == Kind.FORBIDDEN) {
+            subject.reachedForbidden(answer.ending().message());
+        }
+        return diagnosis(answer.ending());
+    }
+
+    private static CheckAnswer runHere(Lab lab, LinkedSubject subject, CheckRequest request, KillSwitch usual)
+            throws TimedOut {
+        Duration limit = CheckSandbox.timeLimit(lab);
+        KillSwitch killSwitch =
+                limit.compareTo(KillSwitch.limit()) > 0 ? SLOWER.computeIfAbsent(limit, KillSwitch::new) : usual;
+        return killSwitch.call(() -> CheckRunner.run(ImportedClasses.of(lab).tests(), subject.classes(), request));
+    }
+
+    /** The request for one check. It holds a hash of the grade's seed, from which no other check's seed follows. */
+    public static CheckRequest request(
+            CheckInfo check, LinkedSubject subject, long seed, int shrinkTries, CallLimits limits) {
+        ImportedClasses lab = ImportedClasses.of(check.lab());
+        List<String> classes =
+                new ArrayList<>(List.of(lab.nameInRun(check.type().getName())));
+        for (Class<?> nested : check.nested()) {
+            if (Modifier.isStatic(nested.getModifiers()) || check.isOfJqwik()) {
+                classes.clear();
+            }
+            classes.add(lab.nameInRun(nested.getName()));
+        }
+        String method = Stream.of(check.method().getParameterTypes())
+                .map(type -> lab.nameInRun(type.getTypeName()))
+                .collect(Collectors.joining(",", check.method().getName() + "(", ")"));
+        Optional<Path> resources =
+                subject.sandbox().map(LinkedSubject.Sandbox::resources).or(lab::localResources);
+        Subject.bind(null, seed);
+        return new CheckRequest(
+                check.engine(),
+                classes,
+                method,
+                Subject.seedFor(check.id()),
+                shrinkTries,
+                limits,
+                resources.map(Path::toString).orElse(""));
+    }
+
+    /** What an ending means for its check; empty if it has passed. */
+    public static Optional<Diagnosis> diagnosis(Ending ending) {
+        String text =
+                TestFailure.text(ending.message(), ending.testPlace().isEmpty() ? "" : "at " + ending.testPlace());
+        return switch (ending.kind()) {
+            case PASSED -> Optional.empty();
+            case SKIPPED -> Optional.of(TestFailure.SKIPPED);
+            case FORBIDDEN -> Optional.of(Diagnosis.of(new ForbiddenCall(text)));
+            case ENDLESS -> Optional.of(Diagnosis.of(new EndlessCall(text)));
+            case FAILED ->
+                Optional.of(
+                        ending.copy().map(ImportedRun::ofRule).orElseGet(() -> failed(Outcome.FAILED, text, ending)));
+            case CRASHED -> Optional.of(failed(Outcome.CRASHED, text, ending));
+        };
+    }
+
+    private static Diagnosis failed(Outcome outcome, String text, Ending ending) {
+        Optional<Failure.Place> place = Optional.of(
+                        new Failure.Place(Harmless.line(ending.file(), Harmless.CHARS_MAX), ending.line()))
+                .filter(known -> known.line() > 0);
+        Optional<Todo> todo =
+                Todo.in(ending.message()).filter(any -> text.contains(" threw UnsupportedOperationException"));
+        return new Diagnosis(outcome, Failure.thrown(text, todo, place), outcome.name(), Optional.empty());
+    }
+
+    private static Diagnosis ofRule(byte[] copy) {
+        try {
+            return Diagnosis.of(ThrownCopy.read(copy, RuleBroken.class));
+        } catch (IOException e) {
+            throw new GraderFault("the failure of a check cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

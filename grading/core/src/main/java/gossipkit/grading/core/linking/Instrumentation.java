@@ -1,0 +1,128 @@
+package gossipkit.grading.core.linking;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.remote.host.CountedClass;
+import gossipkit.grading.remote.testrunner.CallMeter;
+import gossipkit.grading.remote.testrunner.CheckRunner;
+import gossipkit.grading.remote.testrunner.RepeatableJdk;
+import gossipkit.tests.Check;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** The changes to the class files of ordinary tests, and of a submission that runs beside them. */
+public final class Instrumentation {
+    private static final String METER = Type.getInternalName(CallMeter.class);
+
+    private Instrumentation() {}
+
+    /** A class of a test with a simulated clock and seeded random numbers, and without limits in seconds. */
+    public static byte[] untimed(byte[] classFile) {
+        return ClassFiles.edited(RepeatableTests.of(classFile), type -> {
+            type.fields.stream()
+                    .filter(field -> field.desc.equals("Lorg/junit/rules/Timeout;"))
+                    .forEach(field -> field.visibleAnnotations = null);
+            type.methods.forEach(Instrumentation::removeJunit4Timeout);
+            forEachInstruction(type, (method, instruction) -> {
+                if (instruction instanceof MethodInsnNode call
+                        && call.owner.equals("org/junit/jupiter/api/Assertions")
+                        && call.name.startsWith("assertTimeout")) {
+                    call.owner = "gossipkit/grading/remote/testrunner/Untimed";
+                    call.name = "run";
+                }
+            });
+        });
+    }
+
+    private static void removeJunit4Timeout(MethodNode method) {
+        Stream.ofNullable(method.visibleAnnotations)
+                .flatMap(List::stream)
+                .filter(one ->
+                        one.desc.equals("Lorg/junit/Test;") && one.values != null && one.values.contains("timeout"))
+                .forEach(one -> one.values.set(one.values.indexOf("timeout") + 1, 0L));
+    }
+
+    /** A class of a test that reports its calls to the {@link CallMeter}, and takes its seeds from the run. */
+    public static byte[] metered(byte[] classFile) {
+        return ClassFiles.edited(
+                classFile,
+                type -> type.methods.forEach(method -> {
+                    // The kit's own hook would give such a property another seed, and only in the grader's process.
+                    Optional.ofNullable(method.visibleAnnotations)
+                            .ifPresent(all -> all.removeIf(one -> one.desc.equals(Type.getDescriptor(Check.class))));
+                    meter(method.instructions, type.sourceFile);
+                }));
+    }
+
+    private static void meter(InsnList code, String file) {
+        int line = 0;
+        for (AbstractInsnNode instruction : code.toArray()) {
+            if (instruction instanceof LineNumberNode number) {
+                line = number.line;
+            } else if (instruction instanceof MethodInsnNode call && !call.name.equals("valueOf")) {
+                code.insertBefore(call, new LdcInsnNode(file + ":" + line));
+                code.insertBefore(
+                        call, new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "beforeCall", "(Ljava/lang/String;)V"));
+                if (call.owner.equals("gossipkit/tests/Subject") && call.name.startsWith("seed")) {
+                    call.owner = Type.getInternalName(CheckRunner.class);
+                }
+            }
+        }
+    }
+
+    /** A class of a submission with the clock, the random numbers and the standard input of the test that calls it. */
+    public static byte[] repeatable(byte[] classFile) {
+        return ClassFiles.edited(
+                RepeatableTests.of(classFile),
+                type -> forEachInstruction(type, (method, instruction) -> {
+                    if (instruction instanceof FieldInsnNode field
+                            && (field.owner + "." + field.name).equals("java/lang/System.in")) {
+                        method.instructions.set(
+                                field,
+                                new MethodInsnNode(
+                                        Opcodes.INVOKESTATIC,
+                                        Type.getInternalName(RepeatableJdk.class),
+                                        "in",
+                                        "()" + field.desc));
+                    }
+                }));
+    }
+
+    /** A class of a submission that counts its steps, and reports what it throws. */
+    static byte[] counted(byte[] classFile) {
+        ClassNode type = ClassFiles.parse(classFile);
+        forEachInstruction(type, (method, instruction) -> {
+            // An engine calls toString for its own messages, and does without it.
+            if (instruction.getOpcode() == Opcodes.ATHROW && !method.name.equals("toString")) {
+                method.instructions.insertBefore(instruction, new InsnNode(Opcodes.DUP));
+                method.instructions.insertBefore(
+                        instruction,
+                        new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "beforeThrow", "(Ljava/lang/Throwable;)V"));
+            }
+        });
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.accept(CountedClass.keepingMembers(writer));
+        return writer.toByteArray();
+    }
+
+    static void forEachInstruction(ClassNode type, BiConsumer<MethodNode, AbstractInsnNode> action) {
+        for (MethodNode method : type.methods) {
+            for (AbstractInsnNode instruction : method.instructions.toArray()) {
+                action.accept(method, instruction);
+            }
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.linking.ImportedClasses;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** The libraries that tests are written with. Classes are named in strings, since a grader has only those that it needs. */
+public enum TestLibrary {
+    /** JUnit 5 and jqwik, which every process with tests gets. */
+    PLATFORM(
+            List.of(""),
+            "org.junit.jupiter.api.Test",
+            "org.junit.jupiter.params.ParameterizedTest",
+            "org.junit.jupiter.engine.JupiterTestEngine",
+            "org.junit.platform.commons.annotation.Testable",
+            "org.junit.platform.engine.TestEngine",
+            "org.junit.platform.launcher.Launcher",
+            "org.opentest4j.AssertionFailedError",
+            "org.apiguardian.api.API",
+            "net.jqwik.api.Property",
+            "net.jqwik.engine.JqwikTestEngine"),
+    ASSERTJ(List.of("org/assertj/"), "org.assertj.core.api.Assertions", "net.bytebuddy.ByteBuddy"),
+    /** With Hamcrest, which it needs. Truth needs both. */
+    JUNIT_4(
+            List.of("org/junit/(?!jupiter|platform)", "junit/framework/", "org/hamcrest/", "com/google/common/"),
+            "org.junit.Test",
+            "org.junit.vintage.engine.VintageTestEngine",
+            "org.hamcrest.Matcher"),
+    TRUTH(
+            List.of("com/google/common/"),
+            "com.google.common.truth.Truth",
+            "com.google.common.base.Optional",
+            "com.google.common.util.concurrent.internal.InternalFutures");
+
+    /** What learners write their own tests with. */
+    public static final List<TestLibrary> OF_LEARNERS = List.of(PLATFORM, ASSERTJ);
+
+    private final Pattern users;
+    private final List<String> classOfEachJar;
+
+    TestLibrary(List<String> neededBy, String... classOfEachJar) {
+        this.users = Pattern.compile(String.join("|", neededBy));
+        this.classOfEachJar = List.of(classOfEachJar);
+    }
+
+    /** The libraries that the checks of an imported lab need. */
+    public static List<TestLibrary> of(Lab lab) {
+        return Stream.of(values())
+                .filter(library -> ImportedClasses.of(lab).mentions(library.users))
+                .toList();
+    }
+
+    /** The jars of those libraries. */
+    public static List<Path> jars(Collection<TestLibrary> libraries) {
+        return libraries.stream()
+                .flatMap(library -> library.classOfEachJar.stream())
+                .map(name -> CodeSources.of(ReflectionSupport.tryToLoadClass(name, TestLibrary.class.getClassLoader())
+                        .getOrThrow(missing -> new GraderFault("the kit lacks the library with " + name, missing))))
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,34 @@
+package gossipkit.grading.instructor.importing;
+
+import gossipkit.grading.core.engine.ImportedRun;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.sandbox.HostGone;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.LinkedSubject;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.remote.testrunner.CallLimits;
+import gossipkit.grading.remote.testrunner.CheckAnswer;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
+import java.util.Optional;
+
+/** Runs checks on one version of a lab's classes after another, all in one warm process in the sandbox. */
+record TrialBench(Subjects subjects, LinkedSubject.Sandbox sandbox) {
+    /** The limits of a lab are at least so many times what its reference needs. */
+    static final int HEADROOM = 10;
+
+    LinkedSubject link(CompiledSubject compiled) {
+        return new LinkedSubject(compiled, Optional.of(sandbox));
+    }
+
+    /** A run that loses its process counts as endless. */
+    CheckAnswer run(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
+        try {
+            return sandbox.run(subject.classes(), ImportedRun.request(check, subject, seed, 0, limits));
+        } catch (HostGone gone) {
+            return new CheckAnswer(
+                    Ending.of(Kind.ENDLESS, gone.getMessage(), ""), new Usage(0, 0, 0, 0), new byte[0], new byte[0]);
+        }
+    }
+}

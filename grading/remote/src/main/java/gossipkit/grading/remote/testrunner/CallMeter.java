@@ -1,0 +1,135 @@
+package gossipkit.grading.remote.testrunner;
+
+import gossipkit.grading.remote.host.AsItIs;
+import gossipkit.grading.remote.host.DebugStop;
+import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.host.Steps;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Applies the limits to a submission that shares its JVM with a test. Each call that the test makes gets a new budget
+ * of {@link Steps}. A run that was stopped fails, whoever catches the error.
+ */
+public final class CallMeter {
+    private static final Duration THREADS_END_WITHIN = Duration.ofSeconds(2);
+    private static final Pattern TODO = Pattern.compile("TODO B?\\d");
+
+    private static volatile CallMeter current = new CallMeter(Long.MAX_VALUE);
+    private static long debuggedCall = -1;
+
+    private final long callsMax;
+    private long steps;
+    private long stepsOfCallMax;
+    private long calls;
+    private long callsOfCase;
+    private long callsOfCaseMax;
+    private volatile String testLine = "";
+    private volatile Throwable stop;
+
+    private CallMeter(long callsMax) {
+        this.callsMax = callsMax;
+    }
+
+    static CallMeter begin(CallLimits limits) {
+        Steps.begin(limits.steps());
+        current = new CallMeter(limits.calls());
+        return current;
+    }
+
+    /** Tests call this before each call of their own, with their file and line. */
+    public static void beforeCall(String line) {
+        CallMeter meter = current;
+        meter.countCall();
+        if (meter.stop != null) {
+            throw AsItIs.thrown(meter.stop);
+        }
+        meter.testLine = line;
+        if (meter.calls == debuggedCall) {
+            DebugStop.inNextMethod();
+        }
+    }
+
+    /** The submission calls this before it throws. A starter's TODO must not pass for an exception that a test expects. */
+    public static void beforeThrow(Throwable thrown) {
+        if (thrown != null
+                && thrown.getClass() == UnsupportedOperationException.class
+                && TODO.matcher(String.valueOf(thrown.getMessage())).find()) {
+            stop(thrown);
+        }
+    }
+
+    /** Makes a debugger stop in the last call when the last run is repeated. Returns whether that run made a call. */
+    public static boolean debugLastCall() {
+        debuggedCall = current.calls - 1;
+        return debuggedCall >= 0;
+    }
+
+    static void stop(Throwable reason) {
+        if (current.stop == null || reason instanceof ForbiddenCall && !(current.stop instanceof ForbiddenCall)) {
+            current.stop = reason;
+        }
+    }
+
+    /** A case of a test or a try of a property begins, with its own limit of calls. */
+    static void nextCase() {
+        current.callsOfCase = 0;
+    }
+
+    private void countCall() {
+        if (stop != null) {
+            return;
+        }
+        if (Steps.spent() != null) {
+            stop(Steps.spent());
+            return;
+        }
+        if (addSteps(Steps.renew()) && callsOfCase > callsMax) {
+            stop(new EndlessCall(String.format(
+                    Locale.ROOT,
+                    "the test was stopped after %,d calls: a loop never ends, or calls the test's objects too often",
+                    callsMax)));
+        }
+    }
+
+    /** Returns whether the call has reached the submission at all. */
+    private boolean addSteps(long taken) {
+        if (taken > 0) {
+            steps += taken;
+            stepsOfCallMax = Math.max(stepsOfCallMax, taken);
+            calls++;
+            callsOfCaseMax = Math.max(callsOfCaseMax, ++callsOfCase);
+        }
+        return taken > 0;
+    }
+
+    /** The file and line of the test's last call; empty if it has made none. */
+    String testLine() {
+        return testLine;
+    }
+
+    /** Why the run was stopped, if it was. */
+    Optional<Throwable> stopped() {
+        return Optional.ofNullable(stop == null ? Steps.spent() : stop);
+    }
+
+    /** Whether no later run has begun, as one does if this run hangs. */
+    boolean isCurrent() {
+        return current == this;
+    }
+
+    /** Ends the run, and with it the threads that the test has left: they would spend the steps of the next run. */
+    Usage end() {
+        addSteps(Steps.renew());
+        stop(new EndlessCall("the test is over"));
+        Steps.spendAll();
+        TestThreads.others().forEach(Thread::interrupt);
+        TestThreads.awaitIdle(THREADS_END_WITHIN);
+        Steps.end();
+        return new Usage(steps, stepsOfCallMax, calls, callsOfCaseMax);
+    }
+}

@@ -1,0 +1,42 @@
+package gossipkit.grading.remote.testrunner;
+
+import java.util.Optional;
+
+/**
+ * The result of a {@link CheckRequest}. Its texts may come from the submission.
+ *
+ * @param printed what the test and the submission have printed
+ * @param probes the coverage of the run, as the bytes of a bit set
+ */
+public record CheckAnswer(Ending ending, Usage usage, byte[] printed, byte[] probes) {
+
+    /** How the message begins if the test cannot be linked with the submission. */
+    public static final String MISSING = "a declaration that the test needs is missing or different: ";
+
+    /** The ways in which a run can end. */
+    public enum Kind {
+        PASSED,
+        SKIPPED,
+        FAILED,
+        CRASHED,
+        ENDLESS,
+        FORBIDDEN
+    }
+
+    /**
+     * How the run ended.
+     *
+     * @param testPlace the line of the test, and the case if it has several; or empty
+     * @param file the file of the submission that threw, or empty
+     * @param copy the failure as {@code ThrownCopy} writes it, if it names a rule or a guarantee
+     */
+    public record Ending(Kind kind, String message, String testPlace, String file, int line, Optional<byte[]> copy) {
+        /** An ending without a line of the submission. */
+        public static Ending of(Kind kind, String message, String testPlace) {
+            return new Ending(kind, message, testPlace, "", 0, Optional.empty());
+        }
+    }
+
+    /** What the submission has used: in all, in its longest call, and in the case or try with the most calls. */
+    public record Usage(long steps, long stepsOfCallMax, long calls, long callsOfCaseMax) {}
+}

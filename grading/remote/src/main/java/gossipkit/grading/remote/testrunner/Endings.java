@@ -1,0 +1,122 @@
+package gossipkit.grading.remote.testrunner;
+
+import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.host.ThrownCopy;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Describes what has ended a test. The methods of an exception may be the submission's, so steps must still be counted. */
+record Endings(TestLoader loader) {
+    private static final int CAUSES_MAX = 20;
+    private static final int CHARS_MAX = 20_000;
+
+    /**
+     * Describes a failure.
+     *
+     * @param lastLine the test's last call, for a failure whose stack trace does not show the test
+     * @param testCase the name of the case, or empty
+     * @param sample the arguments of a property
+     */
+    Ending of(Throwable thrown, String lastLine, String testCase, List<Object> sample) {
+        try {
+            String line = frames(thrown, loader::defines)
+                    .findFirst()
+                    .map(Endings::place)
+                    .orElse(lastLine);
+            String inCase = sample.isEmpty() ? testCase : Arrays.deepToString(sample.toArray());
+            return describe(thrown, cut(line + (inCase.isEmpty() ? "" : ", in the case " + inCase)));
+        } catch (Throwable hostile) {
+            return sample.isEmpty()
+                    ? Ending.of(
+                            Kind.CRASHED,
+                            "the test ended with " + thrown.getClass().getName() + ", which cannot be printed",
+                            lastLine)
+                    : of(thrown, lastLine, testCase, List.of());
+        }
+    }
+
+    private Ending describe(Throwable thrown, String testPlace) throws Throwable {
+        if (thrown instanceof ForbiddenCall) {
+            return Ending.of(Kind.FORBIDDEN, thrown.getMessage(), "");
+        } else if (thrown instanceof EndlessCall endless) {
+            return Ending.of(Kind.ENDLESS, endless.of("a call").getMessage(), testPlace);
+        } else if (thrown instanceof VirtualMachineError) {
+            // Where the stack or the heap ends is chance, so no line of the submission is named.
+            return Ending.of(Kind.CRASHED, "a call threw " + thrown.getClass().getSimpleName(), testPlace);
+        }
+        List<Throwable> causes = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .toList();
+        for (Throwable cause : causes) {
+            List<StackTraceElement> own =
+                    frames(cause, loader::isWrittenByLearner).toList();
+            if (!own.isEmpty()) {
+                boolean isAssertion = cause != thrown && thrown instanceof AssertionError;
+                String threw =
+                        callName(own.get(own.size() - 1)) + " threw " + text(cause) + " (" + place(own.get(0)) + ")";
+                return new Ending(
+                        isAssertion ? Kind.FAILED : Kind.CRASHED,
+                        cut(isAssertion ? message(thrown) + "\n- " + threw : threw),
+                        testPlace,
+                        cut("" + own.get(0).getFileName()),
+                        own.get(0).getLineNumber(),
+                        Optional.empty());
+            } else if (cause instanceof LinkageError && !(cause instanceof ExceptionInInitializerError)) {
+                return Ending.of(
+                        Kind.CRASHED,
+                        CheckAnswer.MISSING
+                                + text(cause)
+                                        .lines()
+                                        .findFirst()
+                                        .orElseThrow()
+                                        .replaceFirst(" \\([^(]* unnamed module .*", ""),
+                        testPlace);
+            }
+        }
+        boolean namesRule = thrown.getClass().getPackageName().equals("gossipkit.tests");
+        return new Ending(
+                Kind.FAILED,
+                thrown instanceof AssertionError ? message(thrown) : "the test threw " + text(thrown),
+                testPlace,
+                "",
+                0,
+                namesRule ? Optional.of(ThrownCopy.write(thrown, thrown.getClass())) : Optional.empty());
+    }
+
+    private static Stream<StackTraceElement> frames(Throwable thrown, Predicate<String> isWanted) {
+        return Stream.of(thrown.getStackTrace())
+                .filter(frame -> isWanted.test(frame.getClassName()) && frame.getLineNumber() > 0);
+    }
+
+    private static String callName(StackTraceElement frame) {
+        String type = frame.getClassName().replaceFirst(".*[.$]", "");
+        return switch (frame.getMethodName()) {
+            case "<init>" -> "new " + type + "(...)";
+            case "<clinit>" -> "the static initialiser of " + type;
+            default -> frame.getMethodName().startsWith("lambda$") ? "a lambda" : frame.getMethodName() + "(...)";
+        };
+    }
+
+    private static String place(StackTraceElement frame) {
+        return frame.getFileName() + ":" + frame.getLineNumber();
+    }
+
+    private static String message(Throwable assertion) {
+        return cut(Objects.requireNonNullElse(assertion.getMessage(), "an assertion failed"));
+    }
+
+    private static String text(Throwable thrown) {
+        return thrown.getClass().getSimpleName() + (thrown.getMessage() == null ? "" : ": " + message(thrown));
+    }
+
+    private static String cut(String text) {
+        return text.substring(0, Math.min(text.length(), CHARS_MAX));
+    }
+}
