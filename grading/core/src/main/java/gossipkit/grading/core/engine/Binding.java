@@ -41,17 +41,8 @@ public final class Binding implements Subject.Maker {
         return binding;
     }
 
-    /** @param recorder is told of each call */
-    static void bind(LoadedSubject subject, long seed, RunRecorder recorder) {
-        bind(new Binding(subject, recorder, new CallSample()), seed);
-    }
-
-    /**
-     * For one run of an ordinary test.
-     *
-     * @param recorder null if nobody wants to know of the calls
-     */
-    static Binding forPlainRun(LoadedSubject subject, long seed, RunRecorder recorder) {
+    /** @param recorder is told of each call; null if nobody wants to know */
+    static Binding bind(LoadedSubject subject, long seed, RunRecorder recorder) {
         Binding binding = new Binding(subject, recorder, new CallSample());
 
         bind(binding, seed);

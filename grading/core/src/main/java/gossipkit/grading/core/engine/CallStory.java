@@ -84,18 +84,14 @@ final class CallStory implements Run {
 
     /** An object was called. The newest calls are kept: the failure is among them. */
     void add(String object, Method method, Object[] arguments, Object result) {
-        add(object, method.getName(), arguments, result);
-    }
 
-    /** The same for a method or constructor of that name. */
-    void add(String object, String method, Object[] arguments, Object result) {
         if (calls.size() == CALLS_MAX) {
             calls.removeFirst();
             dropped++;
         }
         List<Object> values = arguments == null ? List.of() : Arrays.asList(arguments);
         boolean first = successors.remove(object);
-        calls.add(new Call(object, method, values, asItIsNow(result), given(object, values), first));
+        calls.add(new Call(object, method.getName(), values, asItIsNow(result), given(object, values), first));
         if (result != null) {
             owners.put(result, object);
         }

@@ -25,18 +25,13 @@ import gossipkit.grading.remote.testrunner.CheckRunner;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import java.io.IOException;
-import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Runs the checks of an imported lab, in the subject's sandbox or else in this process. */
 public final class ImportedRun {
@@ -87,24 +82,12 @@ public final class ImportedRun {
     public static CheckRequest request(
             CheckInfo check, LinkedSubject subject, long seed, int shrinkTries, CallLimits limits) {
         ImportedClasses lab = ImportedClasses.of(check.lab());
-        List<String> classes =
-                new ArrayList<>(List.of(lab.nameInRun(check.type().getName())));
-        for (Class<?> nested : check.nested()) {
-            if (Modifier.isStatic(nested.getModifiers()) || check.isOfJqwik()) {
-                classes.clear();
-            }
-            classes.add(lab.nameInRun(nested.getName()));
-        }
-        String method = Stream.of(check.method().getParameterTypes())
-                .map(type -> lab.nameInRun(type.getTypeName()))
-                .collect(Collectors.joining(",", check.method().getName() + "(", ")"));
+
         Optional<Path> resources =
                 subject.sandbox().map(LinkedSubject.Sandbox::resources).or(lab::localResources);
         Subject.bind(null, seed);
         return new CheckRequest(
-                check.engine(),
-                classes,
-                method,
+                check.testName(lab::nameInRun),
                 Subject.seedFor(check.id()),
                 shrinkTries,
                 limits,

@@ -1,12 +1,20 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.diagram.Print;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.linking.Instrumentation;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.testrunner.LinkedClasses;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
+import gossipkit.grading.remote.testrunner.TestLoader;
 import gossipkit.tests.Run;
 import gossipkit.tests.Subject;
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.PropertyAttributes;
@@ -19,12 +27,13 @@ import org.junit.platform.launcher.TestIdentifier;
 /** One run of an ordinary test by its own engine, JUnit Jupiter or jqwik: with its fixtures, and all its arguments. */
 final class PlainRun implements TestExecutionListener {
 
+    private static final Map<Class<?>, Map<String, byte[]>> PACKAGES = new HashMap<>();
     private static volatile PlainRun current;
 
     private final CheckInfo check;
     private final int shrinkTriesMax;
     private final RunRecorder recorder;
-    private final CheckLoader loader;
+    private TestLoader loader;
     private final Stopwatch stopwatch = new Stopwatch();
     private final long callsBefore = GuardedObject.calls();
 
@@ -44,7 +53,6 @@ final class PlainRun implements TestExecutionListener {
         this.check = check;
         this.shrinkTriesMax = shrinkTriesMax;
         this.recorder = recorder;
-        this.loader = new CheckLoader(check);
     }
 
     /** The one that is under way, for jqwik's hooks. */
@@ -61,7 +69,11 @@ final class PlainRun implements TestExecutionListener {
         if (check.lab().isImported()) {
             return ImportedRun.run(check, subject, seed, shrinkTriesMax, killSwitch);
         }
-        Binding binding = Binding.forPlainRun(subject, seed, recorder);
+        loader = new TestLoader(
+                PACKAGES.computeIfAbsent(check.type(), PlainRun::untimedPackageOf),
+                LinkedClasses.NONE,
+                Optional.empty());
+        Binding binding = Binding.bind(subject, seed, recorder);
         RepeatableJdk.reset(Subject.seedFor(check.id()));
         current = this;
         try {
@@ -73,6 +85,16 @@ final class PlainRun implements TestExecutionListener {
         binding.requireNoFault();
         return Optional.ofNullable(failure)
                 .or(() -> held && !gaveUp ? Optional.empty() : Optional.of(TestFailure.SKIPPED));
+    }
+
+    private static Map<String, byte[]> untimedPackageOf(Class<?> test) {
+        try {
+            Map<String, byte[]> classes = CodeSources.packageOf(test);
+            classes.replaceAll((name, bytes) -> Instrumentation.untimed(bytes));
+            return classes;
+        } catch (IOException e) {
+            throw new GraderFault(test + " cannot be read: " + e.getMessage(), e);
+        }
     }
 
     /** The calls of the try that failed, or else of the first. */
@@ -91,8 +113,8 @@ final class PlainRun implements TestExecutionListener {
         // The engines look for classes, and for their own parts, by it.
         worker.setContextClassLoader(loader);
         try {
-            CheckLauncher.run(check, loader.selector(), this);
-        } catch (ClassNotFoundException | RuntimeException | Error pastTheEngine) {
+            check.testName(name -> name).execute(this);
+        } catch (RuntimeException | Error pastTheEngine) {
             ended(pastTheEngine, "");
         } finally {
             worker.setContextClassLoader(before);

@@ -50,7 +50,7 @@ final class RunRecorder implements AutoCloseable {
 
     /** A call has returned that result, or thrown it. */
     void called(String object, Method method, Object[] arguments, Object result) {
-        calls.add(object, method.getName(), arguments, result);
+        calls.add(object, method, arguments, result);
         takePrinted(object, CallName.of(method, arguments));
     }
 

@@ -10,10 +10,13 @@ import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.testrunner.Engines;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.discovery.MethodSelector;
 
 /** Runs the checks on one subject after another. It is cheap to run again, and not for several threads. */
 public final class Suite {
@@ -135,11 +138,13 @@ public final class Suite {
     /** A check that hangs takes its thread, and jqwik on it, out of use: the others go on in a new launch. */
     private void launch(LoadedSubject subject, List<CheckInfo> checks, SuiteRun run, SuccessListener successes) {
         for (boolean over = checks.isEmpty(); !over; ) {
-            List<CheckInfo> rest = run.notOver(checks);
+            List<MethodSelector> rest = run.notOver(checks).stream()
+                    .map(check -> DiscoverySelectors.selectMethod(check.type(), check.method()))
+                    .toList();
             try {
                 over = killSwitch.watch(
                         () -> {
-                            CheckLauncher.run(rest, successes);
+                            Engines.SHARED.execute("jqwik", rest, successes);
                             return true;
                         },
                         run.begin());

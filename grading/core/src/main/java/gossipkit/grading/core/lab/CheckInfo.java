@@ -1,13 +1,17 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.remote.testrunner.TestName;
 import gossipkit.tests.Check;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.text.Normalizer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Property;
@@ -84,8 +88,26 @@ public record CheckInfo(
                                 .anyMatch(type -> type.getName().equals("junit.framework.TestCase"));
     }
 
-    /** The id of the engine that runs it. */
-    public String engine() {
+    /** How an engine finds it, if its classes have the names that the function gives. */
+    public TestName testName(UnaryOperator<String> className) {
+        List<String> classes = new ArrayList<>(List.of(className.apply(type.getName())));
+        for (Class<?> inner : nested) {
+            if (Modifier.isStatic(inner.getModifiers()) || isOfJqwik()) {
+                classes.clear();
+            }
+            classes.add(className.apply(inner.getName()));
+        }
+        return new TestName(
+                engine(),
+                classes,
+                method.getName(),
+                Stream.of(method.getParameterTypes())
+                        .map(Class::getTypeName)
+                        .map(className)
+                        .collect(Collectors.joining(",")));
+    }
+
+    private String engine() {
         if (isOfJqwik()) {
             return "jqwik";
         }

@@ -4,12 +4,14 @@ import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.remote.host.CountedClass;
 import gossipkit.grading.remote.testrunner.CallMeter;
 import gossipkit.grading.remote.testrunner.CheckRunner;
+import gossipkit.grading.remote.testrunner.EqualsGuard;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
 import gossipkit.tests.Check;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -40,11 +42,30 @@ public final class Instrumentation {
                 if (instruction instanceof MethodInsnNode call
                         && call.owner.equals("org/junit/jupiter/api/Assertions")
                         && call.name.startsWith("assertTimeout")) {
-                    call.owner = "gossipkit/grading/remote/testrunner/Untimed";
-                    call.name = "run";
+                    method.instructions.insert(call, withoutTimeout(call.desc));
+                    method.instructions.remove(call);
                 }
             });
         });
+    }
+
+    /** In place of {@code assertTimeout(limit, work, message)}: does the work, and drops the other arguments. */
+    private static InsnList withoutTimeout(String descriptor) {
+        Type[] parameters = Type.getArgumentTypes(descriptor);
+        Type result = Type.getReturnType(descriptor);
+        MethodNode code = new MethodNode();
+        if (parameters.length > 2) {
+            code.visitInsn(Opcodes.POP);
+        }
+        code.visitInsn(Opcodes.SWAP);
+        code.visitInsn(Opcodes.POP);
+        code.visitMethodInsn(
+                Opcodes.INVOKEINTERFACE,
+                parameters[1].getInternalName(),
+                result.getSort() == Type.VOID ? "execute" : "get",
+                "()" + result,
+                true);
+        return code.instructions;
     }
 
     private static void removeJunit4Timeout(MethodNode method) {
@@ -103,7 +124,8 @@ public final class Instrumentation {
 
     /** A class of a submission that counts its steps, and reports what it throws. */
     static byte[] counted(byte[] classFile) {
-        ClassNode type = ClassFiles.parse(classFile);
+        ClassNode type = new ClassNode();
+        new ClassReader(classFile).accept(new EqualsGuard(type), ClassReader.EXPAND_FRAMES);
         forEachInstruction(type, (method, instruction) -> {
             // An engine calls toString for its own messages, and does without it.
             if (instruction.getOpcode() == Opcodes.ATHROW && !method.name.equals("toString")) {
@@ -118,7 +140,7 @@ public final class Instrumentation {
         return writer.toByteArray();
     }
 
-    static void forEachInstruction(ClassNode type, BiConsumer<MethodNode, AbstractInsnNode> action) {
+    private static void forEachInstruction(ClassNode type, BiConsumer<MethodNode, AbstractInsnNode> action) {
         for (MethodNode method : type.methods) {
             for (AbstractInsnNode instruction : method.instructions.toArray()) {
                 action.accept(method, instruction);

@@ -40,4 +40,15 @@ public record Box(String level, String keepsFrom, Optional<String> stronger, Lis
         return protection()
                 + stronger.map(how -> "; for a stronger sandbox: " + how).orElse("");
     }
+
+    /** This box with another limit of threads. */
+    Box withThreads(int count) {
+        return new Box(
+                level,
+                keepsFrom,
+                stronger,
+                command.stream()
+                        .map(word -> word.startsWith("--nproc=") ? "--nproc=" + count : word)
+                        .toList());
+    }
 }

@@ -19,6 +19,9 @@ public final class CheckSandbox implements AutoCloseable {
     private static final int DEATHS_MAX = 3;
     private static final int TIME_FACTOR_MAX = 6;
 
+    /** A test for races may start a thousand, and on a loaded machine all are alive at once. */
+    private static final int THREADS_MAX = 2_048;
+
     private final Lab lab;
     private final TemporaryFolder folder;
 
@@ -28,7 +31,7 @@ public final class CheckSandbox implements AutoCloseable {
     public CheckSandbox(Lab lab) {
         this.lab = lab;
         this.folder = HostFolder.with(parent -> TestHostJars.write(Files.createDirectory(parent.resolve(JARS)), lab));
-        Box box = new Boxes(folder.path().resolve(JARS)).best();
+        Box box = new Boxes(folder.path().resolve(JARS)).best().withThreads(THREADS_MAX);
         this.hosts =
                 new SpareHost(TestProcess.hosts(Jvm.testHost(box, folder.path().resolve(JARS)), timeLimit(lab)));
         hosts.prepare();

@@ -24,7 +24,8 @@ record ImportSummary(LabFiles files, Exercise exercise, LabTrial.Result trial) {
                     Locale.ROOT,
                     "The starter gets: %.1f points, for %s. The pass mark is %d",
                     files.starterScore(),
-                    String.join(", ", trial.passedByStarter()),
+                    trial.passedByStarter().size() + " of " + trial.checks().size() + " checks, such as "
+                            + trial.passedByStarter().get(0),
                     files.passMark()));
         }
         trial.missingInStarter().forEach(missing -> lines.add("On the starter:   " + missing));

@@ -78,7 +78,11 @@ final class LabSources {
 
     private void addStarter() {
         Exercise.requireDistinctNames(ofStarter(exercise));
-        ofStarter(exercise).forEach(one -> add("exercise", one, one.text()));
+        for (Source begun : ofStarter(exercise)) {
+            String whole = ExerciseFolder.read(begun.file());
+            // With the imports that the learner will need, unless the file must be split.
+            add("exercise", begun, Source.in(begun.file(), whole).size() == 1 ? whole : begun.text());
+        }
         for (Source given : exercise.with(Role.GIVEN)) {
             if (exercise.inStarter(given).filter(given::hasSameCode).isEmpty()) {
                 add("exercise", given, given.text());

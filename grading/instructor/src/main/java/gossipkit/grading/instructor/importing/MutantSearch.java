@@ -12,6 +12,7 @@ import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class MutantSearch {
     private final int seeds;
     private final SortedMap<String, String> diffs = new TreeMap<>();
     private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<CheckInfo, Integer> kills = new HashMap<>();
     private int survived;
     private int stopped;
 
@@ -51,7 +53,8 @@ public final class MutantSearch {
                     + (survived > 0 ? "; surviving: " + survived : "")
                     + (stopped > 0 ? "; stopped at a limit: " + stopped : "")
                     + (withoutSource > 0
-                            ? ". PIT finds " + withoutSource + " more in the bytecode alone, as in a for-each loop"
+                            ? ". PIT finds " + withoutSource
+                                    + " more in the bytecode alone, as in a for-each loop or a switch"
                             : "");
         }
     }
@@ -97,19 +100,22 @@ public final class MutantSearch {
 
     /** The first check that kills it with each seed. A run that is stopped earns a learner's test nothing, so it is no kill. */
     private Optional<CheckInfo> killerOf(LinkedSubject mutant) {
-        for (Map.Entry<CheckInfo, Usage> check : checks.entrySet()) {
-            Usage used = check.getValue();
+        // Within a task, first the checks that have killed most, then the cheap ones.
+        Comparator<CheckInfo> order = Comparator.comparing(CheckInfo::item)
+                .thenComparing(check -> -kills.getOrDefault(check, 0))
+                .thenComparing(check -> Long.highestOneBit(checks.get(check).steps()));
+        for (CheckInfo check : checks.keySet().stream().sorted(order).toList()) {
+            Usage used = checks.get(check);
             CallLimits limits = new CallLimits(
                     used.stepsOfCallMax() * TrialBench.HEADROOM + SPARE,
                     used.callsOfCaseMax() * TrialBench.HEADROOM + SPARE);
             Optional<Kind> noKill = IntStream.rangeClosed(1, seeds)
-                    .mapToObj(seed -> bench.run(mutant, check.getKey(), seed, limits)
-                            .ending()
-                            .kind())
+                    .mapToObj(seed ->
+                            bench.run(mutant, check, seed, limits).ending().kind())
                     .filter(kind -> kind != Kind.FAILED && kind != Kind.CRASHED)
                     .findFirst();
             if (noKill.isEmpty()) {
-                return Optional.of(check.getKey());
+                return Optional.of(check);
             } else if (noKill.get() == Kind.ENDLESS || noKill.get() == Kind.FORBIDDEN) {
                 stopped++;
                 return Optional.empty();
@@ -120,6 +126,7 @@ public final class MutantSearch {
     }
 
     private void keep(Mutation mutation, CheckInfo killer, SortedMap<String, String> files) {
+        kills.merge(killer, 1, Integer::sum);
         String place = placeOf(mutation);
         String stem = (reference.lab() + "-" + CheckInfo.kebab(place.replaceAll("^a |\\(\\)| code", "")) + "-"
                         + mutation.kind())

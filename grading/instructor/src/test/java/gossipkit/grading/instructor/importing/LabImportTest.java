@@ -6,18 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.cli.ErrorLine;
 import gossipkit.grading.core.base.ClassArchives;
-import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,65 +36,81 @@ class LabImportTest {
     private Path folder;
 
     @Test
-    void theStarterHasWhatTheTestsCallAndNothingElseOfTheReference() throws IOException {
-        try (ExerciseFolder sources = new ExerciseFolder(SHELF, folder)) {
-            Exercise exercise = new Exercise(sources, Optional.empty());
-            LabFiles files = new LabFiles("shelf", exercise);
-            SortedMap<String, String> texts = files.of(Task.of(exercise), List.of());
+    void theStarterHasWhatOthersNeedAndNothingElseOfTheReference() throws IOException {
+        Map<String, String> starter = pile(
+                        """
+        /** secret */ static final int SIZE = 1 + 1; private int secret; int secretToo() { return 1; }
+        enum Kind { A(7) { int rank() { return 1; } }; Kind(int secret) {} abstract int rank(); }
+        record Pair(int a) { Pair() { this(42); } }
+        static class Empty extends Exception { Empty() { super("secret"); } }
+        int rank() { enum Local { X } return switch (SIZE) { default: yield Secret.of(); }; }
+        """, "Object[] used = {Pile.SIZE, Pile.Kind.A.rank(), new Pile.Pair(), new Pile.Empty()};")
+                .with("in/Secret.java", "class Secret { static int of() { return 1; } }")
+                .starter(SampleExercise.DEFAULTS);
 
-            assertThat(exercise.vocabulary())
-                    .extracting(ExerciseFolder.Source::name)
-                    .containsExactly("Book", "Full", "Shelf");
-            assertThat(Task.of(exercise)).extracting(Task::id).containsExactlyInAnyOrder("filling", "lending");
-            assertThat(texts.get(files.starter()))
-                    .contains(
-                            "public static WoodenShelf small()",
-                            "public void add(Book... books) throws Full",
-                            "SMALL = 2;")
-                    .doesNotContain("secret", "made", "isEmpty");
-        }
+        assertThat(starter).containsOnlyKeys("Pile.java", "Stack.java");
+        assertThat(starter.get("Pile.java"))
+                .contains("SIZE = 2;", "enum Kind", "record Pair(int a)", "TODO 1: top")
+                .doesNotContainIgnoringCase("secret")
+                .doesNotContain("42");
+        List<Source> sources = starter.entrySet().stream()
+                .flatMap(file -> Source.in(folder.resolve(file.getKey()), file.getValue()).stream())
+                .toList();
+        assertThat(JavaText.analyze(sources, JavaRelease.DEFAULT)).hasSize(2);
+    }
+
+    @Test
+    void aSecondClassWithLogicIsTheLearnersUnlessItIsGiven() throws IOException {
+        SampleExercise exercise = pile("", "Twice.of(new Pile());")
+                .with("in/Twice.java", "class Twice { static int of(Pile pile) { return 2 * pile.top(); } }");
+
+        assertThat(exercise.starter(SampleExercise.DEFAULTS).get("Twice.java")).doesNotContain("2 *");
+        assertThat(exercise.starter(new ImportOptions(List.of(), List.of("Twice"), Optional.empty(), false))
+                        .get("Twice.java"))
+                .contains("2 *");
+    }
+
+    @Test
+    void theTeachersStarterKeepsItsCommentsAndImports() throws IOException {
+        String own = "import java.util.List;\n/** Begin here. */\nclass Pile {}\n// And end here.\n";
+        SampleExercise exercise = pile("", "").with("in/start/Pile.java", own);
+
+        assertThat(exercise.starter(
+                                new ImportOptions(List.of(), List.of(), Optional.of(folder.resolve("in/start")), false))
+                        .get("Pile.java"))
+                .endsWith(own);
+    }
+
+    @Test
+    void anExpressionOnSeveralLinesKeepsItsMutants() throws IOException {
+        assertThat(pile("int f(int a) {\nreturn Math.abs(\na * 3\n+ 1); }", "assert new Pile().f(2) == 7;")
+                        .importWith(SampleExercise.DEFAULTS))
+                .contains("3 of 4 mutants", "surviving: 1");
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "static Stack of() { return new Pile(); } | | | Stack uses Pile",
-                " | int size; | new Pile().size++; | Pile has the field size",
-                " | enum Kind { A } | Object kind = Pile.Kind.A; | Pile has the nested type Kind",
-                " | | new Pile() {}; | Pile has a subclass among the tests",
-                " | int broken = ; | | Pile.java, line 1: does not compile"
-            })
-    void whatCannotBeSeparatedIsRefusedAndNothingIsWritten(
-            String inInterface, String inClass, String inTest, String reason) throws IOException {
-        Path exercise = pile(inInterface, inClass, inTest);
+    @CsvSource(delimiter = '|', textBlock = """
+        int broken = ;          | ''                     | Pile.java, line 1: does not compile
+        ''                      | org.mockito.Mockito m; | Do without other libraries
+        ''                      | assert false : "no";   | the reference fails pile.works: no (at PileTest.java:1)
+        Object t = new Thread(); | ''                    | Pile.java:1: uses java.lang.Thread
+        """)
+    void aRefusalPrintsItsPlaceAndWritesNothing(String inClass, String inTest, String reason) throws IOException {
+        SampleExercise exercise = pile(inClass, inTest);
+        StringWriter printed = new StringWriter();
 
-        assertThatThrownBy(() -> importFrom(exercise))
-                .isInstanceOf(UsageError.class)
-                .hasMessageContaining(reason);
+        assertThatThrownBy(() -> exercise.importWith(SampleExercise.DEFAULTS))
+                .satisfies(refusal -> ErrorLine.print(refusal, new PrintWriter(printed)));
+
+        assertThat(printed.toString()).contains(reason, "Nothing was written");
         assertThat(folder.resolve("course")).doesNotExist();
-    }
-
-    @Tag("exhaustive")
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "void save(java.io.File file); | public void save(java.io.File file) {} | | save(File) uses java.io.File",
-                " | | org.junit.jupiter.api.Assertions.fail(\"no\"); | the reference fails pile.works: no (at PileTest.java:1)",
-                " | long made = System.nanoTime(); | | the reference cannot be graded"
-            })
-    void whatCannotBeGradedIsRefusedAndNothingIsWritten(
-            String inInterface, String inClass, String inTest, String reason) throws IOException {
-        whatCannotBeSeparatedIsRefusedAndNothingIsWritten(inInterface, inClass, inTest, reason);
     }
 
     @Tag("exhaustive")
     @Test
     void anImportedLabGivesTheSameReportAtHomeAndInTheSandbox() throws IOException, InterruptedException {
         assertThat(importFrom(SHELF))
-                .contains(
-                        "filling.is-not-ready: it is skipped", "filling.a-new-book-is-there: it passes without calling")
+                .contains("filling.is-not-ready: it is skipped", "filling.a-new-book-is-there: it passes without")
                 .containsPattern("[1-9]\\d of \\d+ mutants");
         Files.writeString(folder.resolve("course/course.yaml"), "");
         Path submission = Files.createDirectory(folder.resolve("ada"));
@@ -105,7 +123,7 @@ class LabImportTest {
 
         JsonNode atHome = grade(submission, "none");
         assertThat(atHome.get("score").asDouble()).isEqualTo(77.5);
-        assertThat(atHome.toString()).contains("LendingTest.java:", "woodenShelf1");
+        assertThat(atHome.toString()).contains("LendingTest.java:", "WoodenShelf.java:");
         assertThat(grade(submission, "process")).isEqualTo(atHome);
     }
 
@@ -137,22 +155,18 @@ class LabImportTest {
 
     private String importFrom(Path exercise) {
         return new LabImport(new CourseFolder(folder.resolve("course")), "own", what -> {})
-                .from(exercise, Optional.empty());
+                .from(exercise, SampleExercise.DEFAULTS);
     }
 
-    private Path pile(String inInterface, String inClass, String inTest) throws IOException {
-        Path exercise = Files.createDirectory(folder.resolve("pile"));
-        Files.writeString(
-                exercise.resolve("Stack.java"),
-                "interface Stack { int top(); %s }".formatted(Objects.toString(inInterface, "")));
-        Files.writeString(
-                exercise.resolve("Pile.java"),
-                "class Pile implements Stack { public int top() { return 1; } %s }"
-                        .formatted(Objects.toString(inClass, "")));
-        Files.writeString(
-                exercise.resolve("PileTest.java"),
-                "class PileTest { @org.junit.jupiter.api.Test void works() { new Pile().top(); %s } }"
-                        .formatted(Objects.toString(inTest, "")));
-        return exercise;
+    private SampleExercise pile(String inClass, String inTest) throws IOException {
+        return new SampleExercise(folder)
+                .with("in/Stack.java", "interface Stack { int top(); }")
+                .with(
+                        "in/Pile.java",
+                        "class Pile implements Stack { public int top() { return 1; } %s }".formatted(inClass))
+                .with(
+                        "in/PileTest.java",
+                        "class PileTest { @org.junit.jupiter.api.Test void works() { new Pile().top(); %s } }"
+                                .formatted(inTest));
     }
 }

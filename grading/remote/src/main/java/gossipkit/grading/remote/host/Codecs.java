@@ -6,7 +6,6 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.AbstractMap.SimpleEntry;
@@ -138,15 +137,33 @@ final class Codecs {
     }
 
     private static Codec array(Class<?> type) {
-        if (type.isPrimitive()) {
-            return new Simple(
-                    (to, array) -> to.blob(PackedArrays.pack(array).array()),
-                    from -> PackedArrays.unpack(ByteBuffer.wrap(from.blob()), type));
+        if (type == byte.class) {
+            return new Simple((to, array) -> to.blob((byte[]) array), Decoder::blob);
         }
         Codec element = of(type);
+        if (type.isPrimitive()) {
+            return primitiveArray(type, element);
+        }
         return new Simple(
                 (to, array) -> Lists.write(to, Arrays.asList((Object[]) array), element::write),
                 from -> Lists.read(from, element::read).toArray((Object[]) Array.newInstance(type, 0)));
+    }
+
+    private static Codec primitiveArray(Class<?> type, Codec element) {
+        return new Simple(
+                (to, array) -> {
+                    to.i32(Array.getLength(array));
+                    for (int i = 0; i < Array.getLength(array); i++) {
+                        element.write(to, Array.get(array, i));
+                    }
+                },
+                from -> {
+                    Object array = Array.newInstance(type, from.count(1));
+                    for (int i = 0; i < Array.getLength(array); i++) {
+                        Array.set(array, i, element.read(from));
+                    }
+                    return array;
+                });
     }
 
     private static Codec enumeration(Object[] constants) {

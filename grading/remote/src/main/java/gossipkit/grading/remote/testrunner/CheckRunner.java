@@ -31,7 +31,7 @@ import org.junit.platform.launcher.TestIdentifier;
 
 /** Runs one test of an imported lab on a submission, with new classes for both. It does the same in every process. */
 public final class CheckRunner implements TestExecutionListener {
-    private static final Engines ENGINES = new Engines();
+
     private static volatile CheckRunner current;
 
     private final CheckRequest request;
@@ -98,7 +98,7 @@ public final class CheckRunner implements TestExecutionListener {
         Thread.currentThread().setContextClassLoader(loader);
         Coverage.beginCall();
         try {
-            ENGINES.execute(request, this);
+            request.test().execute(this);
         } catch (Throwable pastTheEngine) {
             fail(pastTheEngine, "");
         }

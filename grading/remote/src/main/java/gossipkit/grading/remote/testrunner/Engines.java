@@ -5,9 +5,7 @@ import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.platform.engine.DiscoverySelector;
-import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.engine.discovery.MethodSelector;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherDiscoveryListener;
@@ -18,7 +16,9 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** The test engines, set up so that no result depends on the clock or on an earlier run. */
-final class Engines {
+public final class Engines {
+    /** They keep nothing of a run, so one instance serves a whole process. */
+    public static final Engines SHARED = new Engines();
 
     private static final Map<String, String> SETTINGS = Map.of(
             "jqwik.database", "",
@@ -51,32 +51,10 @@ final class Engines {
                 .build());
     }
 
-    /** @param tests all of one engine */
-    void execute(List<UniqueId> tests, TestExecutionListener listener) {
+    /** Runs tests of one engine. It looks for classes, and for its own parts, by the thread's context class loader. */
+    public void execute(String engine, List<? extends DiscoverySelector> tests, TestExecutionListener listener) {
         launcher.execute(
-                request(tests.stream().map(DiscoverySelectors::selectUniqueId).toList())
-                        .filters(EngineFilter.includeEngines(
-                                tests.get(0).getEngineId().orElseThrow()))
-                        .build(),
-                listener);
-    }
-
-    /** Runs one method of the classes that the thread's context class loader has. */
-    void execute(CheckRequest check, TestExecutionListener listener) {
-        int last = check.classes().size() - 1;
-        MethodSelector method = DiscoverySelectors.selectMethod(check.classes().get(last) + "#" + check.method());
-        DiscoverySelector selector = last == 0
-                ? method
-                : DiscoverySelectors.selectNestedMethod(
-                        check.classes().subList(0, last),
-                        method.getClassName(),
-                        method.getMethodName(),
-                        method.getParameterTypeNames());
-        launcher.execute(
-                request(List.of(selector))
-                        .filters(EngineFilter.includeEngines(check.engine()))
-                        .build(),
-                listener);
+                request(tests).filters(EngineFilter.includeEngines(engine)).build(), listener);
     }
 
     private static LauncherDiscoveryRequestBuilder request(List<? extends DiscoverySelector> selectors) {

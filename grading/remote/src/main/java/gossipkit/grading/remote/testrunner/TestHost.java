@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
 
 /** The process: it gets the tests of one learner or of an imported lab, and runs them as often as it is told. */
 public final class TestHost {
@@ -26,7 +27,7 @@ public final class TestHost {
     private final Frames frames = Frames.ofStandardStreams();
     private final Encoder answer = new Encoder(Protocol.FRAME_BYTES_MAX);
     private final Map<String, byte[]> classes = new HashMap<>();
-    private final Engines engines = new Engines();
+    private final Engines engines = Engines.SHARED;
 
     private LinkedClasses subject = LinkedClasses.NONE;
     private CallMeter meter;
@@ -102,7 +103,10 @@ public final class TestHost {
         isolated(otherOrder, (loader, pipe) -> {
             TestOutcome outcome = new TestOutcome(earlier, loader, pipe::close);
             try {
-                engines.execute(all, outcome);
+                engines.execute(
+                        all.get(0).getEngineId().orElseThrow(),
+                        all.stream().map(DiscoverySelectors::selectUniqueId).toList(),
+                        outcome);
             } catch (Error | RuntimeException pastTheEngine) {
                 outcome.fail(pastTheEngine);
             }

@@ -71,7 +71,8 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
         }
     }
 
-    boolean defines(String name) {
+    /** Whether the class with that binary name is one of the tests. */
+    public boolean defines(String name) {
         return tests.containsKey(name);
     }
 
