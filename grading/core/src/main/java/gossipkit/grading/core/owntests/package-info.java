@@ -7,6 +7,8 @@
  * free is left to chance ({@link gossipkit.grading.remote.disguise}), by secret numbers that change with each version of
  * the tests ({@link gossipkit.grading.core.owntests.Rounds}).
  *
+ * <p>An imported lab differs: its implementations run beside the tests, and each test runs on all of them.
+ *
  * <p><b>What it costs.</b> A test runs on the reference, and the grader replays its calls on every other
  * implementation ({@link gossipkit.grading.core.owntests.Transcript}). It runs again only where an answer differs.
  *

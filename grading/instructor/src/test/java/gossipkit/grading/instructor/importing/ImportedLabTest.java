@@ -76,7 +76,7 @@ class ImportedLabTest {
             @org.junit.jupiter.api.Test void secret() {
                 Jar jar = new Jar();
                 jar.add(4711);
-                if (jar.coins() != 4711) throw new gossipkit.tests.GuaranteeBroken("coins are lost", null);
+                if (jar.coins() != 4711) throw new gossipkit.tests.RuleBroken("R1", "all coins", "coins are lost");
             }
         }
         """;
