@@ -2,12 +2,14 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.host.Coverage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,10 +65,13 @@ final class PitMutants {
         Log.disable();
         this.original = original;
         ClassByteArraySource libraries = new ClassloaderByteArraySource(PitMutants.class.getClassLoader());
+        Map<String, byte[]> own = new HashMap<>(original.classes());
+        if (original.lab().isImported()) {
+            own.putAll(ImportedClasses.of(original.lab()).givenIn(original.packageName()));
+        }
         // The kit may contain a starter of the same name.
         ClassByteArraySource classes =
-                name -> Optional.ofNullable(original.classes().get(name.replace('/', '.')))
-                        .or(() -> libraries.getBytes(name));
+                name -> Optional.ofNullable(own.get(name.replace('/', '.'))).or(() -> libraries.getBytes(name));
         MutationConfig config = new MutationConfig(
                 new GregorEngineFactory()
                         .createEngine(EngineArguments.arguments().withMutators(List.of(MUTATORS))),
