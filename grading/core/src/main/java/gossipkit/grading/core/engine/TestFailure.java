@@ -26,7 +26,7 @@ final class TestFailure {
             Pattern.compile("at [^\\s(]+\\(.*\\)|\\.\\.\\. ?\\(?\\d+ (more|remaining).*");
 
     private static final Pattern ADDRESS_OR_PACKAGE =
-            Pattern.compile("(\\$\\d+)?/0x[0-9a-f]+|(?<=[\\w;])@([0-9a-f]{5,8}|1)\\b|gossipkit\\.([a-z]+\\.)+");
+            Pattern.compile("(\\$\\d+)?/0x[0-9a-f]+|(?<=[\\w;]|Loader )@([0-9a-f]{5,8}|1)\\b|gossipkit\\.([a-z]+\\.)+");
 
     private TestFailure() {}
 

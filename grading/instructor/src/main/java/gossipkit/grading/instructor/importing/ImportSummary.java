@@ -77,10 +77,10 @@ record ImportSummary(LabFiles files, Exercise exercise, LabTrial.Result trial) {
 
     private List<String> row(Source source, Role role) {
         String file = nameOf(source, exercise.folder());
-        String starter = exercise.inStarter(source).isPresent() ? "your starter" : "no starter";
+        String starter =
+                exercise.inStarter(source).isPresent() ? "your starter, and its declarations" : "its declarations";
         return switch (role) {
-            case LEARNERS ->
-                List.of(file, "the learner's", exercise.starter().isPresent() ? starter : "its declarations");
+            case LEARNERS -> List.of(file, "the learner's", starter);
             case GIVEN ->
                 List.of(
                         file,
