@@ -112,11 +112,19 @@ public final class CheckCatalogue {
     }
 
     private static List<Class<?>> classesIn(String packageName) {
-        return ReflectionSupport.findAllClassesInPackage(
-                packageName,
-                type -> type.isAnnotationPresent(Checks.class)
-                        && type.getPackageName().equals(packageName),
-                name -> name.startsWith(packageName));
+        // JUnit searches the context class loader, and that of a pooled thread lacks the course.
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(CheckCatalogue.class.getClassLoader());
+        try {
+            return ReflectionSupport.findAllClassesInPackage(
+                    packageName,
+                    type -> type.isAnnotationPresent(Checks.class)
+                            && type.getPackageName().equals(packageName),
+                    name -> name.startsWith(packageName));
+        } finally {
+            thread.setContextClassLoader(before);
+        }
     }
 
     private Stream<CheckInfo> checksIn(Class<?> type, boolean hidden) {
