@@ -192,11 +192,14 @@ final class SourceMutations {
         return node.getKind() == Tree.Kind.CONDITIONAL_AND || node.getKind() == Tree.Kind.CONDITIONAL_OR;
     }
 
-    private static boolean isCondition(TreePath expression) {
+    private boolean isCondition(TreePath expression) {
         Tree parent = expression.getParentPath().getLeaf();
         return switch (parent.getKind()) {
             case IF, WHILE_LOOP, DO_WHILE_LOOP, FOR_LOOP -> true;
             case CONDITIONAL_EXPRESSION -> ((ConditionalExpressionTree) parent).getCondition() == expression.getLeaf();
+            case CASE ->
+                source.code(source.start(parent), source.start(expression.getLeaf()))
+                        .endsWith("when");
             case PARENTHESIZED -> isCondition(expression.getParentPath());
             default -> joinsConditions(parent);
         };

@@ -12,4 +12,9 @@ public interface SubmissionScope {
     default boolean hasThreads() {
         return false;
     }
+
+    /** Whether this thread is in a call of a submission. */
+    static boolean isRunning() {
+        return SubmissionLine.running().isPresent();
+    }
 }

@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.testrunner;
 
+import gossipkit.grading.remote.host.SubmissionScope;
 import java.io.InputStream;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -127,8 +128,8 @@ public final class RepeatableJdk {
     @Replaces("java/util/concurrent/TimeUnit.sleep")
     public static void sleep(TimeUnit unit, long time) throws InterruptedException {
         now = now.plusNanos(unit.toNanos(Math.max(0, time)));
-        // A test that has started threads sleeps to let them work.
-        if (!TestThreads.others().isEmpty()) {
+        // A test that has started threads sleeps to let them work. A submission must not stall its grade so.
+        if (!TestThreads.others().isEmpty() && !SubmissionScope.isRunning()) {
             unit.sleep(time);
         }
     }
