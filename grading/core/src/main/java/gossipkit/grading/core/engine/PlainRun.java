@@ -1,12 +1,20 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.diagram.Print;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.linking.Instrumentation;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.testrunner.LinkedClasses;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
+import gossipkit.grading.remote.testrunner.TestLoader;
 import gossipkit.tests.Run;
 import gossipkit.tests.Subject;
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.PropertyAttributes;
@@ -19,15 +27,16 @@ import org.junit.platform.launcher.TestIdentifier;
 /** One run of an ordinary test by its own engine, JUnit Jupiter or jqwik: with its fixtures, and all its arguments. */
 final class PlainRun implements TestExecutionListener {
 
+    private static final Map<Class<?>, Map<String, byte[]>> PACKAGES = new HashMap<>();
     private static volatile PlainRun current;
 
     private final CheckInfo check;
     private final int shrinkTriesMax;
     private final RunRecorder recorder;
-    private final CheckLoader loader;
+    private TestLoader loader;
     private final Stopwatch stopwatch = new Stopwatch();
     private final long callsBefore = GuardedObject.calls();
-    private Binding binding;
+
     private long callsBeforeTry = callsBefore;
     private int triesSinceFailure;
     private boolean held;
@@ -44,7 +53,6 @@ final class PlainRun implements TestExecutionListener {
         this.check = check;
         this.shrinkTriesMax = shrinkTriesMax;
         this.recorder = recorder;
-        this.loader = new CheckLoader(check);
     }
 
     /** The one that is under way, for jqwik's hooks. */
@@ -58,7 +66,14 @@ final class PlainRun implements TestExecutionListener {
      * @return why it did not pass; empty if it did
      */
     Optional<Diagnosis> on(LoadedSubject subject, long seed, KillSwitch killSwitch) throws TimedOut {
-        binding = Binding.forPlainRun(subject, seed, recorder, stopwatch::lap);
+        if (check.lab().isImported()) {
+            return ImportedRun.run(check, subject, seed, shrinkTriesMax, killSwitch);
+        }
+        loader = new TestLoader(
+                PACKAGES.computeIfAbsent(check.type(), PlainRun::untimedPackageOf),
+                LinkedClasses.NONE,
+                Optional.empty());
+        Binding binding = Binding.bind(subject, seed, recorder);
         RepeatableJdk.reset(Subject.seedFor(check.id()));
         current = this;
         try {
@@ -70,6 +85,16 @@ final class PlainRun implements TestExecutionListener {
         binding.requireNoFault();
         return Optional.ofNullable(failure)
                 .or(() -> held && !gaveUp ? Optional.empty() : Optional.of(TestFailure.SKIPPED));
+    }
+
+    private static Map<String, byte[]> untimedPackageOf(Class<?> test) {
+        try {
+            Map<String, byte[]> classes = CodeSources.packageOf(test);
+            classes.replaceAll((name, bytes) -> Instrumentation.untimed(bytes));
+            return classes;
+        } catch (IOException e) {
+            throw new GraderFault(test + " cannot be read: " + e.getMessage(), e);
+        }
     }
 
     /** The calls of the try that failed, or else of the first. */
@@ -88,8 +113,8 @@ final class PlainRun implements TestExecutionListener {
         // The engines look for classes, and for their own parts, by it.
         worker.setContextClassLoader(loader);
         try {
-            CheckLauncher.run(check, loader.selector(), this);
-        } catch (ClassNotFoundException | RuntimeException | Error pastTheEngine) {
+            check.testName(name -> name).execute(this);
+        } catch (RuntimeException | Error pastTheEngine) {
             ended(pastTheEngine, "");
         } finally {
             worker.setContextClassLoader(before);
@@ -131,11 +156,8 @@ final class PlainRun implements TestExecutionListener {
         }
         TryExecutionResult result;
         try {
-            binding.standIn().ifPresent(StandInCalls::beginTry);
             result = executor.execute(sample);
-            if (!result.isFalsified()) {
-                binding.standIn().ifPresent(StandInCalls::endTry);
-            }
+
         } catch (Throwable thrown) {
             result = TryExecutionResult.falsified(thrown);
         }
@@ -155,8 +177,7 @@ final class PlainRun implements TestExecutionListener {
         int calls = (int) (GuardedObject.calls() - callsBeforeTry);
         Optional<Diagnosis> found = GuardedObject.takeStop()
                 // The harness of a lab may put up with the TODO of a later task.
-                .filter(stop ->
-                        check.lab().isImported() || thrown != null || !(stop instanceof UnsupportedOperationException))
+                .filter(stop -> thrown != null || !(stop instanceof UnsupportedOperationException))
                 .map(Diagnosis::of)
                 .or(() -> Optional.ofNullable(thrown)
                         .map(one -> TestFailure.of(one, which, loader::defines, GuardedObject.calls() > callsBefore)))
@@ -171,7 +192,6 @@ final class PlainRun implements TestExecutionListener {
             }
             recorder.restart();
         }
-        binding.standIn().ifPresent(StandInCalls::restart);
         callsBeforeTry = GuardedObject.calls();
         return found;
     }

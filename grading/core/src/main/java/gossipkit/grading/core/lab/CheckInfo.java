@@ -1,12 +1,17 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.remote.testrunner.TestName;
 import gossipkit.tests.Check;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.text.Normalizer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Property;
@@ -46,9 +51,9 @@ public record CheckInfo(
         return of(lab, id, item, hidden, type, nested, method);
     }
 
-    /** This hidden check under an id of its own: a later release may give its name to one of the lab's checks. */
-    CheckInfo renamed() {
-        return of(lab, id + "-hidden", item, hidden, type, nested, method);
+    /** This check under another id, because its own is taken. */
+    CheckInfo renamed(String suffix) {
+        return of(lab, id + suffix, item, hidden, type, nested, method);
     }
 
     private static CheckInfo of(
@@ -72,6 +77,41 @@ public record CheckInfo(
                 type,
                 method,
                 nested);
+    }
+
+    /** Whether a method is a test of JUnit 4 or 3. It goes by names, since most graders lack that library. */
+    public static boolean isOfJunit4(Method method) {
+        return Stream.of(method.getAnnotations())
+                        .anyMatch(one -> one.annotationType().getName().matches("org\\.junit\\.(Test|.*\\.Theory)"))
+                || method.getName().startsWith("test")
+                        && Stream.<Class<?>>iterate(method.getDeclaringClass(), Objects::nonNull, Class::getSuperclass)
+                                .anyMatch(type -> type.getName().equals("junit.framework.TestCase"));
+    }
+
+    /** How an engine finds it, if its classes have the names that the function gives. */
+    public TestName testName(UnaryOperator<String> className) {
+        List<String> classes = new ArrayList<>(List.of(className.apply(type.getName())));
+        for (Class<?> inner : nested) {
+            if (Modifier.isStatic(inner.getModifiers()) || isOfJqwik()) {
+                classes.clear();
+            }
+            classes.add(className.apply(inner.getName()));
+        }
+        return new TestName(
+                engine(),
+                classes,
+                method.getName(),
+                Stream.of(method.getParameterTypes())
+                        .map(Class::getTypeName)
+                        .map(className)
+                        .collect(Collectors.joining(",")));
+    }
+
+    private String engine() {
+        if (isOfJqwik()) {
+            return "jqwik";
+        }
+        return isOfJunit4(method) ? "junit-vintage" : "junit-jupiter";
     }
 
     /** Whether it is a property or an example of jqwik. */

@@ -2,8 +2,9 @@ package gossipkit.grading.remote.testrunner;
 
 import java.util.List;
 import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.platform.engine.DiscoverySelector;
-import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.Launcher;
@@ -14,8 +15,10 @@ import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** JUnit Jupiter and jqwik, set up so that no result depends on the clock or on an earlier run. */
-final class Engines {
+/** The test engines, set up so that no result depends on the clock or on an earlier run. */
+public final class Engines {
+    /** They keep nothing of a run, so one instance serves a whole process. */
+    public static final Engines SHARED = new Engines();
 
     private static final Map<String, String> SETTINGS = Map.of(
             "jqwik.database", "",
@@ -26,6 +29,13 @@ final class Engines {
             // So that the tests of a class with a mistake in its annotations are found, and can be named.
             "junit.platform.discovery.issue.failure.phase", "execution",
             "junit.platform.stacktrace.pruning.enabled", "false");
+
+    /** Silenced, or their notes would be taken for a submission's output. A logger that nobody holds forgets its level. */
+    private static final List<Logger> LOGS = List.of(Logger.getLogger("net.jqwik"), Logger.getLogger("org.junit"));
+
+    static {
+        LOGS.forEach(log -> log.setLevel(Level.OFF));
+    }
 
     private final Launcher launcher = LauncherFactory.create(LauncherConfig.builder()
             .enableLauncherSessionListenerAutoRegistration(false)
@@ -41,14 +51,10 @@ final class Engines {
                 .build());
     }
 
-    /** @param tests all of one engine */
-    void execute(List<UniqueId> tests, TestExecutionListener listener) {
+    /** Runs tests of one engine. It looks for classes, and for its own parts, by the thread's context class loader. */
+    public void execute(String engine, List<? extends DiscoverySelector> tests, TestExecutionListener listener) {
         launcher.execute(
-                request(tests.stream().map(DiscoverySelectors::selectUniqueId).toList())
-                        .filters(EngineFilter.includeEngines(
-                                tests.get(0).getEngineId().orElseThrow()))
-                        .build(),
-                listener);
+                request(tests).filters(EngineFilter.includeEngines(engine)).build(), listener);
     }
 
     private static LauncherDiscoveryRequestBuilder request(List<? extends DiscoverySelector> selectors) {

@@ -1,5 +1,7 @@
 package gossipkit.grading.remote.testrunner;
 
+import gossipkit.grading.remote.host.SubmissionScope;
+import java.io.InputStream;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Clock;
@@ -51,7 +53,7 @@ public final class RepeatableJdk {
     }
 
     /** For the constructor of a generator that was given no seed. */
-    public static long seed() {
+    public static synchronized long seed() {
         return seeds.nextLong();
     }
 
@@ -103,7 +105,7 @@ public final class RepeatableJdk {
     }
 
     @Replaces("java/time/Instant.now")
-    public static Instant instant() {
+    public static synchronized Instant instant() {
         now = now.plusNanos(NANOS_PER_READING);
         return now;
     }
@@ -120,7 +122,7 @@ public final class RepeatableJdk {
     }
 
     @Replaces("java/lang/Thread.sleep")
-    public static void sleep(long millis) {
+    public static void sleep(long millis) throws InterruptedException {
         sleep(TimeUnit.MILLISECONDS, millis);
     }
 
@@ -130,8 +132,12 @@ public final class RepeatableJdk {
     }
 
     @Replaces("java/util/concurrent/TimeUnit.sleep")
-    public static void sleep(TimeUnit unit, long time) {
+    public static void sleep(TimeUnit unit, long time) throws InterruptedException {
         now = now.plusNanos(unit.toNanos(Math.max(0, time)));
+        // A test that has started threads sleeps to let them work. A submission must not stall its grade so.
+        if (!TestThreads.others().isEmpty() && !SubmissionScope.isRunning()) {
+            unit.sleep(time);
+        }
     }
 
     @Replaces("java/time/InstantSource.system")
@@ -167,5 +173,10 @@ public final class RepeatableJdk {
     @Replaces("java/time/ZonedDateTime.now")
     public static ZonedDateTime zonedDateTime() {
         return ZonedDateTime.now(clock());
+    }
+
+    /** For a submission that reads what a test has put into {@code System.in}. */
+    public static InputStream in() {
+        return System.in;
     }
 }

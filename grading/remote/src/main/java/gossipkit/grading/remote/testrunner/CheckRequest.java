@@ -1,0 +1,9 @@
+package gossipkit.grading.remote.testrunner;
+
+/**
+ * One run of one test method of an imported lab.
+ *
+ * @param shrinkTries how many tries a failing property gets to find a smaller sample
+ * @param resources the folder with the tests' resources
+ */
+public record CheckRequest(TestName test, long seed, int shrinkTries, CallLimits limits, String resources) {}
