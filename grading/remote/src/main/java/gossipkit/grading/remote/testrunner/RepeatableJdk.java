@@ -127,7 +127,7 @@ public final class RepeatableJdk {
     }
 
     @Replaces("java/lang/Thread.sleep")
-    public static void sleep(Duration time) {
+    public static void sleep(Duration time) throws InterruptedException {
         sleep(TimeUnit.NANOSECONDS, TimeUnit.NANOSECONDS.convert(time));
     }
 
