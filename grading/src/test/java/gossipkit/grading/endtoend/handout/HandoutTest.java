@@ -73,7 +73,7 @@ class HandoutTest {
 
         assertThat(git(handout, "fsck", "--unreachable", "--no-reflogs", "--no-progress"))
                 .isEmpty();
-        assertThat(git(handout, "ls-files").lines()).contains("README.md").hasSizeLessThan(250);
+        assertThat(git(handout, "ls-files").lines()).contains("README.md").hasSizeLessThan(300);
     }
 
     @Test

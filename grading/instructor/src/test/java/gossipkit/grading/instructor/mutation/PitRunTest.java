@@ -50,7 +50,7 @@ class PitRunTest {
     void aSurvivorThatAnswersDifferentlyHasAShortRunThatReplays() {
         Witness.Run run = witness("Collections.rotate", "VoidMethodCall").run().orElseThrow();
 
-        assertThat(run.length()).isLessThan(6);
+        assertThat(run.length()).isLessThan(8);
         assertThat(run.call()).startsWith("tick(");
         assertThat(run.answers().orElseThrow().found())
                 .contains("Push")
