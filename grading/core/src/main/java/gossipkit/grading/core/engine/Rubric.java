@@ -2,6 +2,7 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
@@ -61,7 +62,7 @@ public final class Rubric {
 
     private static List<CheckReport> toldBy(Lab lab, List<CheckReport> checks) {
         return checks.stream()
-                .filter(check -> !lab.terms().dropsCheck(check.id()))
+                .filter(check -> !lab.terms().dropsCheck(check.id()) && !runsWithDroppedTask(lab, check))
                 .map(check -> check.toldBy(lab))
                 .toList();
     }
@@ -113,5 +114,14 @@ public final class Rubric {
                 .flatMap(check -> which.apply(check).stream())
                 .distinct()
                 .count();
+    }
+
+    private static boolean runsWithDroppedTask(Lab lab, CheckReport check) {
+        return check.isGuarantee()
+                && Labs.whole(lab.id())
+                        .laterTask(check.id())
+                        .map(Item::id)
+                        .filter(lab.terms()::drops)
+                        .isPresent();
     }
 }
