@@ -266,6 +266,7 @@ public class DeadTransitionChecks {
                 suspected.get() > 0,
                 "a MembershipChange to SUSPECT in one of the runs in which a Ping is lost",
                 "none");
+        TimerCollisions.demandHarmless(TASK);
     }
 
     @Property(tries = Histories.COUNT)

@@ -42,6 +42,9 @@ public class RefutationChecks {
 
     private static final int TASK = 6;
 
+    /** The highest incarnation that M5 lets through. */
+    private static final long INCARNATION_MAX = Long.MAX_VALUE / 2;
+
     /** Nobody who is suspected dies: what ends a suspicion is a later task. */
     private static final GossipConfig PATIENT = GossipConfig.defaults().withSuspicionMultiplier(1000);
 
@@ -185,11 +188,15 @@ public class RefutationChecks {
         for (Peer peer : List.of(Peer.number(2), scene.self())) {
             scene.hears(new MemberUpdate(peer.id(), state, incarnation, peer.address(), Map.of()));
         }
+        // The lower claims come first, so that M5 is not blamed for a bug that every large incarnation shows.
+        for (long valid : List.of(INCARNATION_MAX / 2, INCARNATION_MAX)) {
+            scene.hears(Peer.number(3).alive(valid)).hears(scene.self().suspect(valid));
+        }
     }
 
     @Provide
     Arbitrary<Long> unbeatable() {
-        return Arbitraries.longs().between(Long.MAX_VALUE / 2 + 1, Long.MAX_VALUE);
+        return Arbitraries.longs().between(INCARNATION_MAX + 1, Long.MAX_VALUE);
     }
 
     @Property(tries = 2)

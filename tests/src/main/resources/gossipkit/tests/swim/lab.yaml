@@ -39,7 +39,7 @@ exercise:
     M3: a claim that does not win changes nothing, causes no action, and is not passed on
     M4: a winning claim is queued; if it changes the state, exactly one MembershipChange reports it; an unknown member
       that is DEAD or LEFT is only remembered
-    M5: a claim with an incarnation above Long.MAX_VALUE / 2 is ignored
+    M5: a claim with an incarnation above Long.MAX_VALUE / 2 is ignored; one at exactly that value counts
     M6: a member that has been DEAD or LEFT for longer than deadRetention is forgotten at the next tick, not earlier
     S1: >-
       a member refutes a claim that it is SUSPECT, DEAD or LEFT at incarnation c >= its own: it announces ALIVE at c +

@@ -40,6 +40,30 @@ class SwimClausesTest {
         return Stream.of(
                 arguments(
                         new Slip(
+                                "ignores a claim at the highest incarnation",
+                                "Membership",
+                                "> INCARNATION_MAX",
+                                ">= INCARNATION_MAX"),
+                        "refutation.incarnations-that-could-not-be-outbid-are-ignored",
+                        "M5"),
+                arguments(
+                        new Slip(
+                                "does not refute at the highest incarnation",
+                                "Myself",
+                                "> Membership.INCARNATION_MAX",
+                                ">= Membership.INCARNATION_MAX"),
+                        "refutation.incarnations-that-could-not-be-outbid-are-ignored",
+                        "M5"),
+                arguments(
+                        new Slip(
+                                "reuses the names of running timers",
+                                "Timers",
+                                "lastNumber++;",
+                                "lastNumber = (lastNumber + 1) % 3000;"),
+                        "dead_transition.no-order-ends-a-new-suspicion-by-an-old-timer",
+                        "T3.timer-of-one-suspicion"),
+                arguments(
+                        new Slip(
                                 "has no case for a PingReq for itself",
                                 "GossipProtocol",
                                 "request.target().equals(self.id())",

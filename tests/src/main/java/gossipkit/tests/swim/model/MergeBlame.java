@@ -14,6 +14,8 @@ final class MergeBlame {
 
     private static final Reason BEYOND_LIMIT =
             Clause.M5.since("the incarnation of the claim is above Long.MAX_VALUE / 2");
+    private static final Reason AT_LIMIT =
+            Clause.M5.since("the incarnation of the claim is exactly Long.MAX_VALUE / 2, and not above it");
 
     private MergeBlame() {}
 
@@ -31,6 +33,8 @@ final class MergeBlame {
             return withoutClaim(difference).since("the message has no claim about " + difference.id());
         } else if (isBeyondLimit(difference)) {
             return BEYOND_LIMIT;
+        } else if (reachesLimit(difference) && difference.found().equals(before)) {
+            return AT_LIMIT;
         } else if (difference.isInContentOnly()) {
             return ofContent(difference, before);
         } else if (difference.expected().isEmpty()) {
@@ -106,6 +110,8 @@ final class MergeBlame {
             return Clause.S6.since("it is the member itself, and has not left");
         } else if (difference.isInTimeOnly()) {
             return Clause.M2_LAST_UPDATE.since("its own claim last changed then");
+        } else if (reachesLimit(difference) && difference.isFoundAs(before.toUpdate())) {
+            return AT_LIMIT;
         } else if (isBeyondLimit(difference)) {
             return BEYOND_LIMIT;
         } else if (difference.found().orElseThrow().incarnation() < before.incarnation()) {
@@ -159,11 +165,20 @@ final class MergeBlame {
         return claim.state() + "@" + claim.incarnation();
     }
 
-    private static boolean isBeyondLimit(Difference difference) {
+    /** Whether the member had to merge or refute a claim at the highest incarnation that M5 lets through. */
+    private static boolean reachesLimit(Difference difference) {
         return difference
-                .found()
-                .filter(member -> member.incarnation() > Beliefs.INCARNATION_MAX)
+                .expected()
+                .filter(member -> member.incarnation() >= Beliefs.INCARNATION_MAX)
                 .isPresent();
+    }
+
+    private static boolean isBeyondLimit(Difference difference) {
+        return !reachesLimit(difference)
+                && difference
+                        .found()
+                        .filter(member -> member.incarnation() > Beliefs.INCARNATION_MAX)
+                        .isPresent();
     }
 
     private static boolean isActive(Optional<Member> member) {
