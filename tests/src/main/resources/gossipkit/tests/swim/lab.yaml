@@ -269,8 +269,8 @@ exercise:
           claim ends the mark.
     M5:
       hints:
-        - Look at the start of your merge. Does it skip a claim above Long.MAX_VALUE / 2, about another member and about
-          yourself?
+        - Look at the start of your merge. Does it skip exactly the claims above Long.MAX_VALUE / 2, about another
+          member and about yourself?
         - The test has to come before the comparison with the view, and before the refutation (M5).
         - If claim.incarnation() > Long.MAX_VALUE / 2, go on with the next claim.
     M6.forgotten-after-retention:
@@ -759,7 +759,7 @@ exercise:
         suspicion
       hints:
         - Look at handleTimer for a suspicion. Does it check both the state and the incarnation of the member before it
-          stores DEAD?
+          stores DEAD? Can two running timers have the same name?
         - A timer cannot be cancelled, so it also fires after a refutation or a newer suspicion (T3).
         - Remember the incarnation with each timer, under a name of its own. Store DEAD only if the member is SUSPECT at
           exactly that incarnation.
