@@ -36,7 +36,7 @@ class SwimClausesTest {
                 .containsAll(Stream.of(Clause.values()).map(Clause::id).toList());
     }
 
-    static Stream<Arguments> slips() {
+    static Stream<Arguments> slipsAtLimits() {
         return Stream.of(
                 arguments(
                         new Slip(
@@ -61,7 +61,11 @@ class SwimClausesTest {
                                 "lastNumber++;",
                                 "lastNumber = (lastNumber + 1) % 3000;"),
                         "dead_transition.no-order-ends-a-new-suspicion-by-an-old-timer",
-                        "T3.timer-of-one-suspicion"),
+                        "T3.timer-of-one-suspicion"));
+    }
+
+    static Stream<Arguments> slips() {
+        return Stream.of(
                 arguments(
                         new Slip(
                                 "has no case for a PingReq for itself",
@@ -124,7 +128,7 @@ class SwimClausesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("slips")
+    @MethodSource({"slips", "slipsAtLimits"})
     void aFailureNamesTheClauseOfTheMistake(Slip slip, String check, String clause) throws Ungradable {
         assertThat(failureOf(run(slip, check)).clause()).contains(clause);
     }
