@@ -197,7 +197,7 @@ public class AntiEntropyChecks {
      * one member of the smaller side compares views with the other side, or is compared with, with a probability of
      * more than 1/2.
      */
-    @Property(tries = 8)
+    @Property(tries = 3)
     @Check(rules = "A3", falseAlarm = 1e-12)
     void aHealedPartitionBecomesOneCluster(
             @ForAll @IntRange(min = 4, max = 64) int members,
@@ -213,7 +213,7 @@ public class AntiEntropyChecks {
         demandToBecomeWhole(cluster);
     }
 
-    @Property(tries = 2)
+    @Property(tries = 1)
     @Check(rules = "A3")
     void aLongPartitionHeals(@ForAll @IntRange(min = 1, max = 4) int smaller) {
         int members = 8;

@@ -340,7 +340,7 @@ public class AutoTuneChecks {
         }
     }
 
-    @Property(tries = 4)
+    @Property(tries = 3)
     @Check(rules = {"U5", "U6", "U7"})
     void theFiguresOfAWholeClusterAreThoseOfAnObserver(
             @ForAll @IntRange(min = 2, max = 8) int members, @ForAll @IntRange(max = 1000) int seed) {

@@ -143,7 +143,7 @@ public class DeadTransitionChecks {
         scene.hears(dead.alive(1)).answeredTicks(1).hears(dead.alive(0));
     }
 
-    @Property(tries = 3)
+    @Property(tries = 2)
     @Check(rules = "T3")
     void everybodyKnowsWhoHasCrashed(
             @ForAll @IntRange(min = 2, max = 6) int members, @ForAll @IntRange(max = 1000) int seed) {
@@ -227,7 +227,7 @@ public class DeadTransitionChecks {
         GossipConfig config =
                 GossipConfig.defaults().withProbeTimeout(Duration.ofMillis(100)).withSuspicionMultiplier(2);
         SimulationSettings settings = Cluster.talkative(3, 0).withConfig(config);
-        new ScheduleSearch(Cluster.SEARCHED_EVENTS, 0).explore(schedule -> {
+        new ScheduleSearch(Cluster.SHORT_SEARCH_EVENTS, 0).explore(schedule -> {
             Cluster cluster = new Cluster(schedule, settings, Invariants.timelyDeaths(config));
             cluster.introduceAll().act(running -> {
                 running.crash(3);

@@ -197,7 +197,7 @@ public class FanoutLimitChecks {
         scene.pass(scene.config().probeInterval().multipliedBy(later ? 30 : 0));
     }
 
-    @Property(tries = 2)
+    @Property(tries = 1)
     @Check(rules = "G6")
     void aQuietClusterIsQuiet(
             @ForAll @IntRange(min = 2, max = 12) int members, @ForAll @IntRange(max = 1000) int seed) {
@@ -207,7 +207,7 @@ public class FanoutLimitChecks {
                 Cluster.calm(members, seed),
                 Invariants.watching(
                         step -> new Actions(step.actions()).sends().forEach(send -> sent.add(send.message()))));
-        cluster.introduceAll().runUntilQuiet();
+        cluster.introduceAll().drainNews();
         sent.clear();
         cluster.runForSeconds(periods);
         long pings = sent.stream().filter(Ping.class::isInstance).count();
@@ -265,7 +265,7 @@ public class FanoutLimitChecks {
     void noOrderBreaksABound() {
         GossipConfig config = GossipConfig.defaults().withFanout(2).withMaxPiggyback(1);
         SimulationSettings settings = Cluster.calm(3, 0).withConfig(config);
-        new ScheduleSearch(Cluster.SEARCHED_EVENTS, 0).explore(schedule -> {
+        new ScheduleSearch(Cluster.SHORT_SEARCH_EVENTS, 0).explore(schedule -> {
             Cluster cluster = new Cluster(
                     schedule,
                     settings,

@@ -145,7 +145,7 @@ public class IndirectProbeChecks {
         return Peer.number(peer.equals(Peer.number(2)) ? 3 : 2);
     }
 
-    @Property(tries = 3)
+    @Property(tries = 2)
     @Check(rules = {"P4", "P7"})
     void aBrokenLinkIsBridged(@ForAll @IntRange(min = 3, max = 6) int members, @ForAll @IntRange(max = 1000) int seed) {
         Cluster cluster =

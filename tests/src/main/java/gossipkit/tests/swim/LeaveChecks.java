@@ -140,7 +140,7 @@ public class LeaveChecks {
     @Check(rules = {"L1", "L2"})
     void everyOrderEndsInTheGoodbye() {
         SimulationSettings settings = Cluster.talkative(3, 0);
-        new ScheduleSearch(Cluster.SEARCHED_EVENTS, 0).explore(schedule -> {
+        new ScheduleSearch(Cluster.SHORT_SEARCH_EVENTS, 0).explore(schedule -> {
             Cluster cluster = new Cluster(
                     schedule, settings, Invariants.noReturnAfterLeaving(), Invariants.onlyGreaterClaimsWin());
             cluster.introduceAll().act(running -> {

@@ -191,8 +191,8 @@ public class MetadataPropagationChecks {
     void metadataSpreadsThroughTheCluster(@ForAll @IntRange(max = 1000) int seed) {
         int members = 16;
         Cluster cluster = new Cluster(Cluster.calm(members, seed));
-        cluster.introduceAll().runUntilQuiet().act(running -> running.updateMetadata(1, "role", "leader"));
-        cluster.runUntilQuiet();
+        cluster.introduceAll().drainNews().act(running -> running.updateMetadata(1, "role", "leader"));
+        cluster.drainNews();
         long informed = IntStream.rangeClosed(1, members)
                 .filter(viewer ->
                         cluster.belief(viewer, 1).map(Member::metadata).equals(Optional.of(Map.of("role", "leader"))))

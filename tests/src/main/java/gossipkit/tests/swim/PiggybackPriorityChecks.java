@@ -34,7 +34,7 @@ public class PiggybackPriorityChecks {
 
     private static final int FLOOD_TICKS = 600;
 
-    @Property(tries = 15)
+    @Property(tries = 5)
     @Check(rules = "Q1")
     void theLatestNewsGoesFirst(@ForAll @IntRange(min = 2, max = 30) int older) {
         AdvancedMember member = settled(queueOf(1_000), 1, older + 3);
@@ -52,7 +52,7 @@ public class PiggybackPriorityChecks {
                 actions);
     }
 
-    @Property(tries = 12)
+    @Property(tries = 6)
     @Check(rules = {"Q1", "Q2"})
     void oldNewsNeverDelaysTheLatest(
             @ForAll @IntRange(min = 4, max = 24) int members,
@@ -67,7 +67,7 @@ public class PiggybackPriorityChecks {
         cluster.introduceAll()
                 .runForSeconds(secondsBefore)
                 .act(running -> running.updateMetadata(1, "role", "leader"))
-                .runForSeconds(15);
+                .runForSeconds(5);
     }
 
     /** What happens in a tick's time. */

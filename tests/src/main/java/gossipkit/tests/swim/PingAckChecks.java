@@ -190,7 +190,7 @@ public class PingAckChecks {
     void everyOrderServesEachRequesterOnce() {
         GossipConfig config = GossipConfig.defaults();
         AtomicInteger forwarded = new AtomicInteger();
-        new ScheduleSearch(Cluster.SEARCHED_EVENTS, 1).explore(schedule -> {
+        new ScheduleSearch(Cluster.SHORT_SEARCH_EVENTS, 1).explore(schedule -> {
             Cluster cluster = Cluster.forTask(
                     TASK,
                     schedule,

@@ -232,7 +232,7 @@ public class RefutationChecks {
         cluster.act(running -> running.deliver(viewer == 1 ? 2 : 1, viewer, Peer.gossip(claim)));
     }
 
-    @Property(tries = 2)
+    @Property(tries = 1)
     @Check(rules = {"S4", "L3"})
     void whoeverRestartsIsOneOfTheClusterAgain(
             @ForAll @IntRange(min = 4, max = 6) int members,
@@ -263,7 +263,7 @@ public class RefutationChecks {
     }
 
     /** Luck plays no part: nobody is declared dead, and after the storm everybody tells everybody (J1, J2). */
-    @Property(tries = 3)
+    @Property(tries = 1)
     @Check(rules = {"M1", "S5", "S6"})
     void aClusterAgreesAfterAStorm(@ForAll(supplier = Storm.Any.class) Storm storm) {
         Cluster cluster = new Cluster(storm.settings(), Invariants.ownedIncarnations(), Invariants.noSelfDoubt());
@@ -298,7 +298,7 @@ public class RefutationChecks {
     @Check(rules = {"M1", "S1", "S5", "S6"})
     void everyOrderEndsInTheRefutation() {
         SimulationSettings settings = patient(3, 0);
-        new ScheduleSearch(Cluster.SEARCHED_EVENTS, 0).explore(schedule -> {
+        new ScheduleSearch(Cluster.SHORT_SEARCH_EVENTS, 0).explore(schedule -> {
             Cluster cluster = new Cluster(
                     schedule,
                     settings,

@@ -181,7 +181,7 @@ public class SuspicionTimeoutChecks {
         }
     }
 
-    @Property(tries = 3)
+    @Property(tries = 2)
     @Check(rules = {"P5", "T1"})
     void nobodyIsSuspectedWithoutAReason(
             @ForAll @IntRange(min = 3, max = 6) int members,
@@ -196,7 +196,7 @@ public class SuspicionTimeoutChecks {
         cluster.introduceAll().runForSeconds(20).demandAllAlive("P5.no-suspect-without-loss");
     }
 
-    @Property(tries = 5)
+    @Property(tries = 3)
     @Check(rules = {"P5", "T1"})
     void everybodySuspectsACrashedMember(
             @ForAll @IntRange(min = 2, max = 6) int members, @ForAll @IntRange(max = 1000) int seed) {

@@ -20,6 +20,7 @@ import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
+import gossipkit.tests.swim.Active;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,9 @@ public final class Cluster {
 
     /** After how many events the search of one check ends. */
     public static final long SEARCHED_EVENTS = 1_000;
+
+    /** For a search whose rules the model also watches: the histories find more bugs with the same calls. */
+    public static final long SHORT_SEARCH_EVENTS = 250;
 
     static final long EVENTS_MAX = 200_000;
     private static final long SCHEDULED_EVENTS_MAX = 2_000;
@@ -146,12 +150,31 @@ public final class Cluster {
         return this;
     }
 
+    /**
+     * Runs a cluster without faults until it is quiet, or has sent twice as many updates as G2 allows for one claim
+     * about each member. A cluster that never falls quiet thus costs little more than a correct one.
+     */
+    public Cluster drainNews() {
+        long sinceMillis = simulation.nowMillis();
+        long copiesMax = 2L * size() * size() * 3 * Active.sizeFactor(size() - 1);
+        boolean news;
+        do {
+            news = carriesNewsInNext(QUIET_SECONDS);
+        } while (news && copiesSince(sinceMillis) <= copiesMax && simulation.nowMillis() < QUIET_AFTER_MAX.toMillis());
+        return this;
+    }
+
+    private long copiesSince(long millis) {
+        return sent().filter(sent -> sent.atMillis() > millis)
+                .mapToLong(sent -> ((GossipMessage) sent.message()).updates().size())
+                .sum();
+    }
+
     /** Lets so many seconds pass, and tells whether a message carried an update in that time. */
     public boolean carriesNewsInNext(long seconds) {
         long sinceMillis = simulation.nowMillis();
         runForSeconds(seconds);
-        return sent().anyMatch(sent -> sent.atMillis() > sinceMillis
-                && !((GossipMessage) sent.message()).updates().isEmpty());
+        return copiesSince(sinceMillis) > 0;
     }
 
     /** Everybody is told at once of everybody. */

@@ -25,9 +25,14 @@ final class SuspicionTimers {
     /** @param size n just after the claim */
     private record Begun(MemberUpdate claim, int size) {}
 
-    private record Timer(MemberUpdate claim, Instant start, Duration delay) {
+    private record Timer(MemberUpdate claim, Instant start, Duration delay, Instant end) {
+
+        Timer(MemberUpdate claim, Instant start, Duration delay) {
+            this(claim, start, delay, start.plus(delay));
+        }
+
         boolean isDue(Call call) {
-            return call.isAtLeast(delay, start);
+            return !call.now().isBefore(end);
         }
     }
 
@@ -143,8 +148,7 @@ final class SuspicionTimers {
 
     /** When the suspicion of that member ends, if one runs. */
     Optional<String> note(MemberId id) {
-        return Optional.ofNullable(running.get(id))
-                .map(timer -> "suspicion ends at " + ViewText.time(timer.start().plus(timer.delay())));
+        return Optional.ofNullable(running.get(id)).map(timer -> "suspicion ends at " + ViewText.time(timer.end()));
     }
 
     /** T3: all timers that are due have run. */
