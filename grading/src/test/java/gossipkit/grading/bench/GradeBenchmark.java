@@ -8,16 +8,20 @@ import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What one grade in the sandbox costs: that of a copy of the reference of swim, with its bonus. */
+/** What one grade costs. By default it is of the reference of swim with its bonus, in the sandbox. */
 class GradeBenchmark {
 
     private static final int BUSY_LOOPS = 4;
@@ -45,6 +49,53 @@ class GradeBenchmark {
         } finally {
             loops.shutdownNow();
         }
+    }
+
+    /** A handout grades in its own process. The submissions have no bonus. */
+    @Test
+    void handout() throws Exception {
+        List<Launcher> handouts = new ArrayList<>();
+        for (Launcher kit : Launcher.all()) {
+            handouts.add(kit.handout(Files.createTempDirectory(folder, "handout")));
+        }
+        compare(handouts, "solution", "grade", "swim");
+        compare(handouts, "solution", "grade", "swim", "--item", "bootstrap");
+        compare(handouts, "mutant:no-indirect-probe", "grade", "swim");
+    }
+
+    private static void compare(List<Launcher> handouts, String subject, String... command) throws Exception {
+        Comparison<MeasuredCommand> grades = new Comparison<>();
+        for (Launcher handout : handouts) {
+            SubjectCopy.asLearners(subject, new KitFolder(handout.root()).exercise(Swim.LAB));
+            handout.prepared();
+            grades.with(handout.name(), () -> graded(handout.run(command)));
+        }
+        grades.measure(Sizes.ROUNDS)
+                .print("Seconds of " + String.join(" ", command) + ", " + subject, MeasuredCommand::wallSeconds);
+    }
+
+    /** The loop wants as many different peers as the fanout, even if there are fewer. */
+    @Test
+    void endlessLoop() throws Exception {
+        Path correct = SubjectCopy.submission("solution:rumour", folder.resolve("correct"));
+        Path endless = SubjectCopy.submission("solution:rumour", folder.resolve("endless"));
+        Path file = endless.resolve("RumourProtocol.java");
+        String draw = "sends.add(new Send(left.remove(random.nextInt(left.size())), message));";
+        String redraw = "var one = new Send(left.get(random.nextInt(left.size())), message);"
+                + " if (!sends.contains(one)) { sends.add(one); }";
+        assertThat(Files.readString(file)).contains(draw);
+        Files.writeString(file, Files.readString(file).replace(draw, redraw));
+        Launcher kit = Launcher.current();
+        new Comparison<MeasuredCommand>()
+                .with("correct", () -> graded(kit.run("grade", correct.toString(), "--unsafe")))
+                .with("with an endless loop", () -> graded(kit.run("grade", endless.toString(), "--unsafe")))
+                .measure(Sizes.ROUNDS)
+                .print("Seconds of a grade of rumour", MeasuredCommand::wallSeconds);
+    }
+
+    private static MeasuredCommand graded(MeasuredCommand grade) {
+        assertThat(grade.status()).as(grade.output()).isIn(0, 1);
+        return grade;
     }
 
     @Test

@@ -49,8 +49,15 @@ record Launcher(String name, Path root) {
                 .start();
     }
 
+    /** Writes a handout into an empty folder, and returns its script. */
+    Launcher handout(Path folder) throws IOException, InterruptedException {
+        MeasuredCommand written = run("handout", folder.toString());
+        assertThat(written.status()).as(written.output()).isZero();
+        return new Launcher(name, folder);
+    }
+
     /** After a build, the script writes the archives when it is asked to grade for the second time. */
-    private Launcher prepared() throws IOException, InterruptedException {
+    Launcher prepared() throws IOException, InterruptedException {
         for (int call = 0; call < 2; call++) {
             MeasuredCommand help = run("grade", "--help");
             assertThat(help.status()).as(help.output()).isZero();

@@ -39,6 +39,16 @@ final class SubjectCopy {
         return folder;
     }
 
+    /** Writes the sources of a subject, without its bonus, over a starter. */
+    static void asLearners(String subject, Path starter) throws IOException, Ungradable {
+        for (Map.Entry<String, String> file :
+                SUBJECTS.find(subject).base().files().entrySet()) {
+            Files.writeString(
+                    starter.resolve(file.getKey()),
+                    file.getValue().replace("gossipkit.solution", "gossipkit.exercise"));
+        }
+    }
+
     /**
      * Runs all checks on a new Maven project. It uses the jars that {@code grading/kit} has built.
      *
