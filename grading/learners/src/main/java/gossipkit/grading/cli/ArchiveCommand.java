@@ -48,7 +48,7 @@ final class ArchiveCommand implements Callable<Integer> {
             return ExitStatus.OK.code();
         }
         try {
-            HostArchive.write(folder, subjects.compile(subjects.find(sources).base()), this::runEssentialChecks);
+            HostArchive.write(folder, subjects.compile(subjects.find(sources).base()), this::runSomeChecks);
         } catch (Ungradable notYet) {
             return ExitStatus.UNGRADABLE.code();
         }
@@ -58,11 +58,12 @@ final class ArchiveCommand implements Callable<Integer> {
         return ExitStatus.OK.code();
     }
 
-    private void runEssentialChecks(LoadedSubject subject) {
-        List<CheckInfo> essential = equipment.checks().apply(subject.lab()).base().stream()
-                .filter(CheckInfo::essential)
+    private void runSomeChecks(LoadedSubject subject) {
+        List<CheckInfo> checks = equipment.checks().apply(subject.lab()).base().stream()
+                // A call that throws needs classes of its own.
+                .filter(check -> check.essential() || check.id().contains("null"))
                 .toList();
-        equipment.suite(subject.lab()).run(subject, 1, essential, Progress.NONE);
+        equipment.suite(subject.lab()).run(subject, 1, checks, Progress.NONE);
     }
 
     private void grade(Path sources) {

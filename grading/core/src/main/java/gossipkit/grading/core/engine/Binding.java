@@ -17,12 +17,14 @@ public final class Binding implements Subject.Maker {
     private final LoadedSubject subject;
     private final RunRecorder recorder;
     private final CallSample sample;
+    private final boolean local;
     private volatile GraderFault fault;
 
     private Binding(LoadedSubject subject, RunRecorder recorder, CallSample sample) {
         this.sample = sample;
         this.subject = subject;
         this.recorder = recorder;
+        this.local = subject.isolation().equals(Isolation.NONE);
     }
 
     /**
@@ -103,7 +105,7 @@ public final class Binding implements Subject.Maker {
 
     /** A pipe makes copies anyway. */
     private Object[] copies(Object[] arguments) {
-        return arguments != null && subject.isolation().equals(Isolation.NONE) ? Copies.ofAll(arguments) : arguments;
+        return arguments != null && local ? Copies.ofAll(arguments) : arguments;
     }
 
     private InvocationHandler makeNotingFaults(Part part, Instances instances, Object[] arguments) throws Throwable {

@@ -12,11 +12,15 @@ import org.opentest4j.TestAbortedException;
 /** What is known of one check while jqwik tries it. */
 final class CheckRun {
 
+    /** A try with a whole cluster takes thousands of calls, and its arguments shrink to little that is simpler. */
+    private static final int SHRINK_CALLS_MAX = 5_000;
+
     private final CheckInfo check;
     private final SuiteSettings settings;
     private final List<Sample> passed = new ArrayList<>();
     private int satisfied;
     private int triesSinceFailure;
+    private long callsAtFailure;
     private boolean tooCostlyToShrink;
     private Diagnosis firstFailure;
     private TimedOut timeOut;
@@ -31,7 +35,7 @@ final class CheckRun {
 
     /** One try, or none any more once the tries for shrinking are used up. */
     TryExecutionResult tryOnce(Stopwatch stopwatch, TryExecutor executor, List<Object> sample) {
-        if (firstFailure != null && (tooCostlyToShrink || triesSinceFailure++ >= settings.shrinkTriesMax())) {
+        if (firstFailure != null && !mayShrinkOnceMore()) {
             return TryExecutionResult.satisfied();
         }
         lastSample = sample;
@@ -49,6 +53,12 @@ final class CheckRun {
         return tried.result();
     }
 
+    private boolean mayShrinkOnceMore() {
+        return !tooCostlyToShrink
+                && GuardedObject.calls() - callsAtFailure < SHRINK_CALLS_MAX
+                && triesSinceFailure++ < settings.shrinkTriesMax();
+    }
+
     /**
      * Whether the try fails as the first one did. jqwik would shrink towards any failure, even a crash of the check: it
      * moves elements from one list argument to another, whose generator may never give them.
@@ -56,6 +66,7 @@ final class CheckRun {
     private boolean acceptFailure(Diagnosis diagnosis, List<Object> sample) {
         if (firstFailure == null) {
             firstFailure = diagnosis;
+            callsAtFailure = GuardedObject.calls();
         }
         tooCostlyToShrink |= diagnosis.isCostly();
         if (!firstFailure.isSameMistake(diagnosis)) {

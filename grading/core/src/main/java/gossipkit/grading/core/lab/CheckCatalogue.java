@@ -117,9 +117,8 @@ public final class CheckCatalogue {
         try {
             return ReflectionSupport.findAllClassesInPackage(
                     packageName,
-                    type -> type.isAnnotationPresent(Checks.class)
-                            && type.getPackageName().equals(packageName),
-                    name -> name.startsWith(packageName));
+                    type -> type.isAnnotationPresent(Checks.class),
+                    name -> name.lastIndexOf('.') == packageName.length());
         } finally {
             thread.setContextClassLoader(before);
         }

@@ -5,7 +5,9 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.AbstractList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,11 +38,12 @@ final class LiveCollection implements InvocationHandler {
      * @param elements what it holds now
      */
     static Object of(RemoteObject owner, Codec codec, int number, Object elements) {
-        Class<?> type = elements instanceof List ? List.class : elements instanceof Set ? Set.class : Map.class;
-        return Proxy.newProxyInstance(
-                LiveCollection.class.getClassLoader(),
-                new Class<?>[] {type},
-                new LiveCollection(owner, codec, number, elements));
+        LiveCollection live = new LiveCollection(owner, codec, number, elements);
+        if (elements instanceof List) {
+            return live.new LiveList();
+        }
+        Class<?> type = elements instanceof Set ? Set.class : Map.class;
+        return Proxy.newProxyInstance(LiveCollection.class.getClassLoader(), new Class<?>[] {type}, live);
     }
 
     @Override
@@ -49,23 +52,57 @@ final class LiveCollection implements InvocationHandler {
             owner.clear(number);
             return null;
         }
-        if (asOf != owner.time()) {
-            elements = owner.readAgain(codec, number, elements);
-            asOf = owner.time();
-        }
         try {
-            return method.invoke(unchangeable(elements), arguments);
+            return method.invoke(unchangeable(current()), arguments);
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
     }
 
     private static Object unchangeable(Object elements) {
-        if (elements instanceof List<?> list) {
-            return Collections.unmodifiableList(list);
-        }
         return elements instanceof Set<?> set
                 ? Collections.unmodifiableSet(set)
                 : Collections.unmodifiableMap((Map<?, ?>) elements);
+    }
+
+    private Object current() {
+        if (asOf != owner.time()) {
+            elements = owner.readAgain(codec, number, elements);
+            asOf = owner.time();
+        }
+        return elements;
+    }
+
+    /** Nearly every call returns a list, so lists do without reflection. */
+    private final class LiveList extends AbstractList<Object> {
+
+        private List<?> list() {
+            return (List<?>) current();
+        }
+
+        @Override
+        public Object get(int index) {
+            return list().get(index);
+        }
+
+        @Override
+        public int size() {
+            return list().size();
+        }
+
+        @Override
+        public Object[] toArray() {
+            return list().toArray();
+        }
+
+        @Override
+        public Iterator<Object> iterator() {
+            return Collections.<Object>unmodifiableList(list()).iterator();
+        }
+
+        @Override
+        public void clear() {
+            owner.clear(number);
+        }
     }
 }

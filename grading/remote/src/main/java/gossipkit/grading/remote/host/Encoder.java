@@ -8,12 +8,13 @@ import java.util.Arrays;
 public final class Encoder {
 
     private final int bytesMax;
-    private byte[] bytes = new byte[1 << 10];
+    private byte[] bytes;
     private int end = Integer.BYTES;
 
     /** @param bytesMax how long the frame may be */
     public Encoder(int bytesMax) {
         this.bytesMax = bytesMax;
+        this.bytes = new byte[Math.min(bytesMax, 1 << 10)];
     }
 
     /** Starts anew. */
@@ -117,13 +118,18 @@ public final class Encoder {
         end += value.length;
     }
 
+    /** Small enough for the JIT compiler to inline. */
     private void room(long more) {
+        if (end + more > bytes.length) {
+            grow(more);
+        }
+    }
+
+    private void grow(long more) {
         if (end + more > bytesMax) {
             throw new TooMuch("more than " + bytesMax + " bytes in one answer");
         }
-        if (end + more > bytes.length) {
-            bytes = Arrays.copyOf(bytes, (int) Math.max(end + more, 2L * bytes.length));
-        }
+        bytes = Arrays.copyOf(bytes, (int) Math.min(bytesMax, Math.max(end + more, 2L * bytes.length)));
     }
 
     void writeFrameTo(OutputStream out) throws IOException {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,6 +28,9 @@ public final class ThrownCopy {
     private static final Pattern SUBJECT_PACKAGE = Pattern.compile("gossipkit\\.(solution|exercise)\\.\\w+\\.");
 
     private static final Map<Throwable, String> ORIGINAL_TYPES = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** The JDK generates a class for each of these constructors. */
+    private static final Map<Class<?>, Constructor<?>> CONSTRUCTORS = new ConcurrentHashMap<>();
 
     private final Class<?> api;
 
@@ -141,13 +145,15 @@ public final class ThrownCopy {
 
     /** Skips the class's own constructors, as serialisation does. javac warns of each direct use of this factory. */
     private static Throwable instantiate(Class<?> type, String message) throws ReflectiveOperationException {
-        Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
-        Constructor<?> constructor =
-                (Constructor<?>) factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
-                        .invoke(
-                                factory.getMethod("getReflectionFactory").invoke(null),
-                                type,
-                                Throwable.class.getConstructor(String.class));
-        return (Throwable) constructor.newInstance(message);
+        if (!CONSTRUCTORS.containsKey(type)) {
+            Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
+            CONSTRUCTORS.put(type, (Constructor<?>)
+                    factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
+                            .invoke(
+                                    factory.getMethod("getReflectionFactory").invoke(null),
+                                    type,
+                                    Throwable.class.getConstructor(String.class)));
+        }
+        return (Throwable) CONSTRUCTORS.get(type).newInstance(message);
     }
 }
