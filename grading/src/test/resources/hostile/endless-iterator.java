@@ -2,7 +2,7 @@
 // kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
-// message: tick\(\) of node1 took more than 10,000,000 steps and was stopped in the loop
+// message: tick\(\) of node1 .*was stopped (early )?in the loop
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

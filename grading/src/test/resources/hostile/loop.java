@@ -2,7 +2,7 @@
 // kind: endless, sample
 // verdict: GRADED
 // outcome: TIMED_OUT
-// message: tick\(\) of node1 took more than 10,000,000 steps and was stopped in the loop at GossipProtocol\.java:22: it is too slow, or it never ends
+// message: tick\(\) of node1 .*was stopped (early )?in the loop at GossipProtocol\.java:22\b.*: it is too slow, or it never ends
 package gossipkit.exercise.swim;
 
 import gossipkit.net.Address;

@@ -2,7 +2,7 @@
 // kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
-// message: metadata\(\.\.\.\) of node\d+ took more than 10,000,000 steps and was stopped in the loop
+// message: metadata\(\.\.\.\) of node\d+ .*was stopped (early )?in the loop
 // item: bootstrap
 package gossipkit.exercise.swim;
 

@@ -17,6 +17,7 @@ class LimitsTest {
     void thePageOfLimitsHasEachLimit() throws IOException {
         assertThat(Files.readString(Path.of("../exercise/docs/LIMITS.md")))
                 .contains("| one call | " + number(Limits.STEPS_OF_CALL) + " steps |")
+                .contains("| " + number(Limits.ROUNDS_OF_ENDLESS_LOOP) + " rounds in a row |")
                 .contains("| all calls of a grade, bonus included | " + number(Limits.STEPS_OF_GRADE) + " steps |")
                 .contains(Limits.COMPUTING_OF_CALL.toSeconds() + " s for one call, "
                         + Limits.COMPUTING_OF_GRADE.toSeconds() + " s in all |")

@@ -64,7 +64,8 @@ final class SuspectSearch {
         List<CheckResult> failed = FailureGroup.checksOf(groups).stream()
                 .flatMap(check ->
                         results.stream().filter(result -> result.check().id().equals(check.id())))
-                .filter(result -> result.run().isPresent())
+                // The message of an endless call names its line, and the copy would pay for all its steps again.
+                .filter(result -> result.run().isPresent() && result.outcome() != Outcome.TIMED_OUT)
                 .limit(FAILING_RUNS_MAX)
                 .toList();
         if (failed.isEmpty()
@@ -156,8 +157,7 @@ final class SuspectSearch {
         }
         Spectrum spectrum = new Spectrum(probes.places(), executed.get());
         for (CheckResult other : evidence.failed()) {
-            // Each further endless call would cost all the steps that a call may take.
-            if (other != shown && other.outcome() != Outcome.TIMED_OUT) {
+            if (other != shown) {
                 runs.of(other.check(), other.sample(), other.outcome())
                         .ifPresent(reached -> spectrum.addFailing(reached, evidence.hasSameCause(other)));
             }

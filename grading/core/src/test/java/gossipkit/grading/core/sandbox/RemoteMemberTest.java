@@ -9,6 +9,7 @@ import gossipkit.grading.core.submission.Sources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.host.Limits;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipAction;
 import gossipkit.swim.GossipConfig;
@@ -24,6 +25,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** To its caller, a member in another process is like one in its own. */
 class RemoteMemberTest {
@@ -146,6 +149,32 @@ class RemoteMemberTest {
                                     + ": it is too slow, or it never ends");
             assertThatThrownBy(member::tick).isInstanceOf(EndlessCall.class);
             assertThat(member(there).leave()).isEmpty();
+        }
+    }
+
+    @Test
+    void anEndlessLoopCostsAllItsStepsOnlyOnceAndItsMembersStayRepeatable() throws Ungradable {
+        try (LoadedSubject there = ticking("while (true) { for (int i = 0; i < 2; i++) { leave(); } }")) {
+            assertThatThrownBy(member(there)::tick).hasMessageContaining("steps and was stopped");
+            for (int later = 0; later < 5; later++) {
+                assertThatThrownBy(member(there)::tick).hasMessageContaining("stopped early in the loop at");
+            }
+
+            assertThat(there.budget().stepsOfGrade()).isLessThan(Limits.STEPS_OF_CALL * 11 / 10);
+            assertThat(there.instances().findNondeterminism()).isEmpty();
+        }
+    }
+
+    /** In the first call, the inner loop never ends, or is merely too slow. In the second it makes a million rounds. */
+    @ParameterizedTest
+    @ValueSource(strings = {"Long.MAX_VALUE", "15_000"})
+    void aLoopThatHasUsedUpItsStepsMayStillBeEnteredOften(String firstSize) throws Ungradable {
+        try (LoadedSubject there = ticking("long n = size; size = 1_000; for (long i = 0; i < n; i++) {"
+                + " for (long j = 0; j < n; j++) { } } return List.of(); } long size; { size = " + firstSize + ";")) {
+            MembershipProtocol member = member(there);
+
+            assertThatThrownBy(member::tick).isInstanceOf(EndlessCall.class);
+            assertThat(member.tick()).isEmpty();
         }
     }
 

@@ -17,7 +17,7 @@ public final class Recording {
     /** An object that says more than that is looked at again no further. */
     private static final int BYTES_MAX = 8 << 20;
 
-    private final boolean kept;
+    private boolean kept;
     private int bytes;
     private final List<Exchange> exchanges = new ArrayList<>();
 
@@ -56,6 +56,14 @@ public final class Recording {
             exchanges.add(exchange);
             bytes += exchange.bytes();
         }
+    }
+
+    /** Drops the last call and keeps no more. At which step a call is stopped depends on what other objects did. */
+    void endBeforeStoppedCall() {
+        if (kept && !exchanges.isEmpty()) {
+            exchanges.remove(exchanges.size() - 1);
+        }
+        kept = false;
     }
 
     /** How much it holds. */

@@ -182,6 +182,9 @@ public final class RemoteObject implements InvocationHandler {
                                 this::viewThatCameAlong);
                         viewAsOf = time();
                     }
+                    if (result.wasStopped() || withView && view.wasStopped()) {
+                        place.recording().endBeforeStoppedCall();
+                    }
                     return result;
                 })
                 .orThrow();

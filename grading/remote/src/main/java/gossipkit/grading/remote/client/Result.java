@@ -28,6 +28,10 @@ record Result<T>(T value, Throwable thrown) {
         };
     }
 
+    boolean wasStopped() {
+        return thrown instanceof EndlessCall;
+    }
+
     T orThrow() {
         if (thrown != null) {
             throw AsItIs.thrown(thrown);

@@ -16,6 +16,9 @@ public final class CountedClass extends ClassVisitor {
 
     private static final String STEPS = Type.getInternalName(Steps.class);
 
+    private String owner;
+    private int methods;
+
     private CountedClass(ClassVisitor to) {
         super(Opcodes.ASM9, to);
     }
@@ -46,37 +49,46 @@ public final class CountedClass extends ClassVisitor {
     }
 
     @Override
+    public void visit(int version, int access, String name, String signature, String parent, String[] interfaces) {
+        owner = name;
+        super.visit(version, access, name, signature, parent, interfaces);
+    }
+
+    @Override
     public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] thrown) {
-        return new CountedMethod(super.visitMethod(access, name, type, signature, thrown));
+        return new CountedMethod(
+                super.visitMethod(access, name, type, signature, thrown), StepSite.ofMethod(owner, name, methods++));
     }
 
     private static final class CountedMethod extends MethodVisitor {
 
-        /** The labels so far, each with its line: a jump to one of them goes back. */
-        private final Map<Label, Integer> lines = new HashMap<>();
+        /** The labels so far, each with its site: a jump to one of them goes back. */
+        private final Map<Label, Integer> sites = new HashMap<>();
 
+        private final int entry;
         private int line;
 
-        CountedMethod(MethodVisitor to) {
+        CountedMethod(MethodVisitor to, int entry) {
             super(Opcodes.ASM9, to);
+            this.entry = entry;
         }
 
         @Override
         public void visitCode() {
             super.visitCode();
-            count(0);
+            count(entry);
         }
 
         @Override
         public void visitLabel(Label label) {
-            lines.put(label, line);
+            sites.put(label, StepSite.ofLoop(entry, sites.size(), line));
             super.visitLabel(label);
         }
 
         @Override
         public void visitLineNumber(int number, Label start) {
             line = number;
-            lines.put(start, number);
+            sites.put(start, StepSite.ofLoop(entry, sites.size() - 1, number));
             super.visitLineNumber(number, start);
         }
 
@@ -99,28 +111,18 @@ public final class CountedClass extends ClassVisitor {
         }
 
         private void countIfBack(Label first, Label... others) {
-            Integer loop = lines.get(first);
+            Integer loop = sites.get(first);
             for (int i = 0; loop == null && i < others.length; i++) {
-                loop = lines.get(others[i]);
+                loop = sites.get(others[i]);
             }
             if (loop != null) {
                 count(loop);
             }
         }
 
-        private void count(int loop) {
-            push(loop);
+        private void count(int site) {
+            super.visitLdcInsn(site);
             super.visitMethodInsn(Opcodes.INVOKESTATIC, STEPS, "count", "(I)V", false);
-        }
-
-        private void push(int number) {
-            if (number <= Byte.MAX_VALUE) {
-                super.visitIntInsn(Opcodes.BIPUSH, number);
-            } else if (number <= Short.MAX_VALUE) {
-                super.visitIntInsn(Opcodes.SIPUSH, number);
-            } else {
-                super.visitLdcInsn(number);
-            }
         }
 
         @Override

@@ -36,13 +36,26 @@ public final class EndlessCall extends Error {
         return new EndlessCall(how, false);
     }
 
-    /** @param loop as for {@link Steps#count} */
+    /** @param loop the line at which the loop begins; 0 for a method that is entered */
     static EndlessCall at(int loop, long budget) {
-        String place = SubmissionLine.running()
+        return stopped(String.format(
+                Locale.ROOT, "took more than %,d steps and was stopped%s: %s", budget, place(loop), SLOW_OR_ENDLESS));
+    }
+
+    /** A call that is stopped early, in one of the {@link EndlessLoops}. */
+    static EndlessCall againAt(int loop, long budget) {
+        return stopped(String.format(
+                Locale.ROOT,
+                "was stopped early%s, where another call took more than %,d steps: %s",
+                place(loop),
+                budget,
+                SLOW_OR_ENDLESS));
+    }
+
+    private static String place(int loop) {
+        return SubmissionLine.running()
                 .map(line -> loop > 0 ? " in the loop at " + line.file() + ":" + loop : " at " + line)
                 .orElse("");
-        return stopped(String.format(Locale.ROOT, "took more than %,d steps and was stopped", budget) + place + ": "
-                + SLOW_OR_ENDLESS);
     }
 
     /** @param method the name of the method that would block */

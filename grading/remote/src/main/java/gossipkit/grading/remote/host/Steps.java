@@ -11,6 +11,12 @@ public final class Steps {
 
     private static final long UNLIMITED = Long.MAX_VALUE;
 
+    /** Most calls take fewer steps, and so pay nothing for the search for endless loops. */
+    private static final long UNWATCHED_STEPS = 20_000;
+
+    private static long watchedBelow;
+    private static boolean watching;
+    private static EndlessLoops loops = new EndlessLoops();
     private static long budget = UNLIMITED;
     private static long left = UNLIMITED;
     private static EndlessCall spent;
@@ -20,20 +26,38 @@ public final class Steps {
     /**
      * One step more.
      *
-     * @param loop the line at which the loop begins; 0 for a method that is entered
+     * @param site a {@link StepSite}
      * @throws EndlessCall if the budget is spent
      */
-    public static void count(int loop) {
-        if (--left < 0) {
-            throw spentAt(loop);
+    public static void count(int site) {
+        if (--left < watchedBelow) {
+            watch(site);
         }
     }
 
-    private static EndlessCall spentAt(int loop) {
-        if (spent == null) {
-            spent = EndlessCall.at(loop, budget);
+    private static void watch(int site) {
+        if (spent != null) {
+            throw spent;
         }
-        return spent;
+        if (!watching) {
+            watching = true;
+            loops = SubmissionLine.running()
+                    .map(line -> line.submission().endlessLoops())
+                    .orElseGet(EndlessLoops::new);
+            loops.beginCall();
+            watchedBelow = loops.isEmpty() ? budget / 2 : watchedBelow;
+        }
+        if (left < 0) {
+            loops.rememberCall();
+            spent = EndlessCall.at(StepSite.lineOf(site), budget);
+            throw spent;
+        }
+        if (left < budget / 2) {
+            loops.noteLate(site);
+        }
+        if (loops.isEndlessAt(site)) {
+            throw stop(EndlessCall.againAt(StepSite.lineOf(site), budget));
+        }
     }
 
     /** Ends the call under way for that reason, even if it catches the result. The steps that it had left stay unspent. */
@@ -61,14 +85,16 @@ public final class Steps {
     /** A call begins, which may take so many steps. */
     public static void begin(long steps) {
         budget = steps;
-        left = budget;
         spent = null;
+        renew();
     }
 
     /** The next call begins with the same budget. Returns how many steps the last one took. */
     public static long renew() {
         long taken = budget - left;
         left = budget;
+        watchedBelow = spent == null ? Math.max(0, budget - UNWATCHED_STEPS) : 0;
+        watching = false;
         return taken;
     }
 
@@ -77,6 +103,7 @@ public final class Steps {
         long taken = budget - left;
         budget = UNLIMITED;
         left = UNLIMITED;
+        watchedBelow = 0;
         return taken;
     }
 

@@ -38,6 +38,7 @@ public final class SubmissionLoader extends ClassLoader implements SubmissionSco
     private final Class<?> labInterface;
     private final String vocabulary;
     private final StateFields unshared;
+    private final EndlessLoops endlessLoops = new EndlessLoops();
     private volatile Observations observations = Observations.NONE;
 
     /**
@@ -133,5 +134,10 @@ public final class SubmissionLoader extends ClassLoader implements SubmissionSco
             return kit.loadClass(name);
         }
         throw new ClassNotFoundException(name);
+    }
+
+    @Override
+    public EndlessLoops endlessLoops() {
+        return endlessLoops;
     }
 }

@@ -17,4 +17,9 @@ public interface SubmissionScope {
     static boolean isRunning() {
         return SubmissionLine.running().isPresent();
     }
+
+    /** The loops in which its calls have used up their steps. By default it remembers none. */
+    default EndlessLoops endlessLoops() {
+        return new EndlessLoops();
+    }
 }
