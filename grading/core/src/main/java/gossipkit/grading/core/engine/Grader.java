@@ -89,6 +89,16 @@ public final class Grader {
         });
     }
 
+    /** A whole grade without the guarantees, for a caller that does not ask whether the subject passes. */
+    public GradeReport gradeTasks(LoadedSubject subject, long seed) {
+        return grade(
+                subject,
+                seed,
+                Optional.empty(),
+                Progress.NONE,
+                () -> suite.run(subject, seed, catalogue.base(), Progress.NONE));
+    }
+
     /**
      * Runs the checks one by one, and returns the first that the subject fails or crashes in. To learn whether a mutant
      * is killed, this costs a fraction of a grade.

@@ -109,8 +109,9 @@ public final class MutantRun {
     GradeReport reference() {
         try (LoadedSubject solution =
                 subjects.load(subjects.reference(grader.lab()).sources())) {
-            List<GradeReport> reports =
-                    seeds().stream().map(one -> report(solution, one)).toList();
+            List<GradeReport> reports = seeds().stream()
+                    .map(one -> graded(grader.grade(solution, one, Optional.empty())))
+                    .toList();
             return reports.stream()
                     .filter(report -> !report.isPerfect())
                     .findFirst()
@@ -120,12 +121,12 @@ public final class MutantRun {
         }
     }
 
-    /** What a whole grade finds, for each of those seeds. */
+    /** What the checks of all tasks find, for each of those seeds. */
     List<MutantFailures> grade(KnownMutant mutant, List<Long> some) {
         return withLoaded(
                         mutant,
                         subject -> some.stream()
-                                .map(one -> failures(report(subject, one), subject))
+                                .map(one -> failures(graded(grader.gradeTasks(subject, one)), subject))
                                 .toList())
                 .orElse(List.of(MutantFailures.NOT_COMPILED));
     }
@@ -180,8 +181,7 @@ public final class MutantRun {
                 report.allFailures(), report.firstFailure().map(group -> FirstFailure.of(group, lineFound)));
     }
 
-    private GradeReport report(LoadedSubject subject, long one) {
-        GradeReport report = grader.grade(subject, one, Optional.empty());
+    private static GradeReport graded(GradeReport report) {
         if (report.verdict() != Verdict.GRADED) {
             throw new GraderFault(report.subject() + ": " + report.reason().orElse("no grade"));
         }
