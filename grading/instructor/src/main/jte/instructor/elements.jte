@@ -1,8 +1,13 @@
 @import gossipkit.grading.core.lab.Labs
-@import gossipkit.grading.report.html.Page
+@import gossipkit.grading.instructor.mutation.ElementsPage
+@import java.util.List
 
-@param Page page
+@param ElementsPage page
 
-@template.layout(page = page, content = @`
+@template.layout(page = page.page(), content = @`
+<header class="page-head">
+@template.instructor.headline(reports = List.of(page.report()))
+<p class="soft">The score below also counts the known mutants, and leaves out the excluded ones, which it calls ignored.</p>
+</header>
 <mutation-test-report-app title-postfix="${Labs.settings().terms().course().orElse("Gossip Kit")}"></mutation-test-report-app>
 `)

@@ -8,8 +8,8 @@
 !{var survivors = outcome.survivors().stream().filter(one -> one.mutation().isOpen() == open).toList();}
 @if(!survivors.isEmpty())
 !{String name = outcome == pit.reference() ? "pit" : outcome.name().replace(' ', '-');}
-@template.piece.fold(id = (open ? "survivors-" : "proven-") + name, open = true, summary = @`
-<span>PIT on the ${outcome.name()}: ${survivors.size()} ${open ? "open" : "proven"}; score ${outcome.text()}</span>
+@template.piece.fold(id = (open ? "survivors-" : "exclusions-") + name, open = true, summary = @`
+<span>PIT on the ${outcome.name()}: ${survivors.size()} ${open ? "open" : "with an exclusion"}; ${outcome.results().get().score().toString()} killed</span>
 `, content = @`
 @for(var survivor : survivors)
 @template.instructor.survivor(survivor = survivor)

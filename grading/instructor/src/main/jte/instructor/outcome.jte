@@ -5,6 +5,7 @@
 
 @if(outcome.results().isPresent())
 @template.instructor.score(score = outcome.results().get().score())
+<p class="soft">${outcome.results().get().breakdown()}</p>
 @else
 @template.piece.badge(text = outcome.text(), tone = outcome.stale() ? Tone.WARN : Tone.PLAIN)
 @endif

@@ -1,5 +1,6 @@
 @import gossipkit.grading.core.engine.Fingerprint
 @import gossipkit.grading.instructor.mutation.InstructorPage
+@import java.util.List
 
 @param InstructorPage page
 !{var report = page.report();}
@@ -15,12 +16,11 @@
 <main class="stack">
 <section class="card stack" id="scores">
 <h2>Scores</h2>
+@template.instructor.headline(reports = List.of(report))
 <dl class="facts">
-<dt>known mutants</dt><dd>killed / all = ${report.score().toString()}</dd>
-@template.instructor.formula(outcome = report.pit().reference())
-@if(!report.pit().variants().isEmpty())
-@template.instructor.formula(outcome = report.pit().ofVariants())
-@endif
+<dt>known mutants</dt><dd>${report.score().toString()} killed</dd>
+<dt>PIT on the reference</dt><dd>${report.pit().reference().text()}</dd>
+<dt>PIT on the variants</dt><dd>${report.pit().variantsText()}</dd>
 <dt>the reference</dt><dd>${reference.score().toString()} of ${reference.maxScore()} points, bonus ${reference.bonus().toString()} of ${reference.bonusMax()}</dd>
 <dt>rules without a check</dt><dd>${report.unguardedText()}</dd>
 </dl>
@@ -50,10 +50,13 @@
 @endif
 </section>
 @template.instructor.matrix(page = page)
-@if(report.pit().hasProvenSurvivors())
-<section class="card stack" id="proven">
-<h2>Survivors with a proof</h2>
-<p>Each proof says why no check can kill the mutant: it changes nothing, or only what the instructions leave free, or only runs that are too long for a grade. The kit cannot verify a proof, so compare it with the witness. These mutants do not count in the score.</p>
+@if(report.pit().hasExclusions())
+<section class="card stack" id="exclusions">
+<h2>Exclusions</h2>
+<p>An exclusion says why no check kills a mutant. The kit refuses "equivalent" if it has seen a different answer, and "unspecified" if the quotation is not in the instructions. It cannot check the reasoning.</p>
+<dl class="facts">
+@template.instructor.kinds()
+</dl>
 @template.instructor.mutations(pit = report.pit(), open = false)
 </section>
 @endif

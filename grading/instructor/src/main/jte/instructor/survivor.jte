@@ -6,13 +6,13 @@
 !{var mutation = survivor.mutation();}
 <div class="survivor stack">
 <p><span class="mono">${mutation.method()}</span>, line ${mutation.line()}: ${survivor.description()}
-@template.piece.badge(text = mutation.isOpen() ? "open" : "proven", tone = mutation.isOpen() ? Tone.BAD : Tone.PLAIN)</p>
+@template.piece.badge(text = mutation.exclusion().map(one -> one.kind().label()).orElse("open"), tone = mutation.isOpen() ? Tone.BAD : mutation.leavesDenominator() ? Tone.PLAIN : Tone.WARN)</p>
 <p class="line"><code>${mutation.source()}</code></p>
 <dl class="parts">
 @if(!mutation.isOpen())
-<div class="part"><dt>proof</dt><dd>${mutation.proof().get()}</dd></div>
+<div class="part"><dt>reason</dt><dd>${mutation.exclusion().get().reason()}</dd></div>
 @endif
-<div class="part"><dt>witness</dt><dd class="quoted">${survivor.evidence()}</dd></div>
+<div class="part"><dt>${survivor.run().isPresent() ? "witness" : "no witness"}</dt><dd class="quoted">${survivor.evidence()}</dd></div>
 @if(survivor.run().flatMap(run -> run.answers()).isPresent())
 !{var answers = survivor.run().get().answers().get();}
 <div class="part"><dt>original</dt><dd class="quoted mono">${answers.expected()}</dd></div>
@@ -35,7 +35,7 @@ This command repeats the run on the original:
 @if(survivor.replay().isPresent())
 @template.piece.command(line = survivor.replay().get())
 @endif
-<p><strong>If it changes nothing, or only what the instructions leave free,</strong> add this line to <span class="mono">${survivor.target().proofsFile()}</span>. Write the proof below it, indented by four spaces.</p>
+<p><strong>If no check can kill it,</strong> add this line to <span class="mono">${survivor.target().exclusionsFile()}</span>. Below it, indented by four spaces, write <code>equivalent:</code>, <code>unspecified:</code> or <code>not tested:</code>, and the reason.</p>
 @template.piece.command(line = mutation.entry())
 @endif
 </div>

@@ -8,14 +8,14 @@
 <section class="card stack" id="survivors">
 <h2>Survivors</h2>
 @if(page.report().openSurvivors() > 0)
-<p><span class="badge bad">${page.report().openSurvivors()} open</span> No check notices these, and there is no proof that none can. A witness compares a mutant of PIT with its original in the runs of the checks. That is evidence, and no proof.</p>
+<p><span class="badge bad">${page.report().openSurvivors()} open</span> No check kills these, and they have no valid exclusion. A witness is a run in which a mutant of PIT answers differently from its original.</p>
 @elseif(pit.isComplete())
-<p><span class="badge good">none open</span> Every known mutant is killed. Each mutant of PIT is killed, or there is a proof that no check can kill it.</p>
+<p><span class="badge good">none open</span> Every known mutant is killed. Each mutant of PIT is killed, or has an exclusion.</p>
 @else
 <p><span class="badge good">none known</span> Every known mutant is killed.</p>
 @endif
-@if(pit.hasProvenSurvivors())
-<p><a href="#proven">The survivors with a proof</a> are at the end of this page.</p>
+@if(pit.hasExclusions())
+<p><a href="#exclusions">The survivors with an exclusion</a> are at the end of this page.</p>
 @endif
 @if(!pit.isComplete())
 <p>

@@ -9,14 +9,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs after PIT ({@code mvn -Pmutation verify}): every survivor stands in the list of equivalent mutations with its
- * proof, and every entry of the list still survives.
+ * Runs after PIT ({@code mvn -Pmutation verify}): every survivor stands in the list of exclusions with its
+ * reason, and every entry of the list still survives.
  */
 class EquivalentMutationsCheck {
 
     private static final Path LIST = Path.of("equivalent-mutations.txt");
     private static final Path REPORT = Path.of("target/pit-reports/mutations.xml");
-    private static final String PROOF_INDENT = "    ";
+    private static final String REASON_INDENT = "    ";
     private static final int MUTATIONS_MIN = 30;
 
     /** The lab whose reference PIT has changed, or {@code *}. */
@@ -27,7 +27,7 @@ class EquivalentMutationsCheck {
         PitReport report = PitReport.read(REPORT);
         assertThat(report.mutations()).as("mutations that PIT tried").isGreaterThan(MUTATIONS_MIN);
         List<String> listed = content().stream()
-                .filter(line -> !line.startsWith(PROOF_INDENT))
+                .filter(line -> !line.startsWith(REASON_INDENT))
                 .filter(EquivalentMutationsCheck::wasTried)
                 .map(entry -> entry.replaceFirst(" #\\d+ \\| ", " | "))
                 .toList();
@@ -35,11 +35,11 @@ class EquivalentMutationsCheck {
     }
 
     @Test
-    void everyEntryHasAProof() throws IOException {
+    void everyEntryHasAReason() throws IOException {
         String kinds = content().stream()
-                .map(line -> line.startsWith(PROOF_INDENT) ? "proof " : "entry ")
+                .map(line -> line.startsWith(REASON_INDENT) ? "reason " : "entry ")
                 .reduce("", String::concat);
-        assertThat(kinds).matches("((entry )+(proof )+)+");
+        assertThat(kinds).matches("((entry )+(reason )+)+");
     }
 
     private static boolean wasTried(String entry) {

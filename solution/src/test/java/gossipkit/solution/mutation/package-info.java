@@ -1,2 +1,2 @@
-/** What PIT found, held against the list of mutations that no check can notice. */
+/** What PIT found, held against the list of exclusions. */
 package gossipkit.solution.mutation;

@@ -5,7 +5,7 @@ import gossipkit.grading.core.result.Mismatch;
 import java.util.Optional;
 
 /**
- * How a mutant that passes all checks compares with the class that it came from. This is evidence, and no proof.
+ * How a mutant that passes all checks compares with the class that it came from. Other runs may show more.
  *
  * @param check the id of the check whose run shows the difference; if there is none, of the check whose runs come to the
  *     mutation, or near it, most often

@@ -48,6 +48,7 @@ final class PitCommand implements Callable<Integer> {
             PitFindings found = pit.find(checks);
             out.println(checks.lab() + ": PIT on the reference "
                     + found.reference().text() + ", on the variants " + found.variantsText());
+            found.problems().forEach(out::println);
             out.flush();
         }
         return ExitStatus.OK.code();

@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.mutation.ExclusionProblem;
 import gossipkit.grading.instructor.mutation.InstructorFolder;
 import gossipkit.grading.instructor.mutation.InstructorReport;
 import gossipkit.grading.instructor.mutation.LabReports;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
             "0:written",
-            "1:written, but a lab does not reach --min-score",
+            "1:written, but a lab does not reach --min-score, or an exclusion is wrong",
             "2:wrong usage",
             "4:the grader itself failed"
         })
@@ -75,7 +76,7 @@ final class ReportCommand implements Callable<Integer> {
             names = "--min-score",
             paramLabel = "P",
             description = "End with status 1 if a score of a lab is below P percent, if PIT has not run on its"
-                    + " reference, or if results are stale.")
+                    + " reference, or if results are stale. It judges the scores without excluded mutants.")
     private BigDecimal minScore;
 
     ReportCommand(Equipment equipment) {
@@ -110,7 +111,10 @@ final class ReportCommand implements Callable<Integer> {
                 .flatMap(score -> reports.stream().flatMap(report -> score.shortfalls(report).stream()))
                 .toList();
         showEnd(reports, shortfalls);
-        return (shortfalls.isEmpty() ? ExitStatus.OK : ExitStatus.BELOW).code();
+        boolean refuted = reports.stream()
+                .flatMap(report -> report.pit().problems().stream())
+                .anyMatch(ExclusionProblem::isError);
+        return (shortfalls.isEmpty() && !refuted ? ExitStatus.OK : ExitStatus.BELOW).code();
     }
 
     private List<Lab> labs() {
@@ -137,11 +141,13 @@ final class ReportCommand implements Callable<Integer> {
         screen.println("  known mutants killed: " + report.score());
         screen.println("  PIT on the reference: " + report.pit().reference().text());
         screen.println("  PIT on the variants:  " + report.pit().variantsText());
+        report.pit().problems().forEach(problem -> screen.println("  " + problem));
         screen.flush();
     }
 
     private void showEnd(List<InstructorReport> reports, List<String> shortfalls) {
         PrintWriter screen = spec.commandLine().getOut();
+        InstructorReport.headline(reports).forEach(screen::println);
         if (reports.stream().anyMatch(report -> report.pit().isStale())) {
             screen.println("stale: the code or the checks have changed since PIT ran.");
         }

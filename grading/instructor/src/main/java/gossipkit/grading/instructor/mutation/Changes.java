@@ -61,8 +61,8 @@ final class Changes {
     }
 
     private void comparePit() {
-        compare("PIT", text(before.pit()), text(now.pit()));
-        compare("PIT on the variants", text(before.variants()), text(now.variants()));
+        compare("PIT on the reference, without excluded mutants", text(before.pit()), text(now.pit()));
+        compare("PIT on the variants, without excluded mutants", text(before.variants()), text(now.variants()));
         if (before.pit() != null && now.pit() != null) {
             missing(now.survivors(), before.survivors()).forEach(one -> found.add("survives PIT now: " + one));
             missing(before.survivors(), now.survivors()).forEach(one -> found.add("no longer survives PIT: " + one));

@@ -11,9 +11,8 @@ final class CourseMarkdown {
         if (reports.size() == 1) {
             return InstructorMarkdown.of(main);
         }
-        StringBuilder text = new StringBuilder("""
-                # How good the checks are
-
+        StringBuilder text = new StringBuilder("# How good the checks are\n\n" + InstructorMarkdown.headline(reports));
+        text.append("""
                 | lab | known mutants killed | PIT, reference | PIT, variants | open survivors | rules without a check \
                 | since the last report | first failure names the rule | changed line among the suspects |
                 |---|---|---|---|---|---|---|---|---|

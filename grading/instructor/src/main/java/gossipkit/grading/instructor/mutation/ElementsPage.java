@@ -9,11 +9,9 @@ import gossipkit.grading.report.html.Templates;
  * {@code mutation-report.html}: the report that all tools for mutation tests share, by mutation-testing-elements, on
  * one page.
  */
-final class ElementsPage {
+public record ElementsPage(Page page, InstructorReport report) {
 
     private static final String LIBRARY = "/elements/mutation-test-elements.js";
-
-    private ElementsPage() {}
 
     /**
      * The page.
@@ -21,7 +19,8 @@ final class ElementsPage {
      * @param json {@code mutation-report.json}
      * @throws gossipkit.grading.core.base.GraderFault if the library is not on the class path
      */
-    static String of(Lab lab, String json) {
+    static String of(InstructorReport report, String json) {
+        Lab lab = report.lab();
         // In JSON a < can only be in a string; what the sources say must not end the script.
         String data = json.replace("<", "\\u003c");
         String script = "\n" + Asset.text(LIBRARY).replace("</script", "<\\/script")
@@ -31,6 +30,6 @@ final class ElementsPage {
         Page page = Page.of("Mutation report of " + lab + " - Gossip Kit")
                 .withStyle("body { overflow-wrap: normal; }")
                 .withScript(script);
-        return Templates.fill("instructor/elements.jte", page);
+        return Templates.fill("instructor/elements.jte", new ElementsPage(page, report));
     }
 }

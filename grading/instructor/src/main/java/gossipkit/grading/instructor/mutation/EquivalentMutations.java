@@ -1,69 +1,94 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.core.base.TextFile;
-import gossipkit.grading.core.base.UsageError;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * The list of mutations that nobody could notice, with the proof of each: entries, and indented below them the proof.
+ * A file of exclusions: lines that name mutants, and indented below them the kind and the reason.
+ *
+ * @param instructions the text that its reasons may quote
  */
-final class EquivalentMutations {
+record EquivalentMutations(List<Entry> entries, String instructions) {
 
-    private static final String PROOF_INDENT = "    ";
+    /** @param exclusion empty if no reason follows the line */
+    record Entry(int line, String name, Optional<Exclusion> exclusion) {
 
-    private final Map<String, String> proofs;
+        boolean covers(PitMutation mutation) {
+            return mutation.survived() && (hasName(mutation.entry()) || hasName(mutation.key()));
+        }
 
-    private EquivalentMutations(Map<String, String> proofs) {
-        this.proofs = proofs;
-    }
-
-    /**
-     * Empty if there is no such file.
-     *
-     * @throws UsageError if it cannot be read
-     */
-    static EquivalentMutations read(Path file) {
-        try {
-            return parse(Files.exists(file) ? TextFile.contentOf(file).lines().toList() : List.of());
-        } catch (IOException e) {
-            throw new UsageError("cannot read " + file + ", the list of equivalent mutations");
+        /** Each release of javac may number lambdas in another way, and so does one more lambda in the class. */
+        private boolean hasName(String other) {
+            String numberedLambda = "^(\\S*\\.lambda\\$\\S*)\\$\\d+ ";
+            return name.replaceFirst(numberedLambda, "$1 ").equals(other.replaceFirst(numberedLambda, "$1 "));
         }
     }
 
-    static EquivalentMutations parse(List<String> lines) {
-        Map<String, String> proofs = new LinkedHashMap<>();
-        Set<String> entries = new LinkedHashSet<>();
-        boolean inProof = false;
-        for (String line : lines) {
-            if ((line.startsWith(PROOF_INDENT) || line.startsWith("\t")) && !line.isBlank()) {
-                inProof = true;
-                entries.forEach(entry -> proofs.merge(entry, line.strip(), (proof, more) -> proof + " " + more));
-            } else if (!line.isBlank() && !line.startsWith("#")) {
-                if (inProof) {
-                    entries.clear();
-                    inProof = false;
-                }
-                entries.add(withoutLambdaNumber(line.strip()));
+    static EquivalentMutations parse(List<String> lines, String instructions) {
+        List<Entry> entries = new ArrayList<>();
+        for (int index = 0; index < lines.size(); index++) {
+            String line = lines.get(index);
+            if (hasContent(line) && !isIndented(line)) {
+                entries.add(new Entry(index + 1, line.strip(), firstReason(lines.subList(index, lines.size()))));
             }
         }
-        return new EquivalentMutations(proofs);
+        return new EquivalentMutations(entries, instructions);
     }
 
-    /** Why nobody could notice that one, if it is in the list. */
-    Optional<String> proof(String entry) {
-        return Optional.ofNullable(proofs.get(withoutLambdaNumber(entry)));
+    private static Optional<Exclusion> firstReason(List<String> lines) {
+        String text = lines.stream()
+                .filter(EquivalentMutations::hasContent)
+                .dropWhile(line -> !isIndented(line))
+                .takeWhile(EquivalentMutations::isIndented)
+                .map(String::strip)
+                .collect(Collectors.joining(" "));
+        return text.isEmpty() ? Optional.empty() : Optional.of(Exclusion.parse(text));
     }
 
-    /** Each release of javac may number lambdas in another way, and so does one more lambda in the class. */
-    private static String withoutLambdaNumber(String entry) {
-        return entry.replaceFirst("^(\\S*\\.lambda\\$\\S*)\\$\\d+ ", "$1 ");
+    private static boolean hasContent(String line) {
+        return !line.isBlank() && !line.startsWith("#");
+    }
+
+    private static boolean isIndented(String line) {
+        return line.startsWith("    ") || line.startsWith("\t");
+    }
+
+    EquivalentMutations without(Predicate<Entry> unwanted) {
+        return new EquivalentMutations(
+                entries.stream().filter(unwanted.negate()).toList(), instructions);
+    }
+
+    /** The exclusion of a survivor, unless it has an error. Of several, the one that admits the most. */
+    Optional<Exclusion> find(PitMutation mutation) {
+        return entries.stream()
+                .filter(entry -> entry.covers(mutation))
+                .flatMap(entry -> entry.exclusion().stream())
+                .filter(exclusion ->
+                        exclusion.error(instructions, mutation.hasWitness()).isEmpty())
+                .max(Comparator.comparing(Exclusion::kind));
+    }
+
+    /** @param file the name of this file for a reader */
+    List<ExclusionProblem> problems(String file, List<PitMutation> survivors) {
+        List<ExclusionProblem> problems = new ArrayList<>();
+        for (Entry entry : entries) {
+            List<PitMutation> covered = survivors.stream().filter(entry::covers).toList();
+            boolean hasWitness = covered.stream().anyMatch(PitMutation::hasWitness);
+            Optional<String> error = entry.exclusion().flatMap(one -> one.error(instructions, hasWitness));
+            String place = file + ":" + entry.line() + ": ";
+            if (covered.isEmpty()) {
+                problems.add(
+                        new ExclusionProblem(false, place + "no such mutant survives. Correct or delete the line"));
+            } else if (entry.exclusion().isEmpty()) {
+                problems.add(new ExclusionProblem(false, place + "no reason follows. Indent it by four spaces"));
+            } else if (error.isPresent()) {
+                problems.add(new ExclusionProblem(true, place + error.get()));
+            }
+        }
+        return problems;
     }
 }

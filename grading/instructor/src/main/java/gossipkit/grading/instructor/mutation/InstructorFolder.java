@@ -76,7 +76,7 @@ public final class InstructorFolder {
         folder.write("report.html", InstructorPage.of(report, index));
         folder.write(SUMMARY, summary);
         folder.write("mutation-report.json", schema);
-        folder.write("mutation-report.html", ElementsPage.of(report.lab(), schema));
+        folder.write("mutation-report.html", ElementsPage.of(report, schema));
         folder.write("mutants.json", MatrixJson.of(report.matrix()));
     }
 }

@@ -21,6 +21,7 @@ public final class InstructorMarkdown {
     public static String of(InstructorReport report) {
         GradeReport reference = report.matrix().reference();
         return "# How good the checks are: " + report.lab() + "\n\n"
+                + headline(List.of(report))
                 + MarkdownText.course(Labs.settings().terms())
                 + "Gossip Kit " + reference.kit() + ", " + report.seedText() + ", fingerprint "
                 + Fingerprint.of(report.lab())
@@ -34,20 +35,26 @@ public final class InstructorMarkdown {
                 + checks(report);
     }
 
-    private static String scores(InstructorReport report) {
-        return "| mutation score | killed / all that could be |\n|---|---|\n"
-                + "| known mutants | " + report.score() + " |\n"
-                + "| PIT on the reference | " + score(report.pit().reference()) + " |\n"
-                + (report.pit().variants().isEmpty()
-                        ? ""
-                        : "| PIT on the variants | " + score(report.pit().ofVariants()) + " |\n")
-                + "\n";
+    static String headline(List<InstructorReport> reports) {
+        List<String> problems = reports.stream()
+                .flatMap(report -> report.pit().problems().stream())
+                .map(problem -> MarkdownText.escape(problem.toString()))
+                .distinct()
+                .toList();
+        return InstructorReport.headline(reports).stream()
+                        .map(line -> line + "\n\n")
+                        .collect(Collectors.joining())
+                + (problems.isEmpty() ? "" : list(problems) + "\n");
     }
 
-    private static String score(PitOutcome outcome) {
-        return outcome.results()
-                .map(pit -> pit.score() + ", without " + pit.proven() + " that are proven equivalent")
-                .orElse(outcome.text() + ": add `--with-pit`, or run `mvn -Pmutation verify`");
+    private static String scores(InstructorReport report) {
+        return "| mutation score | killed / all |\n|---|---|\n"
+                + "| known mutants | " + report.score() + " |\n"
+                + "| PIT on the reference | " + report.pit().reference().text() + " |\n"
+                + "| PIT on the variants | " + report.pit().variantsText() + " |\n\n"
+                + (report.pit().isComplete()
+                        ? ""
+                        : "To run PIT, add `--with-pit`, or run `mvn -Pmutation verify`.\n\n");
     }
 
     private static String survivors(InstructorReport report) {
@@ -57,14 +64,14 @@ public final class InstructorMarkdown {
                 .collect(Collectors.toList());
         for (PitOutcome outcome : report.pit().all()) {
             String where = outcome.equals(report.pit().reference()) ? "PIT" : "PIT, " + outcome.name();
-            outcome.results().stream()
-                    .flatMap(pit -> pit.survivors().stream())
-                    .filter(PitMutation::isOpen)
-                    .forEach(mutation ->
-                            open.add(where + ": `" + mutation.entry().replace("`", "'") + "`"));
+            outcome.survivors().stream()
+                    .map(Survivor::mutation)
+                    .filter(mutation -> !mutation.leavesDenominator())
+                    .forEach(mutation -> open.add(where + (mutation.isOpen() ? "" : ", not tested") + ": `"
+                            + mutation.entry().replace("`", "'") + "`"));
         }
         String none = report.pit().isComplete()
-                ? "None that is not proven equivalent.\n"
+                ? "None that is not excluded.\n"
                 : "None is known, but PIT's results are " + (report.pit().isStale() ? "stale" : "missing") + ".\n";
         return "## Survivors\n\n" + (open.isEmpty() ? none : list(open)) + "\n";
     }

@@ -1,10 +1,12 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +50,23 @@ public record InstructorReport(
         return new InstructorReport(matrix, differences, pit, reference.files(), Optional.empty());
     }
 
+    /** The sentences to quote about those labs: PIT's total, if no result is missing, and who wrote the exclusions. */
+    public static List<String> headline(List<InstructorReport> reports) {
+        List<String> sentences = new ArrayList<>();
+        PitOutcome total = PitOutcome.sum(
+                "all",
+                reports.stream().flatMap(report -> report.pit.all().stream()).toList());
+        if (total.results().isPresent()) {
+            sentences.add("PIT in total: " + total.text() + ".");
+        }
+        if (reports.stream()
+                .anyMatch(report -> report.pit.hasExclusions()
+                        && !ActiveCourse.owns(report.lab().id()))) {
+            sentences.add("The reasons for the exclusions that come with the kit are model-written, and may be wrong.");
+        }
+        return sentences;
+    }
+
     /** Whose checks they are. */
     public Lab lab() {
         return matrix.reference().lab();
@@ -86,7 +105,7 @@ public record InstructorReport(
         return unguarded().isEmpty() ? "none" : String.join(", ", unguarded());
     }
 
-    /** How many known mutants and mutations survive without a proof. */
+    /** How many known mutants and mutations survive without an exclusion. */
     public long openSurvivors() {
         return survivors().size() + pit.openSurvivors();
     }

@@ -34,7 +34,10 @@ public record MinimumScore(BigDecimal percent) {
         for (PitOutcome outcome : List.of(report.pit().reference(), report.pit().ofVariants())) {
             String what = "PIT on the " + outcome.name();
             if (outcome.results().isPresent()) {
-                compare(what, outcome.results().get().score(), found);
+                compare(
+                        what + ", without excluded mutants",
+                        outcome.results().get().scoreWithoutExcluded(),
+                        found);
             } else if (outcome.stale() || outcome.equals(report.pit().reference())) {
                 found.add(what + ": " + outcome.text() + ". Add --with-pit");
             }

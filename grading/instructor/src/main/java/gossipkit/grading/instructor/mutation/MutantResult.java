@@ -40,21 +40,11 @@ public record MutantResult(
         killedBy = List.copyOf(killedBy);
     }
 
-    /** One without a first failure. */
-    public MutantResult(
-            KnownMutant mutant,
-            Status status,
-            Points score,
-            Optional<Points> bonus,
-            Map<Item, Points> lost,
-            List<String> killedBy) {
-        this(mutant, status, score, bonus, lost, killedBy, Optional.empty());
-    }
-
     /** @param runs one for each seed */
     static MutantResult of(KnownMutant mutant, List<MutantFailures> runs, CheckCatalogue catalogue) {
         if (runs.get(0).notCompiled()) {
-            return new MutantResult(mutant, Status.NOT_COMPILED, Points.ZERO, Optional.empty(), Map.of(), List.of());
+            return new MutantResult(
+                    mutant, Status.NOT_COMPILED, Points.ZERO, Optional.empty(), Map.of(), List.of(), Optional.empty());
         }
         List<List<ItemReport>> grades =
                 runs.stream().map(run -> run.items(catalogue)).toList();

@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What PIT has to say about one lab. */
@@ -14,13 +13,7 @@ public record PitFindings(PitOutcome reference, List<PitOutcome> variants) {
 
     /** The results of all variants together, if each has current ones. */
     public PitOutcome ofVariants() {
-        String name = "variants";
-        if (variants.isEmpty()
-                || variants.stream().anyMatch(variant -> variant.results().isEmpty())) {
-            return PitOutcome.missing(name, variants.stream().anyMatch(PitOutcome::stale));
-        }
-        PitResults together = new PitResults(mutations(variants.stream()).toList());
-        return new PitOutcome(name, Optional.of(together), false, Optional.empty());
+        return PitOutcome.sum("variants", variants);
     }
 
     /** The score of the variants, or why there is none. */
@@ -28,14 +21,14 @@ public record PitFindings(PitOutcome reference, List<PitOutcome> variants) {
         return variants.isEmpty() ? "no variants" : ofVariants().text();
     }
 
-    /** How many mutations survive without a proof. */
+    /** How many mutations survive without an exclusion. */
     public long openSurvivors() {
-        return mutations(all().stream()).filter(PitMutation::isOpen).count();
+        return mutations().filter(PitMutation::isOpen).count();
     }
 
-    /** Whether a mutation survives with a proof. */
-    public boolean hasProvenSurvivors() {
-        return mutations(all().stream()).anyMatch(mutation -> mutation.proof().isPresent());
+    /** Whether a mutation survives with an exclusion. */
+    public boolean hasExclusions() {
+        return mutations().anyMatch(mutation -> mutation.exclusion().isPresent());
     }
 
     /** Whether all results are there and current. */
@@ -48,9 +41,12 @@ public record PitFindings(PitOutcome reference, List<PitOutcome> variants) {
         return all().stream().anyMatch(PitOutcome::stale);
     }
 
-    private static Stream<PitMutation> mutations(Stream<PitOutcome> outcomes) {
-        return outcomes.map(PitOutcome::results)
-                .flatMap(Optional::stream)
-                .flatMap(results -> results.mutations().stream());
+    /** What is wrong with the exclusions of the classes that have current results. */
+    public List<ExclusionProblem> problems() {
+        return all().stream().flatMap(outcome -> outcome.problems().stream()).toList();
+    }
+
+    private Stream<PitMutation> mutations() {
+        return all().stream().flatMap(PitOutcome::mutations);
     }
 }

@@ -99,8 +99,7 @@ public final class PitLookup {
         boolean hasRun = isNamed
                 || Files.exists(cache.file(target))
                 || about(target, ofMaven.stream().toList()).isPresent();
-        return results.map(found -> PitResults.of(found.mutations(), EquivalentMutations.read(target.proofs())))
-                .map(found -> PitOutcome.current(target, found))
+        return results.map(found -> PitOutcome.current(target, found, target.exclusions(kit)))
                 .orElse(PitOutcome.missing(target.name(), hasRun));
     }
 

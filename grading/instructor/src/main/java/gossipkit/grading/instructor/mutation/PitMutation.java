@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import gossipkit.grading.core.engine.MutationAnalysis;
 import gossipkit.grading.core.engine.Witness;
 import gossipkit.grading.core.result.Outcome;
@@ -21,7 +22,7 @@ import org.pitest.mutationtest.engine.MutationDetails;
  * @param description what it did, in PIT's words
  * @param status PIT's word for what came of it, such as {@code KILLED}
  * @param killedBy the id of the first check that noticed; in a result from a file, maybe those of others too
- * @param proof why no check can notice; empty if one did, or if that is open
+ * @param exclusion why no check noticed; empty if one did, or if that is open. Older caches have it under its alias
  * @param witness how a survivor compares with its original; empty if the result is from a file
  */
 public record PitMutation(
@@ -34,7 +35,7 @@ public record PitMutation(
         String description,
         String status,
         List<String> killedBy,
-        Optional<String> proof,
+        @JsonAlias("proof") Optional<Exclusion> exclusion,
         Optional<Witness> witness) {
 
     static final String NO_COVERAGE = "NO_COVERAGE";
@@ -102,7 +103,7 @@ public record PitMutation(
 
     PitMutation with(String result, List<String> killers, Optional<Witness> evidence) {
         return new PitMutation(
-                file, line, source, method, mutator, place, description, result, killers, proof, evidence);
+                file, line, source, method, mutator, place, description, result, killers, exclusion, evidence);
     }
 
     /** Whether no check noticed. */
@@ -110,15 +111,22 @@ public record PitMutation(
         return UNNOTICED.contains(status);
     }
 
-    /** Whether it may be a gap in the checks: no check noticed, and nobody has proven that none can. */
+    /** Whether it may be a gap in the checks: no check noticed, and it has no valid exclusion. */
     public boolean isOpen() {
-        return survived() && proof.isEmpty();
+        return survived() && exclusion.isEmpty();
     }
 
-    /** At that place, and with the proof that it has in that list if no check noticed. */
-    PitMutation provenBy(EquivalentMutations equivalent, int number) {
-        Optional<String> found =
-                survived() ? equivalent.proof(entry(number)).or(() -> equivalent.proof(key())) : Optional.empty();
+    /** Whether the score without excluded mutants leaves it out. */
+    public boolean leavesDenominator() {
+        return exclusion.filter(one -> one.kind().leavesDenominator()).isPresent();
+    }
+
+    /** Whether a run was found in which it answers differently from its original. */
+    boolean hasWitness() {
+        return witness.flatMap(Witness::run).isPresent();
+    }
+
+    PitMutation at(int number, Optional<Exclusion> found) {
         return new PitMutation(
                 file, line, source, method, mutator, number, description, status, killedBy, found, witness);
     }
@@ -128,7 +136,7 @@ public record PitMutation(
         return entry(0);
     }
 
-    /** The line that names it alone in the list of equivalent mutations. */
+    /** The line that names it alone in a file of exclusions. */
     public String entry() {
         return entry(place);
     }

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.mutation;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What PIT has to say about the reference or one variant. Stale results are not carried along, so that no page can show
@@ -11,15 +12,36 @@ import java.util.Optional;
  * @param results present if they are current
  * @param stale whether there are only results from before a change of the code or the checks
  * @param target what was mutated; empty if there are no results, or they are those of several classes
+ * @param problems those of the target's exclusions
  */
-public record PitOutcome(String name, Optional<PitResults> results, boolean stale, Optional<PitTarget> target) {
+public record PitOutcome(
+        String name,
+        Optional<PitResults> results,
+        boolean stale,
+        Optional<PitTarget> target,
+        List<ExclusionProblem> problems) {
 
-    static PitOutcome current(PitTarget target, PitResults results) {
-        return new PitOutcome(target.name(), Optional.of(results), false, Optional.of(target));
+    static PitOutcome current(PitTarget target, PitResults found, EquivalentMutations exclusions) {
+        PitResults results = PitResults.of(found.mutations(), exclusions);
+        List<ExclusionProblem> problems = exclusions.problems(target.exclusionsFile(), results.survivors());
+        return new PitOutcome(target.name(), Optional.of(results), false, Optional.of(target), problems);
     }
 
     static PitOutcome missing(String name, boolean stale) {
-        return new PitOutcome(name, Optional.empty(), stale, Optional.empty());
+        return new PitOutcome(name, Optional.empty(), stale, Optional.empty(), List.of());
+    }
+
+    /** The results of several classes together, if each has current ones. */
+    static PitOutcome sum(String name, List<PitOutcome> parts) {
+        if (parts.isEmpty() || parts.stream().anyMatch(part -> part.results().isEmpty())) {
+            return missing(name, parts.stream().anyMatch(PitOutcome::stale));
+        }
+        List<PitMutation> all = parts.stream().flatMap(PitOutcome::mutations).toList();
+        return new PitOutcome(name, Optional.of(new PitResults(all)), false, Optional.empty(), List.of());
+    }
+
+    Stream<PitMutation> mutations() {
+        return results.stream().flatMap(found -> found.mutations().stream());
     }
 
     /** Those of one class, in the order of its sources. */
@@ -29,8 +51,9 @@ public record PitOutcome(String name, Optional<PitResults> results, boolean stal
                 .toList();
     }
 
-    /** The score, or why there is none. */
+    /** Both scores, or why there are none. */
     public String text() {
-        return results.map(found -> found.score().toString()).orElse(stale ? "stale" : "not run");
+        return results.map(found -> found.score() + " killed (" + found.breakdown() + ")")
+                .orElse(stale ? "stale" : "not run");
     }
 }

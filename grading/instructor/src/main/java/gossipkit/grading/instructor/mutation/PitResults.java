@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,14 +20,15 @@ import java.util.stream.IntStream;
 public record PitResults(List<PitMutation> mutations) {
 
     /** @param mutations those of one line in the order of their instructions */
-    static PitResults of(List<PitMutation> mutations, EquivalentMutations equivalent) {
+    static PitResults of(List<PitMutation> mutations, EquivalentMutations exclusions) {
         Function<PitMutation, String> group = mutation -> mutation.line() + " " + mutation.key();
         Map<String, Long> sizes = mutations.stream().collect(Collectors.groupingBy(group, Collectors.counting()));
         Map<String, Integer> seen = new HashMap<>();
         List<PitMutation> numbered = new ArrayList<>();
         for (PitMutation mutation : mutations) {
-            int place = seen.merge(group.apply(mutation), 1, Integer::sum);
-            numbered.add(mutation.provenBy(equivalent, sizes.get(group.apply(mutation)) == 1 ? 0 : place));
+            String name = group.apply(mutation);
+            int place = sizes.get(name) == 1 ? 0 : seen.merge(name, 1, Integer::sum);
+            numbered.add(mutation.at(place, exclusions.find(mutation.at(place, Optional.empty()))));
         }
         return new PitResults(List.copyOf(numbered));
     }
@@ -57,13 +60,33 @@ public record PitResults(List<PitMutation> mutations) {
                 .toList();
     }
 
-    /** How many survivors are proven to change nothing. */
-    public int proven() {
-        return (int) survivors().stream().filter(mutation -> !mutation.isOpen()).count();
+    /** Killed out of all. */
+    public Score score() {
+        return new Score(mutations.size() - survivors().size(), mutations.size());
     }
 
-    /** The share that was noticed of those that could be. */
-    public Score score() {
-        return new Score(mutations.size() - survivors().size(), mutations.size() - proven());
+    /** The score that {@code --min-score} judges and the history keeps. */
+    Score scoreWithoutExcluded() {
+        long counted = mutations.stream()
+                .filter(mutation -> !mutation.leavesDenominator())
+                .count();
+        return new Score(score().killed(), (int) counted);
+    }
+
+    /** What stands beside the score: the survivors by kind, and the score without the excluded ones. */
+    public String breakdown() {
+        StringJoiner excluded = new StringJoiner(", ", "excluded: ", "; without them: " + scoreWithoutExcluded())
+                .setEmptyValue("none excluded");
+        StringJoiner counted = new StringJoiner(", ", "; counted as survivors: ", "").setEmptyValue("");
+        mutations.stream()
+                .flatMap(mutation -> mutation.exclusion().stream())
+                .collect(Collectors.groupingBy(Exclusion::kind, TreeMap::new, Collectors.counting()))
+                .forEach((kind, count) ->
+                        (kind.leavesDenominator() ? excluded : counted).add(count + " " + kind.label()));
+        long open = mutations.stream().filter(PitMutation::isOpen).count();
+        if (open > 0) {
+            counted.add(open + " open");
+        }
+        return excluded.toString() + counted;
     }
 }

@@ -1,12 +1,15 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -19,7 +22,7 @@ import java.util.List;
  */
 public record PitTarget(boolean isReference, SubjectSources sources, Path root) {
 
-    private static final String PROOFS = "equivalent-mutations.txt";
+    private static final String EXCLUSIONS = "equivalent-mutations.txt";
 
     static PitTarget reference(Lab lab, KitFolder kit) {
         try {
@@ -44,14 +47,35 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
         return isReference ? "reference" : "variant " + sources.name();
     }
 
-    /** The list of its equivalent mutations, which need not exist. */
-    Path proofs() {
-        return root.resolve(folder()).resolve(PROOFS);
+    /** Its exclusions; none if it has no such file. */
+    EquivalentMutations exclusions(KitFolder kit) {
+        Path pages = kit.instructions(lab());
+        String instructions = textOf(pages.resolve("README.md")) + "\n" + textOf(pages.resolve("BONUS.md"));
+        List<String> lines =
+                textOf(root.resolve(folder()).resolve(EXCLUSIONS)).lines().toList();
+        return EquivalentMutations.parse(lines, instructions)
+                .without(entry -> isReference && isOfAnotherLab(entry.name(), kit));
     }
 
-    /** The same for a reader: from the folder of the kit, or of the course if the lab is its own. */
-    public String proofsFile() {
-        return shown(folder() + "/" + PROOFS);
+    /** The kit's references share one file of exclusions. If two have a class of one name, the mutated line decides. */
+    private boolean isOfAnotherLab(String entry, KitFolder kit) {
+        String file = entry.replaceFirst("[^\\w/].*", "") + ".java";
+        String line = entry.replaceFirst("(.*? \\| ){2}", "");
+        String own = sources.files().getOrDefault(file, "");
+        return !own.contains(line)
+                && Labs.all().stream()
+                        .filter(other -> kit.rootOf(other).equals(root))
+                        .map(other -> textOf(kit.solution(other).resolve(file)))
+                        .anyMatch(text -> own.isEmpty() ? !text.isEmpty() : text.contains(line));
+    }
+
+    private static String textOf(Path file) {
+        return Files.exists(file) ? TextFile.read(file) : "";
+    }
+
+    /** The file of its exclusions for a reader: from the folder of the kit, or of the course if the lab is its own. */
+    public String exclusionsFile() {
+        return shown(folder() + "/" + EXCLUSIONS);
     }
 
     /** How a command line in that folder names it. */

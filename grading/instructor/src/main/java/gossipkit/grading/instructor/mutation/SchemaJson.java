@@ -67,8 +67,7 @@ public final class SchemaJson {
     }
 
     private static void addMutations(ArrayNode mutants, PitOutcome outcome, String name, String path) {
-        outcome.results().stream()
-                .flatMap(results -> results.mutations().stream())
+        outcome.mutations()
                 .filter(mutation -> mutation.file().equals(name))
                 .forEach(mutation -> add(mutants, outcome, mutation, path));
     }
@@ -105,12 +104,12 @@ public final class SchemaJson {
         mutant.put("id", "pit-" + mutants.size() + "-" + path);
         mutant.put("mutatorName", mutation.mutator());
         mutant.put("description", mutation.description());
-        mutant.put("status", mutation.proof().isEmpty() ? status(mutation) : "Ignored");
+        mutant.put("status", mutation.leavesDenominator() ? "Ignored" : status(mutation));
         if (mutation.survived()) {
             String evidence = new Survivor(target, mutation).evidenceWithAnswers();
             mutant.put(
                     "statusReason",
-                    mutation.proof().map(proof -> "equivalent: " + proof).orElse(evidence));
+                    mutation.exclusion().map(Exclusion::toString).orElse(evidence));
         }
         List<String> lines =
                 target.sources().files().get(mutation.file()).lines().toList();

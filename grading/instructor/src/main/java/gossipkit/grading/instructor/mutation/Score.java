@@ -7,7 +7,7 @@ import java.math.RoundingMode;
  * A mutation score.
  *
  * @param killed how many were noticed
- * @param of how many that could be
+ * @param of how many count
  */
 public record Score(int killed, int of) {
 

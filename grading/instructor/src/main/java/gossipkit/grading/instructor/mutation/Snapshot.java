@@ -15,9 +15,9 @@ import java.util.TreeMap;
  * @param seeds with how many seeds in a row
  * @param checks all ids
  * @param mutants what became of each known mutant
- * @param pit PIT's score, or null
+ * @param pit PIT's score on the reference without excluded mutants, or null
  * @param survivors the mutations that survived PIT, as their list names them
- * @param variants PIT's score on the variants, or null
+ * @param variants PIT's score on the variants without excluded mutants, or null
  */
 record Snapshot(
         String kit,
@@ -56,7 +56,7 @@ record Snapshot(
     }
 
     private static Score score(PitOutcome outcome) {
-        return outcome.results().map(PitResults::score).orElse(null);
+        return outcome.results().map(PitResults::scoreWithoutExcluded).orElse(null);
     }
 
     /** Whose report it was: the lab that has the items of the most of its checks. */

@@ -86,7 +86,7 @@ class CourseReportTest {
                 report("--lab", "versions", "--pit", old, "--min-score", "1").ending(1);
 
         assertThat(screen).contains("versions: PIT on the reference: stale. Add --with-pit");
-        assertThat(out.resolve("report.html")).content().contains("PIT: stale").doesNotContain("killed / (all");
+        assertThat(out.resolve("report.html")).content().contains("PIT: stale").doesNotContain("PIT in total");
         assertThat(out.resolve("mutation-report.json")).content().doesNotContain("\"pit-");
     }
 
@@ -105,6 +105,20 @@ class CourseReportTest {
         for (String file : List.of("report.html", "report.md", "mutants.json", "mutation-report.json")) {
             assertThat(other.resolve(file)).hasSameBinaryContentAs(out.resolve(file));
         }
+    }
+
+    @Test
+    void aRefutedExclusionFailsTheReportEvenWithoutAMinimum() throws IOException {
+        copy.write("mutants/failures/seal.txt", Files.readString(real.failures(Labs.of("seal"))), KitCopy.SAVED);
+        Path instructions = root.resolve("exercise/seal/README.md");
+        String text = Files.readString(instructions);
+        Files.writeString(instructions, "Nothing is free.");
+        KitRun run = report("--lab", "seal");
+        Files.writeString(instructions, text);
+
+        assertThat(run.ending(1))
+                .contains("error: solution/equivalent-mutations.txt:", "the instructions do not say")
+                .doesNotContain("warning");
     }
 
     @Test

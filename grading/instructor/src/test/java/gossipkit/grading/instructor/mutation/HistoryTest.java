@@ -41,7 +41,7 @@ class HistoryTest {
 
         String explained = Files.readString(Checkout.path("grading/docs/MUTATION-REPORTS.md"));
         try (Stream<Path> files = Files.list(folder)) {
-            assertThat(files.filter(Files::isRegularFile).map(file -> "### " + file.getFileName() + "\n"))
+            assertThat(files.filter(Files::isRegularFile).map(file -> "`" + file.getFileName() + "`"))
                     .isNotEmpty()
                     .allMatch(explained::contains);
         }

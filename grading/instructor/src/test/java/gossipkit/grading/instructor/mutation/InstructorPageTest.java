@@ -60,10 +60,10 @@ class InstructorPageTest {
         open(real, "report.html", 1_280, "light");
 
         assertThat(browser.find("#scores").getText())
-                .contains("killed / all = 2 / 2 = 100.0 %", "100.0 of 100 points", "rules without a check\nnone");
+                .contains("2 / 2 = 100.0 % killed", "100.0 of 100 points", "rules without a check\nnone");
         assertThat(browser.find("#survivors").getText())
                 .contains("Every known mutant is killed", "PIT: not run", "mvn -Pmutation verify")
-                .doesNotContain("proven");
+                .doesNotContain("exclusion");
         assertThat(browser.find("#changes").getText()).contains("first report");
         assertThat(mutants()).containsExactly("no-indirect-probe", "hands-out-its-own-list");
         assertThat(browser.all(".matrix td.alone")).hasSize(1);
@@ -136,7 +136,7 @@ class InstructorPageTest {
 
         assertThat(browser.find("#survivors").getText())
                 .contains("<b>counts</b> & twice", "2 open", "No run of the checks reaches this code");
-        assertThat(browser.find("#proven").getText()).contains("It is 1 anyway.");
+        assertThat(browser.find("#exclusions").getText()).contains("It is 1 anyway.");
         assertThat(browser.all("main b, main script")).isEmpty();
     }
 

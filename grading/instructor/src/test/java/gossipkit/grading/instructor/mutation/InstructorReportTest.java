@@ -19,9 +19,9 @@ class InstructorReportTest {
     private final InstructorReport report = SmallReport.report();
 
     @Test
-    void theScoreLeavesOutWhatIsProvenEquivalentAndCountsWhatIsOpen() {
+    void theScoreIsKilledOutOfAllRoundedDown() {
         assertThat(report.score()).hasToString("1 / 2 = 50.0 %");
-        assertThat(report.pit().reference().results().orElseThrow().score()).hasToString("1 / 2 = 50.0 %");
+        assertThat(report.pit().reference().results().orElseThrow().score()).hasToString("1 / 3 = 33.3 %");
         assertThat(new Score(1_999, 2_000).percent()).isEqualTo("99.9");
         assertThat(new Score(0, 0).percent()).isEqualTo("0.0");
     }
@@ -44,28 +44,28 @@ class InstructorReportTest {
 
         assertThat(page)
                 .contains(
-                        "killed / all = 1 / 2 = 50.0 %",
-                        "killed / (all - 1 proven equivalent) = 1 / 2 = 50.0 %", "2 open");
+                        "1 / 2 = 50.0 % killed",
+                        "1 / 3 = 33.3 % killed (excluded: 1 equivalent; without them: 1 / 2 = 50.0 %;", "2 open");
         assertThat(text)
                 .contains(
                         "| known mutants | 1 / 2 = 50.0 % |",
-                        "| 1 / 2 = 50.0 %, without 1 that are proven equivalent |");
+                        "| 1 / 3 = 33.3 % killed (excluded: 1 equivalent; without them: 1 / 2 = 50.0 %;");
         assertThat(mutants.findValuesAsText("status"))
                 .containsExactly("Killed", "Survived", "Killed", "Ignored", "NoCoverage");
         assertThat(text).contains("`mutant:two`").contains("PIT: `Pinger.one | ReturnMutator | return 1;`");
     }
 
     @Test
-    void withoutPitNothingIsSaidToBeProven() {
+    void withoutPitNothingIsSaidToBeExcluded() {
         InstructorReport small = SmallReport.report(List.of(SmallReport.ANSWERS), Status.KILLED);
         InstructorReport withoutPit = SmallReport.with(small, SmallReport.NO_PIT);
 
         assertThat(page(withoutPit))
                 .contains("PIT: not run", "mvn -Pmutation verify")
-                .doesNotContain("there is a proof");
+                .doesNotContain("exclusion", "in total");
         assertThat(InstructorMarkdown.of(withoutPit))
                 .contains("| PIT on the reference | not run", "mvn -Pmutation verify")
-                .doesNotContain("proven equivalent");
+                .doesNotContain("excluded", "model-written");
     }
 
     @Test
@@ -78,11 +78,11 @@ class InstructorReportTest {
         assertThat(both.openSurvivors()).isEqualTo(4);
         assertThat(page(both))
                 .contains(
-                        "killed / (all - 2 proven equivalent) = 2 / 4",
+                        "2 equivalent; without them: 2 / 4",
                         "variant bits: 1 open",
-                        "variant bits: 1 proven");
+                        "variant bits: 1 with an exclusion");
         assertThat(InstructorMarkdown.of(both))
-                .contains("| PIT on the variants | 2 / 4 = 50.0 %", "- PIT, variant bits: `Pinger.one | ReturnMutator");
+                .contains("| PIT on the variants | 2 / 6 = 33.3 %", "- PIT, variant bits: `Pinger.one | ReturnMutator");
     }
 
     @Test
@@ -110,19 +110,20 @@ class InstructorReportTest {
                         "mutants/variants/swim/bits/equivalent-mutations.txt",
                         "Pinger.one | MathMutator | return 1;",
                         "No answer differed in 12,345 calls.");
-        assertThat(both.pit().variantsText()).isEqualTo("0 / 2 = 0.0 %");
+        assertThat(both.pit().variantsText()).startsWith("0 / 2 = 0.0 %");
         JsonNode file = new ObjectMapper().readTree(SchemaJson.of(both)).at("/files/variants~1bits~1Pinger.java");
         assertThat(file.get("source").asText()).isEqualTo(SmallReport.SOURCE);
         assertThat(file.findValuesAsText("statusReason")).last().isEqualTo("No answer differed in 12,345 calls.");
     }
 
     @Test
-    void aProofHoldsWhateverNumberTheCompilerGivesALambda() {
+    void anExclusionHoldsWhateverNumberTheCompilerGivesALambda() {
         PitMutation mutation = PitMutation.of(
                 SmallReport.sources(SmallReport.SOURCE), "Pinger.java", 3, "lambda$one$7", "a.MathMutator", "");
 
-        assertThat(EquivalentMutations.parse(List.of("Pinger.lambda$one$0 | MathMutator | return 1; ", "\tWhy."))
-                        .proof(mutation.key()))
+        assertThat(SmallReport.exclusions("Pinger.lambda$one$0 | MathMutator | return 1; ", "\tWhy.")
+                        .find(mutation.with("SURVIVED", List.of(), Optional.empty()))
+                        .map(Exclusion::reason))
                 .contains("Why.");
     }
 
@@ -145,7 +146,7 @@ class InstructorReportTest {
         String page = page(report);
         assertThat(page).contains("&lt;b&gt;counts&lt;/b&gt; &amp; twice").doesNotContain("<b>", "<script>x");
 
-        String elements = ElementsPage.of(Swim.LAB, SchemaJson.of(report));
+        String elements = ElementsPage.of(report, SchemaJson.of(report));
         assertThat(elements).contains("return \\\"\\u003c/script>\\\"").containsOnlyOnce("</script");
     }
 

@@ -42,7 +42,8 @@ class KillMatrixTest {
                     new Points(893),
                     Optional.empty(),
                     Map.of(Swim.item("leave"), new Points(7), Swim.item("ping_ack"), Points.of(10)),
-                    List.of("ping_ack.ping-is-answered-with-an-ack"))));
+                    List.of("ping_ack.ping-is-answered-with-an-ack"),
+                    Optional.empty())));
 
     @Test
     void theTextHasThePointsInTheItemsColumns() {
@@ -93,7 +94,8 @@ class KillMatrixTest {
                 Points.of(100),
                 Optional.of(new Points(875)),
                 Map.of(lost, new Points(125)),
-                List.of("anti_entropy.asks"));
+                List.of("anti_entropy.asks"),
+                Optional.empty());
     }
 
     @Test

@@ -20,9 +20,14 @@ final class KitCopy {
     static final FileTime MUTATED = FileTime.from(Instant.parse("2020-01-02T00:00:00Z"));
     static final FileTime EDITED = FileTime.from(Instant.parse("2020-01-03T00:00:00Z"));
 
-    private static final List<String> FOLDERS =
-            List.of("solution/src/main/java", "tests/src/main/java", "exercise/src/main/java", "mutants/variants");
-    private static final String PROOFS = "solution/equivalent-mutations.txt";
+    private static final List<String> FOLDERS = List.of(
+            "solution/src/main/java",
+            "tests/src/main/java",
+            "exercise/src/main/java",
+            "mutants/variants",
+            "exercise/seal",
+            "exercise/versions");
+    private static final String EXCLUSIONS = "solution/equivalent-mutations.txt";
 
     private final Path root;
 
@@ -35,7 +40,7 @@ final class KitCopy {
                 write(folder + "/" + file.getKey(), Files.readString(file.getValue()), SAVED);
             }
         }
-        write(PROOFS, Files.readString(real.resolve(PROOFS)), SAVED);
+        write(EXCLUSIONS, Files.readString(real.resolve(EXCLUSIONS)), SAVED);
         Files.createDirectories(root.resolve("grading"));
     }
 

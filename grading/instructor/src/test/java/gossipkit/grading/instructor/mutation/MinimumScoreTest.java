@@ -17,7 +17,8 @@ class MinimumScoreTest {
         assertThat(shortfalls("66.66", ALL, TWO_THIRDS)).isEmpty();
         assertThat(shortfalls("100", ALL, ALL)).isEmpty();
         assertThat(shortfalls("66.67", ALL, TWO_THIRDS))
-                .containsExactly("swim: PIT on the variants: 2 / 3 = 66.6 % is below 66.67 %");
+                .containsExactly(
+                        "swim: PIT on the variants, without excluded mutants: 2 / 3 = 66.6 % is below 66.67 %");
         assertThat(shortfalls("70", TWO_THIRDS, ALL)).singleElement().asString().contains("reference");
         assertThat(new MinimumScore(new BigDecimal("51")).shortfalls(SmallReport.report()))
                 .contains("swim: known mutants: 1 / 2 = 50.0 % is below 51 %");

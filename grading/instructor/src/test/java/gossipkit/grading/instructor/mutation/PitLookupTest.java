@@ -159,7 +159,7 @@ class PitLookupTest {
     @Test
     @Tag("exhaustive")
     @Tag("weekly")
-    void pitMutatesAVariantOnceAndItsSurvivorsTakeProofs() throws IOException {
+    void pitMutatesAVariantOnceAndItsSurvivorsTakeExclusions() throws IOException {
         String variant = removeVariants(1);
         update();
 
@@ -179,7 +179,8 @@ class PitLookupTest {
         assertThat(find("versions").ofVariants().results().orElseThrow().survivors())
                 .filteredOn(survivor -> survivor.key().equals(key))
                 .isNotEmpty()
-                .allMatch(survivor -> survivor.proof().orElseThrow().equals("Why."));
+                .allMatch(
+                        survivor -> survivor.exclusion().orElseThrow().reason().equals("Why."));
     }
 
     /** Leaves so many variants of the lab, and returns the name of the first. */

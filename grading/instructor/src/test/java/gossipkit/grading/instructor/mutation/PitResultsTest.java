@@ -48,8 +48,8 @@ class PitResultsTest {
     }
 
     @Test
-    void aSurvivorHasTheProofThatTheListGives() throws IOException {
-        EquivalentMutations list = EquivalentMutations.parse(List.of(
+    void aSurvivorHasTheReasonThatTheListGives() throws IOException {
+        EquivalentMutations list = SmallReport.exclusions(
                 "# A comment",
                 "Other.two | MathMutator | x",
                 "Pinger.one | MathMutator | return 1;",
@@ -58,43 +58,42 @@ class PitResultsTest {
                 "    anyway.",
                 "",
                 "Third.three | MathMutator | y",
-                "    Another proof."));
+                "    Another reason.");
         PitResults results = PitResults.of(read(file("false", "SURVIVED", 3, "")), list);
 
         assertThat(results.survivors()).singleElement().satisfies(survivor -> {
-            assertThat(survivor.proof()).contains("It is 1 anyway.");
+            assertThat(survivor.exclusion().map(Exclusion::reason)).contains("It is 1 anyway.");
             assertThat(survivor.isOpen()).isFalse();
         });
-        assertThat(results.score()).isEqualTo(new Score(0, 0));
+        assertThat(results.scoreWithoutExcluded()).isEqualTo(new Score(0, 0));
     }
 
     @Test
-    void aProvenSurvivorCountsNeitherWay() {
-        PitMutation proven = SmallReport.mutation("MathMutator", "SURVIVED");
+    void anExcludedSurvivorCountsNeitherWay() {
+        PitMutation excluded = SmallReport.mutation("MathMutator", "SURVIVED");
         PitMutation open = SmallReport.mutation("ReturnMutator", "NO_COVERAGE");
-        EquivalentMutations list = EquivalentMutations.parse(List.of(proven.key(), "    Proof."));
+        EquivalentMutations list = SmallReport.exclusions(excluded.key(), "    Reason.");
 
-        PitResults results = PitResults.of(List.of(proven, open, SmallReport.mutation("Other", "TIMED_OUT")), list);
+        PitResults results = PitResults.of(List.of(excluded, open, SmallReport.mutation("Other", "TIMED_OUT")), list);
 
-        assertThat(results.survivors()).extracting(PitMutation::key).containsExactly(proven.key(), open.key());
-        assertThat(results.score()).isEqualTo(new Score(1, 2));
+        assertThat(results.survivors()).extracting(PitMutation::key).containsExactly(excluded.key(), open.key());
+        assertThat(results.scoreWithoutExcluded()).isEqualTo(new Score(1, 2));
     }
 
     @Test
-    void aProofWithAPlaceCoversNoOtherMutationOfItsLine() {
+    void aReasonWithAPlaceCoversNoOtherMutationOfItsLine() {
         List<PitMutation> two = Collections.nCopies(2, SmallReport.mutation("MathMutator", "SURVIVED"));
         String second = "Pinger.one | MathMutator #2 | return 1;";
 
-        assertThat(PitResults.of(two, EquivalentMutations.parse(List.of(second, "    Proof.")))
+        assertThat(PitResults.of(two, SmallReport.exclusions(second, "    Reason."))
                         .survivors())
                 .filteredOn(PitMutation::isOpen)
                 .extracting(PitMutation::entry)
                 .containsExactly("Pinger.one | MathMutator #1 | return 1;");
-        assertThat(PitResults.of(
-                                two,
-                                EquivalentMutations.parse(List.of(two.get(0).key(), "    Proof.")))
-                        .proven())
-                .isEqualTo(2);
+        assertThat(PitResults.of(two, SmallReport.exclusions(two.get(0).key(), "    Reason."))
+                        .survivors())
+                .hasSize(2)
+                .noneMatch(PitMutation::isOpen);
     }
 
     @Test

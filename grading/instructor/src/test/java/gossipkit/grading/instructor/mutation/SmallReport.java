@@ -32,11 +32,20 @@ final class SmallReport {
     private SmallReport() {}
 
     static PitOutcome ofReference(PitResults results) {
-        return PitOutcome.current(target(true, "solution"), results);
+        return ofReference(results, exclusions());
+    }
+
+    static PitOutcome ofReference(PitResults results, EquivalentMutations exclusions) {
+        return PitOutcome.current(target(true, "solution"), results, exclusions);
+    }
+
+    static EquivalentMutations exclusions(String... lines) {
+        return EquivalentMutations.parse(List.of(lines), "");
     }
 
     static PitOutcome ofVariant(String name, PitResults results) {
-        return PitOutcome.current(target(false, name), results);
+        return new PitOutcome(
+                "variant " + name, Optional.of(results), false, Optional.of(target(false, name)), List.of());
     }
 
     private static PitTarget target(boolean isReference, String name) {
@@ -60,7 +69,8 @@ final class SmallReport {
                 new Points(893),
                 Optional.empty(),
                 Map.of(Swim.item("ping_ack"), Points.of(10)),
-                killers);
+                killers,
+                Optional.empty());
         MutantResult second = new MutantResult(
                 new KnownMutant(
                         Swim.LAB, "two", "<b>counts</b> & twice", "P2", "kit", "ping_ack", "<script>x</script>", "no"),
@@ -68,14 +78,15 @@ final class SmallReport {
                 Points.of(100),
                 Optional.empty(),
                 Map.of(),
-                other == Status.KILLED ? List.of(ANSWERS, SILENCE) : List.of());
+                other == Status.KILLED ? List.of(ANSWERS, SILENCE) : List.of(),
+                Optional.empty());
         KillMatrix matrix = new KillMatrix(1, 1, reference(), List.of(killed, second));
         return new InstructorReport(
                 matrix,
                 Map.of(
                         "mute", difference("        return 1;", "        return \"</script>\";"),
                         "two", difference("        return 1;", "        return 2;")),
-                new PitFindings(ofReference(pit()), List.of()),
+                new PitFindings(pit(), List.of()),
                 sources(SOURCE),
                 Optional.empty());
     }
@@ -103,14 +114,14 @@ final class SmallReport {
                 Optional.empty());
     }
 
-    private static PitResults pit() {
+    private static PitOutcome pit() {
         PitMutation equivalent = mutation("MathMutator", "SURVIVED");
-        return PitResults.of(
-                List.of(
+        return ofReference(
+                new PitResults(List.of(
                         mutation("InlineMutator", "KILLED", ANSWERS),
                         equivalent,
-                        mutation("ReturnMutator", "NO_COVERAGE")),
-                EquivalentMutations.parse(List.of(equivalent.key(), "    It is 1 anyway.")));
+                        mutation("ReturnMutator", "NO_COVERAGE"))),
+                exclusions(equivalent.key(), "    equivalent: It is 1 anyway."));
     }
 
     private static GradeReport reference() {
