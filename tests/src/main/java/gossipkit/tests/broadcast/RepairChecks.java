@@ -9,7 +9,9 @@ import static gossipkit.tests.broadcast.harness.Messages.iHave;
 
 import gossipkit.broadcast.BroadcastAction.Send;
 import gossipkit.broadcast.BroadcastMessage.Graft;
+import gossipkit.broadcast.BroadcastMessage.IHave;
 import gossipkit.broadcast.BroadcastSettings;
+import gossipkit.broadcast.MessageId;
 import gossipkit.net.Address;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
@@ -137,6 +139,25 @@ public class RepairChecks {
                 needless ? "G2.not-after-it-came" : "G2.a-holder-is-asked",
                 Actions.NONE.send(graft(gossip(2)), 2),
                 found);
+    }
+
+    /** The timers of two waits collide if their names drop sign or case, or join the parts of an id without a separator. */
+    @Example
+    @Check(rules = {"G1", "G2"})
+    void similarIdsHaveTheirOwnWaits() {
+        List<MessageId> ids = List.of(
+                new MessageId(new Address("h", 11), 1),
+                new MessageId(new Address("h", 11), -1),
+                new MessageId(new Address("H", 11), 1),
+                new MessageId(new Address("h1", 1), 1),
+                new MessageId(new Address("h", 1), 11));
+        Member member = new Member(2, 3);
+        ids.forEach(id -> member.hear(2, new IHave(Set.of(id))));
+
+        List<MessageId> asked = member.pass(FIRST_WAIT).messages(Graft.class).stream()
+                .map(Graft::id)
+                .toList();
+        demand("G2.a-holder-is-asked", asked.containsAll(ids), "Grafts for " + ids, "Grafts for " + asked);
     }
 
     @Example
