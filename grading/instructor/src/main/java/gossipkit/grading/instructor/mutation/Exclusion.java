@@ -79,7 +79,8 @@ public record Exclusion(Kind kind, String reason) {
 
     /** The text without line breaks, bullets, link targets, anchors and marks of emphasis. */
     private static String plain(String markdown) {
-        return markdown.replaceAll("(?m)^ *(> ?)*([-+] )?|]\\([^)]*\\)|</?a( [^>]*)?>|[`*_\\\\\\[\\]]", "")
+        return markdown.replaceAll("(?m)^ *(> ?)*([-+] )?", "")
+                .replaceAll("]\\([^)]*\\)|</?a( [^>]*)?>|[`*_\\\\\\[\\]]", "")
                 .replaceAll("[\\s\\h]+", " ")
                 .strip();
     }

@@ -65,7 +65,7 @@ class ExclusionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"unspecified: “P1 The order of `peers` is free.”", "not tested: x", "An old reason."})
+    @ValueSource(strings = {"unspecified: “**P1** The order of `peers` is free.”", "not tested: x", "An old reason."})
     void aWitnessRefutesNoOtherKind(String reason) {
         assertThat(report(DIFFERENT, SAME.key(), "\t" + reason).openSurvivors()).isZero();
     }
