@@ -11,7 +11,7 @@ import gossipkit.sim.TraceEvent.Crashed;
 import gossipkit.sim.TraceEvent.Told;
 import gossipkit.tests.simulation.Board;
 import gossipkit.tests.simulation.Members;
-import gossipkit.tests.simulation.Watcher;
+import gossipkit.tests.simulation.MembersWatcher;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -24,7 +24,7 @@ import java.util.function.Function;
  *
  * @param <P> what runs in a process
  */
-final class BroadcastWatcher<P> implements Watcher<P> {
+final class BroadcastWatcher<P> extends MembersWatcher<P> {
 
     /** The looks of links, by their places in the picture. */
     static final int EAGER = 1;
@@ -33,18 +33,16 @@ final class BroadcastWatcher<P> implements Watcher<P> {
     private static final int HAS_IT = 1;
 
     private final Function<P, BroadcastProtocol> tree;
-    private final Members members;
     private final Board board;
     private final Map<Address, Integer> numbers = new HashMap<>();
     private final int[][] links;
     private final Set<MessageId> said = new HashSet<>();
     private MessageId last;
-    private OptionalLong newsMillis = OptionalLong.empty();
 
     /** @param tree the member of this lab in a process */
     BroadcastWatcher(Function<P, BroadcastProtocol> tree, Members members, int size, Board board) {
+        super(members);
         this.tree = tree;
-        this.members = members;
         this.board = board;
         links = new int[size][size];
         for (int member = 0; member < size; member++) {
@@ -89,25 +87,5 @@ final class BroadcastWatcher<P> implements Watcher<P> {
             }
         }
         links[member] = now;
-    }
-
-    @Override
-    public void passTo(long atMillis) {
-        members.passTo(atMillis);
-    }
-
-    @Override
-    public OptionalLong newsMillis() {
-        return newsMillis;
-    }
-
-    @Override
-    public int up() {
-        return members.up();
-    }
-
-    @Override
-    public int informed() {
-        return members.informed();
     }
 }

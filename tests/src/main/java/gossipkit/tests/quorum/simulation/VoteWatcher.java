@@ -9,13 +9,13 @@ import gossipkit.sim.TraceEvent;
 import gossipkit.tests.quorum.model.QuorumWords;
 import gossipkit.tests.simulation.Board;
 import gossipkit.tests.simulation.Members;
+import gossipkit.tests.simulation.MembersWatcher;
 import gossipkit.tests.simulation.Picture.Colour;
 import gossipkit.tests.simulation.Picture.Drawn;
 import gossipkit.tests.simulation.Picture.LinkLook;
 import gossipkit.tests.simulation.Picture.MemberLook;
 import gossipkit.tests.simulation.Picture.Sign;
 import gossipkit.tests.simulation.Tally;
-import gossipkit.tests.simulation.Watcher;
 import gossipkit.tests.story.Names;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Follows one broadcast in the trace: what each member was told, which votes it has received, and what it delivers. */
-final class VoteWatcher implements Watcher<Quorum> {
+final class VoteWatcher extends MembersWatcher<Quorum> {
 
     static final Colour X = Colour.RUNNING;
     static final Colour Y = Colour.SYNC;
@@ -66,7 +66,6 @@ final class VoteWatcher implements Watcher<Quorum> {
 
     private final List<String> names;
     private final Board board;
-    private final Members members;
     private final Map<Long, TraceEvent.Sent> underWay = new HashMap<>();
     /** For each member, the tally that each of its votes counts for. */
     private final Map<String, Map<Vote, Integer>> votes = new HashMap<>();
@@ -76,9 +75,10 @@ final class VoteWatcher implements Watcher<Quorum> {
     private final Set<String> crashed = new HashSet<>();
 
     VoteWatcher(List<String> names, Board board) {
+        super(new Members(LOOKS, names, board));
         this.names = names;
         this.board = board;
-        members = new Members(LOOKS, names, board);
+        newsMillis = OptionalLong.of(TwoStories.START.toMillis());
     }
 
     @Override
@@ -140,21 +140,6 @@ final class VoteWatcher implements Watcher<Quorum> {
 
     private static int story(Bytes payload) {
         return payload.equals(TwoStories.X) ? 0 : 1;
-    }
-
-    @Override
-    public void passTo(long atMillis) {
-        members.passTo(atMillis);
-    }
-
-    @Override
-    public OptionalLong newsMillis() {
-        return OptionalLong.of(TwoStories.START.toMillis());
-    }
-
-    @Override
-    public int up() {
-        return members.up();
     }
 
     /** In a group that has split, only the larger side counts. */

@@ -5,10 +5,10 @@ import gossipkit.rumour.Rumours;
 import gossipkit.sim.TraceEvent;
 import gossipkit.tests.simulation.Board;
 import gossipkit.tests.simulation.Members;
+import gossipkit.tests.simulation.MembersWatcher;
 import gossipkit.tests.simulation.Picture.Colour;
 import gossipkit.tests.simulation.Picture.MemberLook;
 import gossipkit.tests.simulation.Picture.Sign;
-import gossipkit.tests.simulation.Watcher;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** Who has delivered none, some or all of the rumours of a run. It needs nothing but the trace. */
-final class DeliveryWatcher implements Watcher<Rumours> {
+final class DeliveryWatcher extends MembersWatcher<Rumours> {
 
     /** The looks of members, in the order of their numbers. */
     static final List<MemberLook> LOOKS = List.of(
@@ -30,13 +30,11 @@ final class DeliveryWatcher implements Watcher<Rumours> {
     private static final int SOME = 1;
     private static final int ALL = 2;
 
-    private final Members members;
     private final Set<String> rumours = new HashSet<>();
     private final Map<String, Set<String>> heard = new LinkedHashMap<>();
-    private OptionalLong newsMillis = OptionalLong.empty();
 
     DeliveryWatcher(List<String> names, Board board) {
-        members = new Members(LOOKS, names, board);
+        super(new Members(LOOKS, names, board));
     }
 
     @Override
@@ -53,25 +51,5 @@ final class DeliveryWatcher implements Watcher<Rumours> {
             heard.forEach((member, ids) ->
                     members.become(told.atMillis(), members.numberOf(member), ids.equals(rumours) ? ALL : SOME));
         }
-    }
-
-    @Override
-    public void passTo(long atMillis) {
-        members.passTo(atMillis);
-    }
-
-    @Override
-    public OptionalLong newsMillis() {
-        return newsMillis;
-    }
-
-    @Override
-    public int up() {
-        return members.up();
-    }
-
-    @Override
-    public int informed() {
-        return members.informed();
     }
 }

@@ -12,14 +12,14 @@ import gossipkit.sim.TraceEvent.Sent;
 import gossipkit.sim.TraceEvent.Told;
 import gossipkit.tests.simulation.Board;
 import gossipkit.tests.simulation.Members;
-import gossipkit.tests.simulation.Watcher;
+import gossipkit.tests.simulation.MembersWatcher;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 
 /** Who has heard one rumour, from whom, and who still tells it. */
-final class RumourWatcher implements Watcher<Rumours> {
+final class RumourWatcher extends MembersWatcher<Rumours> {
 
     /** The looks of members, by their places in the picture. */
     static final int TELLS = 1;
@@ -29,7 +29,6 @@ final class RumourWatcher implements Watcher<Rumours> {
     private static final int NOBODY = -1;
 
     private final String rumour;
-    private final Members members;
     private final Board board;
     /** Whom each heard it from. */
     private final int[] tellers;
@@ -37,11 +36,10 @@ final class RumourWatcher implements Watcher<Rumours> {
     private final Map<Long, String> senders = new HashMap<>();
 
     private int teller = NOBODY;
-    private OptionalLong newsMillis = OptionalLong.empty();
 
     RumourWatcher(String rumour, Members members, int size, Board board) {
+        super(members);
         this.rumour = rumour;
-        this.members = members;
         this.board = board;
         tellers = new int[size];
         Arrays.fill(tellers, NOBODY);
@@ -88,25 +86,5 @@ final class RumourWatcher implements Watcher<Rumours> {
         Rumours member = step.protocol();
         int look = member.hot().contains(rumour) ? TELLS : member.held().contains(rumour) ? KNOWS : 0;
         members.become(step.atMillis(), members.numberOf(step.member()), look);
-    }
-
-    @Override
-    public void passTo(long atMillis) {
-        members.passTo(atMillis);
-    }
-
-    @Override
-    public OptionalLong newsMillis() {
-        return newsMillis;
-    }
-
-    @Override
-    public int up() {
-        return members.up();
-    }
-
-    @Override
-    public int informed() {
-        return members.informed();
     }
 }
