@@ -126,7 +126,8 @@ public final class StrategyComparison {
     private record Series(Strategy strategy, int lossPercent, List<ClusterRun> runs) {
 
         ComparedRow row() {
-            return ComparedRow.of(strategy.label() + (lossPercent == 0 ? "" : ", " + lossPercent + " % loss"), runs);
+            return ComparedRow.of(
+                    strategy.label() + (lossPercent == 0 ? "" : ", " + lossPercent + " % loss"), runs, List.of());
         }
 
         ObjectNode json() {

@@ -11,6 +11,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.result.Suspects;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -61,7 +62,9 @@ final class Reports {
                 List.of("first hint of " + id, "second hint of " + id),
                 Optional.of(id + "~1~AZpbZYdb"),
                 Optional.empty(),
-                true);
+                true,
+                false,
+                Suspects.NONE);
     }
 
     static GradeReport notCompiled(String reason) {

@@ -32,13 +32,8 @@ public record ComparedRow(
 
     private static final int ALL = 100;
 
-    /** The figures of those runs. */
-    public static ComparedRow of(String value, List<ClusterRun> runs) {
-        return of(value, runs, List.of());
-    }
-
-    /** The same, and after them those of some drills. */
-    static ComparedRow of(String value, List<ClusterRun> runs, List<SiteFigure> drills) {
+    /** The figures of those runs, and after them those of some drills. */
+    public static ComparedRow of(String value, List<ClusterRun> runs, List<SiteFigure> drills) {
         return new ComparedRow(
                 value,
                 figures(runs, run -> run.roundsTo(50)),

@@ -33,12 +33,8 @@ public final class RunCount implements Consumer<TraceEvent> {
      * @param census knows how many members are up and informed; it is told all that this is told
      * @param periodMillis one round
      * @param words name the kinds of messages
+     * @param sites the data centres, if the members are in several
      */
-    public RunCount(Watcher<?> census, long periodMillis, TracedRun.Words words) {
-        this(census, periodMillis, words, Optional.empty());
-    }
-
-    /** The same for members that may be in several data centres. */
     public RunCount(Watcher<?> census, long periodMillis, TracedRun.Words words, Optional<Sites> sites) {
         this.census = census;
         traffic = new Traffic(words);

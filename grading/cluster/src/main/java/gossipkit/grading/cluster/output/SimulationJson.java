@@ -21,12 +21,7 @@ public final class SimulationJson {
 
     private SimulationJson() {}
 
-    /** All that {@link SimulationText} tells, and every crash. */
-    public static String of(ClusterRun run) {
-        return of(run, Map.of());
-    }
-
-    /** The same, with more keys in {@code settings}. */
+    /** All that {@link SimulationText} tells, and every crash, with more keys in {@code settings}. */
     public static String of(ClusterRun run, Map<String, Object> moreSettings) {
         ObjectNode document = JSON.createObjectNode().put("schema", SCHEMA).put("subject", run.subject());
         document.set("settings", settings(run).setAll(JSON.<ObjectNode>valueToTree(moreSettings)));

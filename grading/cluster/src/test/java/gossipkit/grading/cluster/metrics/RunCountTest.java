@@ -25,7 +25,8 @@ class RunCountTest {
     private final RunCount count = new RunCount(
             new ClusterState(SwimTrace.names(ANN, BOB, CAT), ProcessState.RUNNING),
             1_000,
-            new SwimSimulation().words());
+            new SwimSimulation().words(),
+            Optional.empty());
     private long messages;
 
     @Test
@@ -144,7 +145,10 @@ class RunCountTest {
     @Test
     void whoeverIsAloneAgreesFromTheStart() {
         RunCount alone = new RunCount(
-                new ClusterState(SwimTrace.names(ANN), ProcessState.RUNNING), 1_000, new SwimSimulation().words());
+                new ClusterState(SwimTrace.names(ANN), ProcessState.RUNNING),
+                1_000,
+                new SwimSimulation().words(),
+                Optional.empty());
         assertThat(alone.end(1_000).agreements().get(0).agreedMillis()).hasValue(0);
     }
 

@@ -24,6 +24,7 @@ import gossipkit.tests.simulation.Tally;
 import gossipkit.tests.simulation.Watcher;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +58,7 @@ public class ElectionTest {
 
     @Test
     void theTextThePageAndTheJsonTellTheOutcomeAndCountPlainMessages() {
-        RunCount count = new RunCount(LAB.census(MEMBERS), 1_000, LAB.words());
+        RunCount count = new RunCount(LAB.census(MEMBERS), 1_000, LAB.words(), Optional.empty());
         EVENTS.forEach(count);
         ClusterRun run = new ClusterRun("election", scenario(3), MEMBERS, count.end(2_000), 2_000, Optional.empty());
 
@@ -65,7 +66,7 @@ public class ElectionTest {
                 .containsPattern("Ballot +2\n")
                 .endsWith("\n\n 2 ballots were cast.\n");
         assertThat(SimulationText.notes(run)).contains("2 ballots were cast.");
-        assertThat(SimulationJson.of(run)).containsSubsequence("\"outcome\"", "2 ballots were cast.");
+        assertThat(SimulationJson.of(run, Map.of())).containsSubsequence("\"outcome\"", "2 ballots were cast.");
     }
 
     @Test

@@ -50,17 +50,6 @@ public record Diagram(
         printed = printed == null ? List.of() : List.copyOf(printed);
     }
 
-    /** One in which nothing was printed. */
-    public Diagram(
-            String header,
-            String unit,
-            List<String> members,
-            List<String> notes,
-            List<DiagramRow> rows,
-            int rowsInAll) {
-        this(header, unit, members, notes, rows, rowsInAll, List.of());
-    }
-
     /**
      * The diagram of a run; empty if there is nothing to draw.
      *
@@ -89,7 +78,7 @@ public record Diagram(
 
     /** The same without what the subject printed. */
     public Diagram withoutPrinted() {
-        return new Diagram(header, unit, members, notes, rows, rowsInAll);
+        return new Diagram(header, unit, members, notes, rows, rowsInAll, List.of());
     }
 
     /** What was printed just above that row; below the last row, for the number of rows. */

@@ -41,16 +41,4 @@ public record DiagramRow(
         down = List.copyOf(down);
         text = Diagram.legible(text);
     }
-
-    /** One that does not show the last call. */
-    public DiagramRow(
-            int leftOutBefore,
-            long at,
-            Optional<Integer> column,
-            char mark,
-            Optional<DiagramArrow> arrow,
-            List<Integer> down,
-            String text) {
-        this(leftOutBefore, at, column, mark, arrow, down, text, false);
-    }
 }

@@ -50,41 +50,6 @@ public record Lab(
         CourseTerms terms,
         JavaRelease java) {
 
-    /** One as its card has it. */
-    public Lab(
-            String id,
-            int place,
-            String title,
-            Hours hours,
-            int passMark,
-            Part exercise,
-            Optional<Part> bonus,
-            Optional<Class<?>> simulation,
-            Map<String, Class<?>> over,
-            List<Guarantee> guarantees,
-            List<ClassicMistake> classicMistakes,
-            Set<String> essential,
-            Map<String, List<String>> hints,
-            Map<String, Clause> clauses) {
-        this(
-                id,
-                place,
-                title,
-                hours,
-                passMark,
-                exercise,
-                bonus,
-                simulation,
-                over,
-                guarantees,
-                classicMistakes,
-                essential,
-                hints,
-                clauses,
-                CourseTerms.NONE,
-                JavaRelease.DEFAULT);
-    }
-
     /**
      * What learners need for a lab who know Java.
      *

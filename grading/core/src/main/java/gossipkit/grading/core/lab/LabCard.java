@@ -1,5 +1,6 @@
 package gossipkit.grading.core.lab;
 
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.remote.host.Contract;
 import gossipkit.tests.RuleBroken;
@@ -66,7 +67,9 @@ public final class LabCard {
                 mistakes(exercise),
                 Collections.unmodifiableSet(essential),
                 Collections.unmodifiableMap(hints),
-                Collections.unmodifiableMap(clauses));
+                Collections.unmodifiableMap(clauses),
+                CourseTerms.NONE,
+                JavaRelease.DEFAULT);
     }
 
     private static Lab.Hours hours(CardNode hours) {

@@ -55,35 +55,6 @@ public record CheckReport(
         suspects = suspects == null ? Suspects.NONE : suspects;
     }
 
-    /** One of a scene. */
-    public CheckReport(
-            String id,
-            boolean essential,
-            boolean hidden,
-            List<Rule> rules,
-            Outcome outcome,
-            List<Rule> broken,
-            Optional<Message> message,
-            List<String> hints,
-            Optional<String> replay,
-            Optional<Diagram> diagram,
-            boolean alone) {
-        this(
-                id,
-                essential,
-                hidden,
-                rules,
-                outcome,
-                broken,
-                message,
-                hints,
-                replay,
-                diagram,
-                alone,
-                false,
-                Suspects.NONE);
-    }
-
     /** What a report says of that result. */
     public static CheckReport of(CheckResult result) {
         CheckInfo check = result.check();

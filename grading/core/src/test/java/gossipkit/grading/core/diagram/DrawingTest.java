@@ -60,8 +60,9 @@ class DrawingTest {
     @Test
     void noLineIsDrawnForWhoIsDown() {
         DiagramRow crash =
-                new DiagramRow(0, 1, Optional.of(0), DiagramRow.CRASH, Optional.empty(), List.of(), "crashed");
-        DiagramRow after = new DiagramRow(0, 2, Optional.of(1), DiagramRow.CALL, Optional.empty(), List.of(0), "");
+                new DiagramRow(0, 1, Optional.of(0), DiagramRow.CRASH, Optional.empty(), List.of(), "crashed", false);
+        DiagramRow after =
+                new DiagramRow(0, 2, Optional.of(1), DiagramRow.CALL, Optional.empty(), List.of(0), "", false);
         Drawing drawing = drawing(crash, after, after);
 
         assertThat(drawing.lifelines().get(0).path()).endsWith("V" + y(drawing, 0));
@@ -71,7 +72,8 @@ class DrawingTest {
     @Test
     void longTextIsCutButToldInItsTitle() {
         String text = "word ".repeat(40).strip();
-        Step step = drawing(new DiagramRow(4, 7, Optional.empty(), DiagramRow.NOTE, Optional.empty(), List.of(), text))
+        Step step = drawing(new DiagramRow(
+                        4, 7, Optional.empty(), DiagramRow.NOTE, Optional.empty(), List.of(), text, false))
                 .steps()
                 .get(0);
 
@@ -81,8 +83,8 @@ class DrawingTest {
     }
 
     private static Drawing drawing(DiagramRow... rows) {
-        return Drawing.of(
-                new Diagram("", "ms", List.of("node1", "node2", "node3"), List.of(), List.of(rows), rows.length));
+        return Drawing.of(new Diagram(
+                "", "ms", List.of("node1", "node2", "node3"), List.of(), List.of(rows), rows.length, List.of()));
     }
 
     private static DiagramRow sent(int from, int to, long arrival) {
@@ -90,12 +92,13 @@ class DrawingTest {
     }
 
     private static DiagramRow called(long atMillis, int column) {
-        return new DiagramRow(0, atMillis, Optional.of(column), DiagramRow.CALL, Optional.empty(), List.of(), "tick()");
+        return new DiagramRow(
+                0, atMillis, Optional.of(column), DiagramRow.CALL, Optional.empty(), List.of(), "tick()", false);
     }
 
     private static DiagramRow row(long atMillis, Optional<DiagramArrow> arrow) {
         Optional<Integer> sender = arrow.map(DiagramArrow::from);
-        return new DiagramRow(0, atMillis, sender, DiagramRow.LIFE, arrow, List.of(), "text");
+        return new DiagramRow(0, atMillis, sender, DiagramRow.LIFE, arrow, List.of(), "text", false);
     }
 
     private static int x(Drawing drawing, int column) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.fixtures.Swim;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,9 @@ class CheckCatalogueTest {
                 List.of(),
                 Set.of(),
                 Map.of(),
-                Map.of());
+                Map.of(),
+                CourseTerms.NONE,
+                JavaRelease.DEFAULT);
         assertThatThrownBy(() -> CheckCatalogue.of(lab))
                 .isInstanceOf(GraderFault.class)
                 .hasMessage("the kit is damaged: no check for item bootstrap of the lab nowhere");

@@ -3,11 +3,13 @@ package gossipkit.grading.core.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Rubric;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Guarantee;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
@@ -171,6 +173,8 @@ class PassTest {
                 List.of(mistakes),
                 Set.of(),
                 Map.of(),
-                Map.of());
+                Map.of(),
+                CourseTerms.NONE,
+                JavaRelease.DEFAULT);
     }
 }

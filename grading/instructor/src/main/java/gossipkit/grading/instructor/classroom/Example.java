@@ -61,7 +61,7 @@ public record Example(String check, String message, Optional<Diagram> run, boole
                         mask.apply(row.text()),
                         row.lastCall()))
                 .toList();
-        return new Diagram(run.header(), run.unit(), run.members(), run.notes(), rows, run.rowsInAll());
+        return new Diagram(run.header(), run.unit(), run.members(), run.notes(), rows, run.rowsInAll(), List.of());
     }
 
     /** The run as text, if there is one. */

@@ -13,6 +13,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.instructor.classroom.ClassReport.Setting;
 import gossipkit.grading.instructor.classroom.Entry.Sources;
 import gossipkit.grading.instructor.classroom.KnownMistakes.KnownMistake;
@@ -164,7 +165,9 @@ final class Classes {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                false);
+                false,
+                false,
+                Suspects.NONE);
     }
 
     private static CheckReport said(CheckReport check, Message message, Diagram diagram) {
@@ -179,7 +182,9 @@ final class Classes {
                 List.of(),
                 Optional.empty(),
                 Optional.of(diagram),
-                false);
+                false,
+                false,
+                Suspects.NONE);
     }
 
     private static GradeReport report(Verdict verdict, Optional<String> reason, List<ItemReport> items) {

@@ -9,6 +9,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.instructor.mutation.MutantResult.Status;
@@ -153,6 +154,8 @@ final class SmallReport {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                false);
+                false,
+                false,
+                Suspects.NONE);
     }
 }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Part;
@@ -178,7 +180,9 @@ class StaleLabTest {
                 LAB.classicMistakes(),
                 LAB.essential(),
                 hints,
-                LAB.clauses());
+                LAB.clauses(),
+                CourseTerms.NONE,
+                JavaRelease.DEFAULT);
     }
 
     @Test

@@ -13,6 +13,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.result.Suspects;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -194,6 +195,8 @@ public final class Reports {
                                         ? Diagrams.saying(HOSTILE)
                                         : Diagrams.of(name))
                         .filter(drawn -> wrong),
-                false);
+                false,
+                false,
+                Suspects.NONE);
     }
 }

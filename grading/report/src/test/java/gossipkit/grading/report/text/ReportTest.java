@@ -17,6 +17,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.report.html.ReportPage;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,7 +48,9 @@ class ReportTest {
                             + " the sender."),
             Optional.of("refutation.dead-claim-is-refuted~1~AZpbZYdb"),
             Optional.of(Diagrams.of("leave()")),
-            true);
+            true,
+            false,
+            Suspects.NONE);
     private static final CheckReport BRIEF = check(
             "refutation.old-claims",
             false,
@@ -257,7 +260,9 @@ class ReportTest {
                 List.of(),
                 Optional.empty(),
                 Optional.of(Diagrams.of(diagram)),
-                alone);
+                alone,
+                false,
+                Suspects.NONE);
     }
 
     @Test
@@ -321,6 +326,8 @@ class ReportTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                false);
+                false,
+                false,
+                Suspects.NONE);
     }
 }
