@@ -31,7 +31,7 @@ public enum Strategy {
     SWIM(Map.of());
 
     /** The option and the scenario key. It chooses the lab, so it has no effect on a scenario of that lab. */
-    public static final Key KEY = new StrategyKey();
+    public static final Key KEY = Key.of("strategy", "NAME", "How news spreads.", (run, text) -> run);
 
     private static final int NEVER = 1_000_000;
     private static final int VALUE_CHARS_MAX = 60;
@@ -143,33 +143,5 @@ public enum Strategy {
                 .collect(Collectors.joining(", "));
         return "strategy is deprecated: for " + label() + ", use " + KitCommand.of("simulate", subject) + options
                 + (ignored.isEmpty() ? "" : " (ignored, since only swim has them: " + ignored + ")");
-    }
-
-    private record StrategyKey() implements Key {
-
-        @Override
-        public String word() {
-            return "strategy";
-        }
-
-        @Override
-        public String form() {
-            return "NAME";
-        }
-
-        @Override
-        public String meaning() {
-            return "How news spreads.";
-        }
-
-        @Override
-        public boolean isRepeatable() {
-            return false;
-        }
-
-        @Override
-        public Scenario read(Scenario run, String text) {
-            return run;
-        }
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
-import gossipkit.grading.cluster.simulation.ScenarioKey;
+import gossipkit.grading.cluster.simulation.Key;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
@@ -75,7 +75,7 @@ class SimulatePageTest {
     @Test
     void everyFaultHasItsLine() throws IOException {
         String page = page();
-        assertThat(Stream.of(ScenarioKey.values()).filter(ScenarioKey::isRepeatable))
+        assertThat(Key.all().stream().filter(Key::isRepeatable))
                 .allSatisfy(key -> assertThat(page).contains("| `--" + key.word() + " "));
     }
 }

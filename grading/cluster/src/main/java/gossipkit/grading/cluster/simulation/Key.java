@@ -1,38 +1,35 @@
 package gossipkit.grading.cluster.simulation;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Something that can be said about a run: an option of {@code kit simulate}, and a key of a scenario file. */
-public interface Key {
+/**
+ * Something that can be said about a run: an option of {@code kit simulate}, and a key of a scenario file.
+ *
+ * @param word as it is written: {@code probe-interval}
+ * @param form what its value looks like
+ * @param meaning a sentence for the help
+ * @param isRepeatable whether it can be given more than once
+ * @param reader applies a value to a run, or throws an {@link IllegalArgumentException} if it does not fit that run
+ */
+public record Key(
+        String word, String form, String meaning, boolean isRepeatable, BiFunction<Scenario, String, Scenario> reader) {
 
-    /** As it is written: {@code probe-interval}. */
-    String word();
-
-    /** What its value looks like. */
-    String form();
-
-    /** What it says, in a sentence for help. */
-    String meaning();
-
-    /** Whether it can be said more than once. */
-    boolean isRepeatable();
-
-    /**
-     * The run, with that said about it.
-     *
-     * @throws IllegalArgumentException if that cannot be said of that run
-     */
-    Scenario read(Scenario run, String text);
+    /** A key that can be given once. */
+    public static Key of(String word, String form, String meaning, BiFunction<Scenario, String, Scenario> reader) {
+        return new Key(word, form, meaning, false, reader);
+    }
 
     /** All of them, in the order in which they are read: what comes later may depend on what came before. */
-    static List<Key> all() {
-        List<Key> all = new ArrayList<>();
-        Stream.of(ScenarioKey.values()).filter(key -> !key.isRepeatable()).forEach(all::add);
-        all.addAll(List.of(SiteKey.values()));
-        all.addAll(SettingKey.all());
-        Stream.of(ScenarioKey.values()).filter(Key::isRepeatable).forEach(all::add);
-        return all;
+    public static List<Key> all() {
+        return Stream.of(ScenarioKey.BASICS, SiteKey.ALL, SettingKey.all(), ScenarioKey.FAULTS)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Whether the user said anything about this key. */
+    public boolean isIn(List<Said> said) {
+        return said.stream().anyMatch(one -> one.key() == this);
     }
 }

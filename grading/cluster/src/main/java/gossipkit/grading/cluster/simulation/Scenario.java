@@ -104,7 +104,7 @@ public record Scenario(
     }
 
     private Scenario read(Said one) {
-        return one.key().read(this, one.value().strip());
+        return one.key().reader().apply(this, one.value().strip());
     }
 
     /** The same with another seed. */

@@ -5,25 +5,28 @@ import gossipkit.tests.swim.simulation.PoolSimulation;
 import gossipkit.tests.swim.simulation.SwimSimulation;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.BiFunction;
 
 /** What can be said about the data centres of a run. */
-public enum SiteKey implements Key {
-    SITES(
+public final class SiteKey {
+
+    public static final Key SITES = Key.of(
+            "sites",
             "NAME=N,...",
             "Put the members into data centres: east=10,west=10. Without sizes, the sites share --nodes evenly. A fault"
                     + " may name a site in place of its members.",
-            SiteKey::sites),
-    WAN_LATENCY("MIN..MAX", "How long a message takes between sites (default 80..120ms).", (run, text) -> {
-        Quantities.Range range = Quantities.latency(text);
-        return run.withSites(sitesOf(run).withLatency(range.min(), range.max()));
-    }),
-    WAN_LOSS(
+            SiteKey::sites);
+    public static final Key WAN_LATENCY = Key.of(
+            "wan-latency", "MIN..MAX", "How long a message takes between sites (default 80..120ms).", (run, text) -> {
+                Quantities.Range range = Quantities.latency(text);
+                return run.withSites(sitesOf(run).withLatency(range.min(), range.max()));
+            });
+    public static final Key WAN_LOSS = Key.of(
+            "wan-loss",
             "SHARE",
             "Share of messages between sites that are lost, in addition to --loss (default none).",
-            (run, text) -> run.withSites(sitesOf(run).withLoss(Quantities.share(text)))),
-    TOPOLOGY(
+            (run, text) -> run.withSites(sitesOf(run).withLoss(Quantities.share(text))));
+    public static final Key TOPOLOGY = Key.of(
+            "topology",
             "flat|pools",
             "swim: One cluster over all sites (flat, the default), or a fast pool in each site and a slow pool of"
                     + " bridges between them (pools).",
@@ -38,45 +41,9 @@ public enum SiteKey implements Key {
     private static final Duration LATENCY_MIN = Duration.ofMillis(80);
     private static final Duration LATENCY_MAX = Duration.ofMillis(120);
 
-    private final String form;
-    private final String meaning;
-    private final BiFunction<Scenario, String, Scenario> reader;
+    static final List<Key> ALL = List.of(SITES, WAN_LATENCY, WAN_LOSS, TOPOLOGY);
 
-    SiteKey(String form, String meaning, BiFunction<Scenario, String, Scenario> reader) {
-        this.form = form;
-        this.meaning = meaning;
-        this.reader = reader;
-    }
-
-    @Override
-    public String word() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    @Override
-    public String form() {
-        return form;
-    }
-
-    @Override
-    public String meaning() {
-        return meaning;
-    }
-
-    @Override
-    public boolean isRepeatable() {
-        return false;
-    }
-
-    @Override
-    public Scenario read(Scenario run, String text) {
-        return reader.apply(run, text);
-    }
-
-    /** Whether the user said anything about this key. */
-    public boolean isIn(List<Said> said) {
-        return said.stream().anyMatch(one -> one.key() == this);
-    }
+    private SiteKey() {}
 
     private static Scenario sites(Scenario run, String text) {
         return run.withSites(new Sites(SiteList.parse(text, run.settings().members()), LATENCY_MIN, LATENCY_MAX, 0));

@@ -87,7 +87,7 @@ class ClusterRunnerTest {
 
     @Test
     void theSameSeedGivesTheSameBytesAndAnotherSeedOthers() {
-        Map<ScenarioKey, String> storm = Map.of(
+        Map<Key, String> storm = Map.of(
                 ScenarioKey.NODES, "15", ScenarioKey.LOSS, "10%", ScenarioKey.CRASH, "3@10s", ScenarioKey.FOR, "30s");
         ClusterRun run = run(storm);
         assertThat(SimulationJson.of(run, Map.of())).isEqualTo(SimulationJson.of(run(storm), Map.of()));
@@ -97,7 +97,7 @@ class ClusterRunnerTest {
         assertThat(SimulationJson.of(run(other), Map.of())).isNotEqualTo(SimulationJson.of(run, Map.of()));
     }
 
-    private static ClusterRun run(Map<ScenarioKey, String> said) {
+    private static ClusterRun run(Map<Key, String> said) {
         return run(said(said));
     }
 
@@ -105,7 +105,7 @@ class ClusterRunnerTest {
         return new ClusterRunner<>(List.of(reference), Scenario.of(LAB, said), LAB, Optional.empty()).run(now -> {});
     }
 
-    private static List<Said> said(Map<ScenarioKey, String> said) {
+    private static List<Said> said(Map<Key, String> said) {
         List<Said> all = new ArrayList<>();
         said.forEach((key, value) -> all.add(new Said(key, value, "--" + key.word())));
         return all;

@@ -193,7 +193,7 @@ class ScenarioFileTest {
         return Files.writeString(folder.resolve("scenario.yaml"), text);
     }
 
-    private static Said said(ScenarioKey key, String value) {
+    private static Said said(Key key, String value) {
         return new Said(key, value, "--" + key.word());
     }
 }
