@@ -77,7 +77,7 @@ public record Envelope(String label, Optional<Encryption> encryption) {
         PushbackInputStream stream = new PushbackInputStream(from);
         int first = readByte(stream);
         if (first == Handshakes.FIRST_BYTE) {
-            throw Mismatch.ofTls(Handshakes.USES_TLS);
+            throw new Mismatch(Mismatch.Layer.TLS, Handshakes.USES_TLS);
         }
         stream.unread(first);
         return openReply(afterLabel(stream));
@@ -91,7 +91,8 @@ public record Envelope(String label, Optional<Encryption> encryption) {
             throw new Malformed("unknown message type " + type);
         }
         if ((type == Type.ENCRYPTED) != encryption.isPresent()) {
-            throw Mismatch.ofKey(
+            throw new Mismatch(
+                    Mismatch.Layer.KEY,
                     encryption.isPresent()
                             ? "it does not encrypt its messages. Start this node without --encrypt."
                             : "it encrypts its messages. Give the cluster's key with --encrypt.");
@@ -117,8 +118,10 @@ public record Envelope(String label, Optional<Encryption> encryption) {
             stream.unread(type);
         }
         if (!Arrays.equals(theirs, labelBytes())) {
-            throw Mismatch.ofLabel("it has " + describe(new String(theirs, StandardCharsets.UTF_8))
-                    + ", but this node has " + describeLabel() + ". If both belong to one cluster, check --label.");
+            throw new Mismatch(
+                    Mismatch.Layer.LABEL,
+                    "it has " + describe(new String(theirs, StandardCharsets.UTF_8)) + ", but this node has "
+                            + describeLabel() + ". If both belong to one cluster, check --label.");
         }
         return stream;
     }
@@ -128,7 +131,8 @@ public record Envelope(String label, Optional<Encryption> encryption) {
             return encryption.orElseThrow().decrypt(message, authenticated);
         } catch (Malformed e) {
             // A member that is too old for labels encrypts its error reply without ours, which looks like another key.
-            throw Mismatch.ofKey(
+            throw new Mismatch(
+                    Mismatch.Layer.KEY,
                     label.isEmpty()
                             ? "it does not use this node's key. Check --encrypt."
                             : "it does not use this node's key, or is too old for labels. Check --encrypt and --label.");

@@ -39,6 +39,11 @@ final class Fields {
         return fields;
     }
 
+    /** Reads the map that follows the type byte of a message. */
+    static Fields afterType(byte[] message, int bytesMax) throws IOException {
+        return read(MessagePack.newDefaultUnpacker(message, 1, message.length - 1), bytesMax);
+    }
+
     private static Object value(MessageUnpacker from, int bytesMax) throws IOException {
         ValueType type = from.getNextFormat().getValueType();
         switch (type) {

@@ -17,22 +17,9 @@ public final class Mismatch extends Malformed {
         KEY
     }
 
-    private Mismatch(Layer layer, String advice) {
+    public Mismatch(Layer layer, String advice) {
         super(advice);
         this.layer = layer;
-    }
-
-    /** Only one side uses TLS, or a certificate is refused. */
-    public static Mismatch ofTls(String advice) {
-        return new Mismatch(Layer.TLS, advice);
-    }
-
-    static Mismatch ofLabel(String advice) {
-        return new Mismatch(Layer.LABEL, advice);
-    }
-
-    static Mismatch ofKey(String advice) {
-        return new Mismatch(Layer.KEY, advice);
     }
 
     public Layer layer() {

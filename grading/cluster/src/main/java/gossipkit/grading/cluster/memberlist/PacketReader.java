@@ -29,9 +29,6 @@ public final class PacketReader {
 
     private static final int MEMBERS_MAX = 10_000;
     private static final int WRAPPINGS_MAX = 8;
-    private static final int BYTE_MASK = 0xff;
-    private static final int SHORT_MASK = 0xffff;
-    private static final long INT_MASK = 0xffff_ffffL;
     private static final String BAD_MSGPACK = "invalid or incomplete msgpack";
 
     private final Envelope envelope;
@@ -78,10 +75,10 @@ public final class PacketReader {
 
     private static void compound(ByteBuffer buffer, int depth, List<Packet> to) throws IOException {
         require(buffer.remaining() > 0, "a compound message without a count");
-        int[] lengths = new int[buffer.get() & BYTE_MASK];
+        int[] lengths = new int[Byte.toUnsignedInt(buffer.get())];
         require(buffer.remaining() >= lengths.length * Short.BYTES, "a compound message without its lengths");
         for (int i = 0; i < lengths.length; i++) {
-            lengths[i] = buffer.getShort() & SHORT_MASK;
+            lengths[i] = Short.toUnsignedInt(buffer.getShort());
         }
         for (int length : lengths) {
             require(buffer.remaining() >= length, "a compound message that is cut off");
@@ -93,7 +90,7 @@ public final class PacketReader {
 
     private static byte[] checked(ByteBuffer buffer) throws Malformed {
         require(buffer.remaining() > Integer.BYTES, "a checksum of nothing");
-        long expected = buffer.getInt() & INT_MASK;
+        long expected = Integer.toUnsignedLong(buffer.getInt());
         byte[] rest = rest(buffer);
         CRC32 crc = new CRC32();
         crc.update(rest);

@@ -2,11 +2,9 @@ package gossipkit.grading.cluster.memberlist;
 
 import gossipkit.net.Bytes;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessagePackException;
 
 /** The few messages of Serf, which runs on top of memberlist, that a member cannot do without. */
@@ -38,9 +36,7 @@ public final class SerfMessage {
             return OptionalLong.empty();
         }
         try {
-            return OptionalLong.of(
-                    Fields.read(MessagePack.newDefaultUnpacker(Arrays.copyOfRange(bytes, 1, bytes.length)), BYTES_MAX)
-                            .number(CLOCK));
+            return OptionalLong.of(Fields.afterType(bytes, BYTES_MAX).number(CLOCK));
         } catch (IOException | MessagePackException e) {
             return OptionalLong.empty();
         }

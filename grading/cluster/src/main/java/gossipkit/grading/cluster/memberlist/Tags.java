@@ -3,10 +3,8 @@ package gossipkit.grading.cluster.memberlist;
 import gossipkit.net.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessagePackException;
 
 /** What members say about themselves, in Serf's form. */
@@ -36,8 +34,7 @@ public final class Tags {
             return Map.of("role", new String(bytes, StandardCharsets.UTF_8));
         }
         try {
-            return Fields.read(MessagePack.newDefaultUnpacker(Arrays.copyOfRange(bytes, 1, bytes.length)), BYTES_MAX)
-                    .texts();
+            return Fields.afterType(bytes, BYTES_MAX).texts();
         } catch (IOException | MessagePackException e) {
             return Map.of("unreadable", meta.hex());
         }

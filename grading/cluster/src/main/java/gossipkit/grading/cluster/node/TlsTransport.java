@@ -109,12 +109,14 @@ final class TlsTransport implements Transport {
     private Socket shakeHands(Socket connection) throws IOException {
         byte[] first = connection.getInputStream().readNBytes(1);
         if (first.length == 1 && first[0] != Handshakes.FIRST_BYTE) {
-            throw Mismatch.ofTls(Handshakes.USES_NO_TLS);
+            throw new Mismatch(Mismatch.Layer.TLS, Handshakes.USES_NO_TLS);
         }
         try {
             return tls.accept(connection, new ByteArrayInputStream(first));
         } catch (IOException e) {
-            throw Handshakes.explain(e).<IOException>map(Mismatch::ofTls).orElse(e);
+            throw Handshakes.explain(e)
+                    .<IOException>map(advice -> new Mismatch(Mismatch.Layer.TLS, advice))
+                    .orElse(e);
         }
     }
 
