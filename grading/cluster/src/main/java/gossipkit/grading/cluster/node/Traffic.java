@@ -4,9 +4,6 @@ import gossipkit.grading.cluster.memberlist.Packet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Collectors;
 
 /** Counts what a node sends, receives and refuses. Any thread may count. */
 public final class Traffic {
@@ -14,47 +11,37 @@ public final class Traffic {
     /** Upper ends of the classes of answer times, in milliseconds; there is one more without an end. */
     public static final List<Long> MILLIS = List.of(1L, 2L, 5L, 10L, 20L, 50L, 100L, 200L, 500L, 1_000L);
 
-    private final Map<String, LongAdder> sent = new ConcurrentSkipListMap<>();
-    private final Map<String, LongAdder> received = new ConcurrentSkipListMap<>();
-    private final Map<String, LongAdder> refused = new ConcurrentSkipListMap<>();
-    private final LongAdder[] answers = new LongAdder[MILLIS.size() + 1];
-    private final LongAdder answerNanos = new LongAdder();
-    private final LongAdder refutations = new LongAdder();
+    private final Map<String, Long> sent = new TreeMap<>();
+    private final Map<String, Long> received = new TreeMap<>();
+    private final Map<String, Long> refused = new TreeMap<>();
+    private final long[] answers = new long[MILLIS.size() + 1];
+    private long answerNanos;
+    private long refutations;
 
-    Traffic() {
-        for (int i = 0; i < answers.length; i++) {
-            answers[i] = new LongAdder();
-        }
+    synchronized void send(Packet packet) {
+        sent.merge(packet.getClass().getSimpleName(), 1L, Long::sum);
     }
 
-    void send(Packet packet) {
-        add(sent, packet.getClass().getSimpleName());
+    synchronized void receive(Packet packet) {
+        received.merge(packet.getClass().getSimpleName(), 1L, Long::sum);
     }
 
-    void receive(Packet packet) {
-        add(received, packet.getClass().getSimpleName());
-    }
-
-    void refuse(DropReason why) {
-        add(refused, why.text());
-    }
-
-    private static void add(Map<String, LongAdder> to, String kind) {
-        to.computeIfAbsent(kind, fresh -> new LongAdder()).increment();
+    synchronized void refuse(DropReason why) {
+        refused.merge(why.text(), 1L, Long::sum);
     }
 
     /** A member has answered a Ping after so long. */
-    void answer(long nanos) {
+    synchronized void answer(long nanos) {
         int place = 0;
         while (place < MILLIS.size() && nanos > MILLIS.get(place) * 1_000_000) {
             place++;
         }
-        answers[place].increment();
-        answerNanos.add(nanos);
+        answers[place]++;
+        answerNanos += nanos;
     }
 
-    void refute() {
-        refutations.increment();
+    synchronized void refute() {
+        refutations++;
     }
 
     /**
@@ -75,18 +62,13 @@ public final class Traffic {
             double answerSeconds,
             long refutations) {}
 
-    Counts counts() {
-        long[] classes = new long[answers.length];
-        for (int i = 0; i < classes.length; i++) {
-            classes[i] = answers[i].sum();
-        }
+    synchronized Counts counts() {
         return new Counts(
-                sums(sent), sums(received), sums(refused), classes, answerNanos.sum() / 1e9, refutations.sum());
-    }
-
-    private static Map<String, Long> sums(Map<String, LongAdder> counts) {
-        return counts.entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, entry -> entry.getValue().sum(), Long::sum, TreeMap::new));
+                new TreeMap<>(sent),
+                new TreeMap<>(received),
+                new TreeMap<>(refused),
+                answers.clone(),
+                answerNanos / 1e9,
+                refutations);
     }
 }
