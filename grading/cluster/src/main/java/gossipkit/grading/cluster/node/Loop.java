@@ -19,13 +19,7 @@ final class Loop implements Executor, AutoCloseable {
 
     private final Consumer<Throwable> onFault;
     private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
-            1,
-            work -> {
-                Thread made = new Thread(work, "node");
-                made.setDaemon(true);
-                return made;
-            },
-            new ThreadPoolExecutor.DiscardPolicy());
+            1, work -> Transport.daemon("loop", work), new ThreadPoolExecutor.DiscardPolicy());
 
     /** @param onFault hears of what is thrown: a task that threw would not be repeated, and nobody would know why */
     Loop(Consumer<Throwable> onFault) {

@@ -36,11 +36,8 @@ public final class NodeServer implements AutoCloseable {
     private final Node node;
     private final HttpServer server;
     private final EventStream events = new EventStream();
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, work -> {
-        Thread thread = new Thread(work, "node-http");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads =
+            Executors.newFixedThreadPool(THREADS, work -> Transport.daemon("http", work));
 
     /** @throws IOException if it cannot have that port */
     public NodeServer(Node node, Address address) throws IOException {

@@ -33,9 +33,7 @@ public final class TypedCommands {
 
     /** Reads standard input from now on. */
     public void start() {
-        Thread thread = new Thread(this::read, "node-typed");
-        thread.setDaemon(true);
-        thread.start();
+        Transport.daemon("typed", this::read).start();
     }
 
     private void read() {
