@@ -7,43 +7,26 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 
 /** How the crashes of a run are noticed. */
 final class Detections implements ClusterState.Follower {
 
-    /** Whose beliefs count. */
-    interface Observers {
-
-        /** Whether that member's belief about the other one counts. */
-        boolean include(int who, int about);
-
-        /** Whether all of them are right about that member. */
-        boolean areRightAbout(int member);
-    }
-
-    private final Observers observers;
+    private final BiPredicate<Integer, Integer> observes;
+    private final IntPredicate allAreRight;
     private final List<Detection> all = new ArrayList<>();
     /** Where in the list the crash of a member stands that is being noticed. */
     private final Map<Integer, Integer> open = new HashMap<>();
 
-    /** By all members. */
-    Detections(ClusterState state) {
-        this(new Observers() {
-            @Override
-            public boolean include(int who, int about) {
-                return true;
-            }
-
-            @Override
-            public boolean areRightAbout(int member) {
-                return state.wrongAbout(member) == 0;
-            }
-        });
-    }
-
-    Detections(Observers observers) {
-        this.observers = observers;
+    /**
+     * @param observes whether the belief of the first member about the second counts
+     * @param allAreRight whether all beliefs that count about a member are true
+     */
+    Detections(BiPredicate<Integer, Integer> observes, IntPredicate allAreRight) {
+        this.observes = observes;
+        this.allAreRight = allAreRight;
     }
 
     @Override
@@ -61,7 +44,7 @@ final class Detections implements ClusterState.Follower {
 
     @Override
     public void belief(long atMillis, int who, int about, Belief now) {
-        if (!observers.include(who, about)) {
+        if (!observes.test(who, about)) {
             return;
         }
         if (now == Belief.SUSPECT) {
@@ -73,7 +56,7 @@ final class Detections implements ClusterState.Follower {
     }
 
     private void look(int member, long nowMillis) {
-        if (open.containsKey(member) && observers.areRightAbout(member)) {
+        if (open.containsKey(member) && allAreRight.test(member)) {
             update(member, detection -> detection.know(nowMillis));
             open.remove(member);
         }

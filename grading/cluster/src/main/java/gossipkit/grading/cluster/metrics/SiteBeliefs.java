@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Counts what SWIM members believe about other sites. Members are numbers from 0 here, and from 1 in {@link Sites}. */
-final class SiteBeliefs implements ClusterState.Follower, Detections.Observers {
+final class SiteBeliefs implements ClusterState.Follower {
 
     private final Sites sites;
     private final ClusterState state;
-    private final Detections detections = new Detections(this);
+    private final Detections detections = new Detections(this::areApart, this::areRightAbout);
     private final Map<String, Long> millisWithoutBridge = new LinkedHashMap<>();
     private final Map<Site, Long> withoutBridgeSince = new HashMap<>();
     private long falseSuspicions;
@@ -31,13 +31,11 @@ final class SiteBeliefs implements ClusterState.Follower, Detections.Observers {
         state.follow(this);
     }
 
-    @Override
-    public boolean include(int who, int about) {
+    private boolean areApart(int who, int about) {
         return sites.areApart(who + 1, about + 1);
     }
 
-    @Override
-    public boolean areRightAbout(int member) {
+    private boolean areRightAbout(int member) {
         Site home = sites.of(member + 1);
         return IntStream.concat(IntStream.range(0, home.first() - 1), IntStream.range(home.last(), sites.members()))
                 .noneMatch(who -> state.isWrong(who, member));
@@ -46,7 +44,7 @@ final class SiteBeliefs implements ClusterState.Follower, Detections.Observers {
     void see(TraceEvent event) {
         Alarm.of(event, state)
                 .filter(alarm -> alarm.state() == MemberState.SUSPECT && alarm.isFalse() && !alarm.adopted())
-                .filter(alarm -> include(alarm.who(), alarm.about()))
+                .filter(alarm -> areApart(alarm.who(), alarm.about()))
                 .ifPresent(alarm -> falseSuspicions++);
     }
 

@@ -17,7 +17,7 @@ final class SwimCount {
 
     SwimCount(ClusterState state) {
         this.state = state;
-        detections = new Detections(state);
+        detections = new Detections((who, about) -> true, member -> state.wrongAbout(member) == 0);
         state.follow(detections);
     }
 

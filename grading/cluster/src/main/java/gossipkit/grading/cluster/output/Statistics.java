@@ -34,10 +34,8 @@ final class Statistics {
     }
 
     static List<Statistic> of(ClusterRun run) {
-        List<Statistic> usual = run.counts()
-                .swim()
-                .map(swim -> new Statistics(run, swim).all())
-                .orElseGet(() -> NewsStatistics.of(run));
+        List<Statistic> usual =
+                run.counts().swim().map(swim -> new Statistics(run, swim).all()).orElseGet(() -> ofNews(run));
         // The formulas assume one cluster on one network.
         return run.counts().sites().isEmpty()
                 ? usual
@@ -67,17 +65,14 @@ final class Statistics {
 
     /** How long it took, after something had happened, until all that were up were right about everybody. */
     private List<Statistic> agreement(Agreement agreement) {
-        String what = agreement.what().stream().map(Happening::text).collect(Collectors.joining(", "));
-        String title = "all agree after " + (what.isEmpty() ? "the start" : what);
+        Statistic time = timeUntil("all agree", agreement).with(expected(agreement.what()));
+        List<Statistic> all = new ArrayList<>(List.of(time));
         long since = agreement.sinceMillis();
-        String id = "agreement." + since;
-        List<Statistic> all = new ArrayList<>();
-        all.add(Statistic.after(id, title, since, agreement.agreedMillis()).with(expected(agreement.what())));
         double roundMillis = run.scenario().round().toMillis();
         agreement
                 .agreedMillis()
-                .ifPresent(agreed -> all.add(
-                        Statistic.of(id + ".rounds", "  in rounds", Unit.ROUNDS, (agreed - since) / roundMillis)));
+                .ifPresent(agreed -> all.add(Statistic.of(
+                        time.id() + ".rounds", "  in rounds", Unit.ROUNDS, (agreed - since) / roundMillis)));
         return all;
     }
 
@@ -134,25 +129,22 @@ final class Statistics {
     }
 
     /** The figures of a run in which news spreads among members that do not watch each other. */
-    private static final class NewsStatistics {
+    private static List<Statistic> ofNews(ClusterRun run) {
+        List<Statistic> all = new ArrayList<>();
+        run.counts().agreements().forEach(agreement -> all.add(timeUntil("all know", agreement)));
+        Traffic traffic = run.counts().traffic();
+        Traffic.Sum sent = traffic.all();
+        all.add(Statistic.of("messages", "messages sent", Unit.MESSAGES, sent.messages()));
+        traffic.sent().forEach((kind, sum) -> all.add(Statistic.sent(kind, sum)));
+        traffic.lost().forEach((why, lost) -> all.add(Statistic.lost("messages lost: " + why, why, lost, run)));
+        all.add(Statistic.of("bytes", "bytes sent", Unit.BYTES, sent.bytes()));
+        return all;
+    }
 
-        private NewsStatistics() {}
-
-        static List<Statistic> of(ClusterRun run) {
-            List<Statistic> all = new ArrayList<>();
-            run.counts().agreements().forEach(agreement -> {
-                String what = agreement.what().stream().map(Happening::text).collect(Collectors.joining(", "));
-                String title = "all know after " + (what.isEmpty() ? "the start" : what);
-                long since = agreement.sinceMillis();
-                all.add(Statistic.after("agreement." + since, title, since, agreement.agreedMillis()));
-            });
-            Traffic traffic = run.counts().traffic();
-            Traffic.Sum sent = traffic.all();
-            all.add(Statistic.of("messages", "messages sent", Unit.MESSAGES, sent.messages()));
-            traffic.sent().forEach((kind, sum) -> all.add(Statistic.sent(kind, sum)));
-            traffic.lost().forEach((why, lost) -> all.add(Statistic.lost("messages lost: " + why, why, lost, run)));
-            all.add(Statistic.of("bytes", "bytes sent", Unit.BYTES, sent.bytes()));
-            return all;
-        }
+    private static Statistic timeUntil(String outcome, Agreement agreement) {
+        String what = agreement.what().stream().map(Happening::text).collect(Collectors.joining(", "));
+        String title = outcome + " after " + (what.isEmpty() ? "the start" : what);
+        long since = agreement.sinceMillis();
+        return Statistic.after("agreement." + since, title, since, agreement.agreedMillis());
     }
 }
