@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The known mistakes of a lab: those of the exercise sheet first, by letter, then the kit's own, by id.
@@ -44,13 +43,9 @@ record MutantCatalogue(Lab lab, List<MutantDiff> diffs) {
         List<MutantCatalogue> labs = new ArrayList<>();
         try {
             CodeSources.read(CodeSources.of(MutantCatalogue.class), root -> {
-                try (Stream<Path> folders = Files.list(root.resolve("gossipkit/mutants"))) {
-                    for (Path folder : folders.filter(Files::isDirectory)
-                            .sorted(PathOrder.PORTABLE)
-                            .toList()) {
-                        String lab = folder.getFileName().toString().replace("/", "");
-                        labs.add(in(folder, Labs.of(lab)));
-                    }
+                for (Path folder : PathOrder.list(root.resolve("gossipkit/mutants"), Files::isDirectory)) {
+                    String lab = folder.getFileName().toString().replace("/", "");
+                    labs.add(in(folder, Labs.of(lab)));
                 }
             });
             return labs;
@@ -124,13 +119,9 @@ record MutantCatalogue(Lab lab, List<MutantDiff> diffs) {
     /** The diffs in that folder, by the ids of their mutants. */
     static SortedMap<String, Path> files(Path folder) throws IOException {
         SortedMap<String, Path> files = new TreeMap<>();
-        try (Stream<Path> entries = Files.list(folder)) {
-            entries.forEach(file -> {
-                String name = file.getFileName().toString();
-                if (name.endsWith(EXTENSION)) {
-                    files.put(name.substring(0, name.length() - EXTENSION.length()), file);
-                }
-            });
+        for (Path file : PathOrder.list(folder, entry -> entry.toString().endsWith(EXTENSION))) {
+            String name = file.getFileName().toString();
+            files.put(name.substring(0, name.length() - EXTENSION.length()), file);
         }
         return files;
     }

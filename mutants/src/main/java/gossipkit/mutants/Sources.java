@@ -1,5 +1,6 @@
 package gossipkit.mutants;
 
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The Java files of a folder. */
 final class Sources {
@@ -26,12 +26,8 @@ final class Sources {
             throw new UsageError("no folder " + folder + " with the reference's sources");
         }
         TreeMap<String, String> sources = new TreeMap<>();
-        try (Stream<Path> entries = Files.list(folder)) {
-            for (Path file :
-                    entries.filter(entry -> entry.toString().endsWith(".java")).toList()) {
-                sources.put(
-                        file.getFileName().toString(), TextFile.contentOf(file).replace("\r\n", "\n"));
-            }
+        for (Path file : PathOrder.list(folder, entry -> entry.toString().endsWith(".java"))) {
+            sources.put(file.getFileName().toString(), TextFile.contentOf(file).replace("\r\n", "\n"));
         }
         return sources;
     }

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Stream;
 
 /**
  * Tells which labs the learner has begun, without compiling them.
@@ -62,11 +61,8 @@ public record Starters(KitFolder kit) {
     /** Without white space, which git and editors change on their own. */
     private String code(Lab lab) throws IOException {
         StringBuilder code = new StringBuilder();
-        try (Stream<Path> files = Files.list(kit.exercise(lab))) {
-            for (Path file :
-                    files.filter(Starters::isSource).sorted(PathOrder.PORTABLE).toList()) {
-                code.append(TextFile.contentOf(file));
-            }
+        for (Path file : PathOrder.list(kit.exercise(lab), Starters::isSource)) {
+            code.append(TextFile.contentOf(file));
         }
         // One character for each byte of UTF-8, as in the checksums of earlier releases.
         byte[] bytes = code.toString().replaceAll("\\s", "").getBytes(StandardCharsets.UTF_8);

@@ -7,8 +7,10 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Where classes were loaded from. */
@@ -56,11 +58,22 @@ public final class CodeSources {
     public static SortedMap<String, Path> filesIn(Path folder) throws IOException {
         SortedMap<String, Path> files = new TreeMap<>();
         try (Stream<Path> found = Files.walk(folder)) {
-            found.filter(Files::isRegularFile)
-                    .forEach(
-                            file -> files.put(folder.relativize(file).toString().replace('\\', '/'), file));
+            found.filter(Files::isRegularFile).forEach(file -> files.put(PathOrder.nameIn(folder, file), file));
         }
         return files;
+    }
+
+    /** The contents of the wanted files in a folder or jar, by their paths in it. */
+    public static SortedMap<String, byte[]> contents(Path place, Predicate<String> wanted) throws IOException {
+        SortedMap<String, byte[]> contents = new TreeMap<>();
+        read(place, root -> {
+            for (Map.Entry<String, Path> file : filesIn(root).entrySet()) {
+                if (wanted.test(file.getKey())) {
+                    contents.put(file.getKey(), Files.readAllBytes(file.getValue()));
+                }
+            }
+        });
+        return contents;
     }
 
     /** Does something with a tree of classes. */

@@ -1,7 +1,12 @@
 package gossipkit.grading.core.base;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The natural order of paths ignores case on Windows, and so would change reports and checksums. */
 public final class PathOrder {
@@ -14,5 +19,17 @@ public final class PathOrder {
     /** The path with {@code /} between its parts. */
     public static String withSlashes(Path path) {
         return path.toString().replace(path.getFileSystem().getSeparator(), "/");
+    }
+
+    /** The path of a file inside a folder, with slashes. */
+    public static String nameIn(Path folder, Path file) {
+        return folder.relativize(file).toString().replace('\\', '/');
+    }
+
+    /** The wanted entries of a folder, in the portable order. */
+    public static List<Path> list(Path folder, Predicate<Path> wanted) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.filter(wanted).sorted(PORTABLE).toList();
+        }
     }
 }

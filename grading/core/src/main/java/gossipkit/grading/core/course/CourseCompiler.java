@@ -11,12 +11,10 @@ import gossipkit.grading.core.course.CourseSources.Source;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -58,10 +56,7 @@ final class CourseCompiler {
                 for (JavaRelease release : units.keySet()) {
                     javac(units.get(release), release, visible, classes.path());
                 }
-                for (Map.Entry<String, Path> file :
-                        CodeSources.filesIn(classes.path()).entrySet()) {
-                    entries.put(file.getKey(), Files.readAllBytes(file.getValue()));
-                }
+                entries.putAll(CodeSources.contents(classes.path(), path -> true));
             }
         }
         return entries;

@@ -103,11 +103,10 @@ public record CourseFolder(Path root) {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.filter(entry ->
-                            !LEFTOVER.matcher(entry.getFileName().toString()).matches())
-                    .sorted(PathOrder.PORTABLE)
-                    .toList();
+        try {
+            return PathOrder.list(
+                    folder,
+                    entry -> !LEFTOVER.matcher(entry.getFileName().toString()).matches());
         } catch (IOException e) {
             throw new UsageError(folder + " cannot be read: " + FileErrors.reason(e), e);
         }
@@ -127,10 +126,5 @@ public record CourseFolder(Path root) {
             files.addAll(Files.isDirectory(entry) ? files(entry) : List.of(entry));
         }
         return files;
-    }
-
-    /** The path of a file as a jar has it, if that folder is the top of the jar. */
-    static String nameIn(Path folder, Path file) {
-        return folder.relativize(file).toString().replace('\\', '/');
     }
 }

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.course;
 
 import gossipkit.grading.core.base.NearestNames;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.UsageError;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +100,7 @@ final class CourseLayout {
             for (Path file : CourseFolder.withoutNotes(lab)) {
                 if (!Files.isRegularFile(file) || !nameOf(file).endsWith(extension)) {
                     throw new UsageError(file + ": the kit would not use this. The name of " + what + " ends in "
-                            + extension + ", and the file lies directly in " + CourseFolder.nameIn(course.root(), lab));
+                            + extension + ", and the file lies directly in " + PathOrder.nameIn(course.root(), lab));
                 }
             }
         }
@@ -116,7 +117,7 @@ final class CourseLayout {
         requireOnly(folder, MODULES);
         Path card = course.card(lab);
         if (!Files.isRegularFile(card)) {
-            throw new UsageError(folder + " is not a lab: there is no " + CourseFolder.nameIn(folder, card));
+            throw new UsageError(folder + " is not a lab: there is no " + PathOrder.nameIn(folder, card));
         }
         requireOwnPackages(folder, "exercise", List.of("gossipkit/" + lab, "gossipkit/exercise/" + lab));
         for (String module : List.of("tests", "solution", "mutants")) {

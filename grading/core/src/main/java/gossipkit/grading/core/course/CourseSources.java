@@ -1,6 +1,7 @@
 package gossipkit.grading.core.course;
 
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.TextFile;
@@ -61,7 +62,7 @@ final class CourseSources {
     }
 
     private static void addAll(SortedMap<String, Source> module, String lab, Path top) {
-        CourseFolder.files(top).forEach(file -> add(module, lab, CourseFolder.nameIn(top, file), file));
+        CourseFolder.files(top).forEach(file -> add(module, lab, PathOrder.nameIn(top, file), file));
     }
 
     private static void add(SortedMap<String, Source> module, String lab, String name, Path file) {

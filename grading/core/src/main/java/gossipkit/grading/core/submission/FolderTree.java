@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -76,7 +77,7 @@ final class FolderTree implements SourceTree {
 
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            String path = root.relativize(file).toString().replace('\\', '/');
+            String path = PathOrder.nameIn(root, file);
             if (SourceTree.isAuthored(path)) {
                 walked.put(path, file);
             }

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.tests.story.Names;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The entries of a folder of submissions, and what their names say.
@@ -123,8 +123,8 @@ public record Download(
     }
 
     private static List<Path> entries(Path folder) {
-        try (Stream<Path> found = Files.list(folder)) {
-            return found.sorted(Comparator.comparing(Download::nameOf)).toList();
+        try {
+            return PathOrder.list(folder, entry -> true);
         } catch (IOException e) {
             throw new UsageError(folder + " cannot be read: " + e.getClass().getSimpleName());
         }

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
@@ -97,7 +98,7 @@ final class ExerciseFolder {
     }
 
     String pathOf(Path file) {
-        return root.relativize(file).toString().replace('\\', '/');
+        return PathOrder.nameIn(root, file);
     }
 
     boolean isOfTests(Source source) {

@@ -72,7 +72,7 @@ public final class BuiltGrader {
         Predicate<String> belongs = path ->
                 isOfGrader(path) && !isCardOfAnother(path, labs) && (withHiddenChecks || !Contents.isHidden(path));
         for (Map.Entry<String, Class<?>> module : MODULES.entrySet()) {
-            modules.put(module.getKey(), entries(module.getValue(), belongs));
+            modules.put(module.getKey(), CodeSources.contents(CodeSources.of(module.getValue()), belongs));
         }
         CourseClasses course = new CourseClasses(new KitFolder(kit), labs);
         modules.get("gossipkit-exercise").putAll(course.vocabularies());
@@ -81,7 +81,7 @@ public final class BuiltGrader {
                 .put(
                         Fingerprint.RESOURCE,
                         Fingerprint.resourceFor(labs, withHiddenChecks).getBytes(StandardCharsets.UTF_8));
-        libraries = contents(new KitFolder(kit).learnersLibraries(), path -> path.endsWith(".jar"));
+        libraries = CodeSources.contents(new KitFolder(kit).learnersLibraries(), path -> path.endsWith(".jar"));
         if (labs.stream().anyMatch(lab -> needsTestLibraries(lab, withHiddenChecks))) {
             addTestLibraries(kit);
         }
@@ -116,7 +116,8 @@ public final class BuiltGrader {
     }
 
     private void addTestLibraries(Path kit) throws IOException {
-        testLibraries.putAll(contents(new KitFolder(kit).learnersTestLibraries(), path -> path.endsWith(".jar")));
+        testLibraries.putAll(
+                CodeSources.contents(new KitFolder(kit).learnersTestLibraries(), path -> path.endsWith(".jar")));
     }
 
     /** JUnit 4, Hamcrest and Truth travel only with the labs that use them, since platforms limit the size of a package. */
@@ -214,22 +215,6 @@ public final class BuiltGrader {
     private static boolean isCardOfAnother(String path, Collection<Lab> labs) {
         return path.matches("gossipkit/tests/[a-z]+/lab\\.yaml")
                 && labs.stream().noneMatch(lab -> path.contains("/" + lab + "/"));
-    }
-
-    private static SortedMap<String, byte[]> entries(Class<?> one, Predicate<String> belongs) throws IOException {
-        SortedMap<String, byte[]> entries = new TreeMap<>();
-        CodeSources.read(CodeSources.of(one), root -> entries.putAll(contents(root, belongs)));
-        return entries;
-    }
-
-    private static SortedMap<String, byte[]> contents(Path folder, Predicate<String> belongs) throws IOException {
-        SortedMap<String, byte[]> contents = new TreeMap<>();
-        for (Map.Entry<String, Path> file : CodeSources.filesIn(folder).entrySet()) {
-            if (belongs.test(file.getKey())) {
-                contents.put(file.getKey(), Files.readAllBytes(file.getValue()));
-            }
-        }
-        return contents;
     }
 
     private String hash() {

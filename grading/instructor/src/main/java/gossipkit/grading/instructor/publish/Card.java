@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The card of a lab, for a learning platform: what the kit knows of the lab, and the facts that its author adds. */
 public final class Card {
@@ -107,8 +106,8 @@ public final class Card {
     }
 
     private static List<Path> variants(KitFolder kit, Lab lab) {
-        try (Stream<Path> entries = Files.list(kit.variants(lab))) {
-            return entries.filter(Files::isDirectory).sorted(PathOrder.PORTABLE).toList();
+        try {
+            return PathOrder.list(kit.variants(lab), Files::isDirectory);
         } catch (IOException e) {
             throw new GraderFault("cannot write the card: " + e.getMessage(), e);
         }
@@ -125,7 +124,7 @@ public final class Card {
 
     /** Below the kit's root, and the same on every system. */
     static String path(KitFolder kit, Path file) {
-        return kit.root().relativize(file).toString().replace('\\', '/');
+        return PathOrder.nameIn(kit.root(), file);
     }
 
     /**

@@ -10,10 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -39,17 +39,8 @@ record CourseClasses(KitFolder kit, Collection<Lab> labs) {
     }
 
     private SortedMap<String, byte[]> entries(Optional<Path> jar, String module) throws IOException {
-        SortedMap<String, byte[]> entries = new TreeMap<>();
-        if (jar.isPresent()) {
-            CodeSources.read(jar.get(), root -> {
-                for (Map.Entry<String, Path> file : CodeSources.filesIn(root).entrySet()) {
-                    if (labs.stream().anyMatch(lab -> isOf(lab, module, file.getKey()))) {
-                        entries.put(file.getKey(), Files.readAllBytes(file.getValue()));
-                    }
-                }
-            });
-        }
-        return entries;
+        Predicate<String> wanted = entry -> labs.stream().anyMatch(lab -> isOf(lab, module, entry));
+        return jar.isPresent() ? CodeSources.contents(jar.get(), wanted) : new TreeMap<>();
     }
 
     /** An own lab may have packages of any name, so its sources tell what is its own. */

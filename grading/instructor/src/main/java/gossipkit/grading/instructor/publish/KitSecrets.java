@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -81,7 +82,7 @@ public final class KitSecrets {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file :
                     files.filter(path -> path.toString().endsWith(".java")).toList()) {
-                texts.put(root.relativize(file).toString().replace('\\', '/'), TextFile.contentOf(file));
+                texts.put(PathOrder.nameIn(root, file), TextFile.contentOf(file));
             }
         }
         return texts;

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The classes of a lab exist, compile against its interface, and can be loaded. Nothing of them runs. */
 final class ClassesReview {
@@ -74,8 +73,8 @@ final class ClassesReview {
         if (!Files.isDirectory(parent)) {
             return List.of();
         }
-        try (Stream<Path> entries = Files.list(parent)) {
-            return entries.filter(Files::isDirectory).sorted(PathOrder.PORTABLE).toList();
+        try {
+            return PathOrder.list(parent, Files::isDirectory);
         } catch (IOException e) {
             throw new GraderFault(parent + " cannot be read: " + e.getMessage(), e);
         }
