@@ -3,10 +3,7 @@ package gossipkit.grading.core.submission;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.lab.Lab;
-import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,23 +45,11 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
         others.remove(bonus);
         TypeIndex<String> helpers = new TypeIndex<>();
         others.forEach((file, text) -> helpers.add(file, Outline.of(text)));
-        Set<String> ofBase = neededBy(lab.exercise().file(), helpers);
-        neededBy(bonus, helpers).stream().filter(file -> !ofBase.contains(file)).forEach(others::remove);
+        Set<String> ofBase = helpers.reachedFrom(List.of(lab.exercise().file()), files);
+        helpers.reachedFrom(List.of(bonus), files).stream()
+                .filter(file -> !ofBase.contains(file))
+                .forEach(others::remove);
         return new SubjectSources(name, lab, others, selection);
-    }
-
-    private Set<String> neededBy(String start, TypeIndex<String> helpers) {
-        Set<String> needed = new HashSet<>();
-        Deque<String> next = new ArrayDeque<>(List.of(start));
-        while (!next.isEmpty()) {
-            String file = next.remove();
-            if (needed.add(file)) {
-                String text = files.getOrDefault(file, "");
-                helpers.usedBy(Outline.of(text).packageName(), new References(text))
-                        .forEach(type -> next.addAll(helpers.declaring(type)));
-            }
-        }
-        return needed;
     }
 
     /** A hash of its code. Comments and layout do not change it, so it cannot stand for a report that has line numbers. */

@@ -6,10 +6,8 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -147,12 +145,10 @@ final class TestSearch {
     private static Set<String> tests(SortedMap<String, String> texts, TypeIndex<String> types) {
         Set<String> tests = new TreeSet<>(texts.keySet());
         tests.removeIf(path -> !USES_TEST_LIBRARY.matcher(texts.get(path)).find());
-        Map<String, Set<String>> parents = new TreeMap<>();
+        Map<String, List<String>> parents = new TreeMap<>();
         texts.forEach((path, text) -> {
             if (!tests.contains(path) && INHERITS.matcher(text).find()) {
-                Set<String> used = parents.computeIfAbsent(path, first -> new TreeSet<>());
-                types.usedBy(Outline.of(text).packageName(), new References(text))
-                        .forEach(type -> used.addAll(types.declaring(type)));
+                parents.put(path, types.filesUsedBy(text));
             }
         });
         boolean grown = true;
@@ -168,16 +164,8 @@ final class TestSearch {
     private static SortedMap<String, String> testsAndHelpers(SortedMap<String, String> texts) {
         TypeIndex<String> types = new TypeIndex<>();
         texts.forEach((path, text) -> types.add(path, Outline.of(text)));
-        Deque<String> next = new ArrayDeque<>(tests(texts, types));
-        SortedMap<String, String> needed = new TreeMap<>();
-        while (!next.isEmpty()) {
-            String path = next.remove();
-            String text = texts.get(path);
-            if (needed.put(path, text) == null) {
-                types.usedBy(Outline.of(text).packageName(), new References(text))
-                        .forEach(type -> next.addAll(types.declaring(type)));
-            }
-        }
+        SortedMap<String, String> needed = new TreeMap<>(texts);
+        needed.keySet().retainAll(types.reachedFrom(tests(texts, types), texts));
         return needed.isEmpty() ? texts : needed;
     }
 }

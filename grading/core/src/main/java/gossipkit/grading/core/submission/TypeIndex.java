@@ -1,7 +1,11 @@
 package gossipkit.grading.core.submission;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +36,26 @@ final class TypeIndex<F> {
     /** The files that declare the type with that full name. */
     List<F> declaring(String type) {
         return files.getOrDefault(type, List.of());
+    }
+
+    /** The files that declare a type which that source uses. */
+    List<F> filesUsedBy(String source) {
+        return usedBy(Outline.of(source).packageName(), new References(source)).stream()
+                .flatMap(type -> declaring(type).stream())
+                .toList();
+    }
+
+    /** Those files, and all that they use, directly or not. */
+    Set<F> reachedFrom(Collection<F> start, Map<F, String> sources) {
+        Set<F> reached = new HashSet<>();
+        Deque<F> next = new ArrayDeque<>(start);
+        while (!next.isEmpty()) {
+            F file = next.remove();
+            if (reached.add(file)) {
+                next.addAll(filesUsedBy(sources.getOrDefault(file, "")));
+            }
+        }
+        return reached;
     }
 
     /** The full names of the types in this index that a file in that package needs in order to compile. */
