@@ -60,11 +60,8 @@ public final class TrustedCompiler {
 
     private SortedMap<String, byte[]> compile(SubjectSources all) {
         CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, all.lab());
-        try {
-            return javac.compile(all, files -> MemoryFiles.vocabularyOnly(files, all.lab()), units -> {}, messages);
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
+        return Ungradable.orFault(
+                () -> javac.compile(all, files -> MemoryFiles.vocabularyOnly(files, all.lab()), units -> {}, messages));
     }
 
     private static String packageOf(int number) {

@@ -41,4 +41,19 @@ public final class Ungradable extends Exception {
     public GraderFault asFault() {
         return new GraderFault(subject + " cannot be graded: " + getMessage(), this);
     }
+
+    /** Reads, compiles or loads a subject. */
+    @FunctionalInterface
+    public interface Attempt<T> {
+        T run() throws Ungradable;
+    }
+
+    /** Runs an attempt on one of the kit's own subjects, whose failure is a {@link GraderFault}. */
+    public static <T> T orFault(Attempt<T> attempt) {
+        try {
+            return attempt.run();
+        } catch (Ungradable why) {
+            throw why.asFault();
+        }
+    }
 }

@@ -70,14 +70,10 @@ public record Soak(Lab lab, Optional<String> variant) {
     }
 
     private LoadedSubject load(Subjects subjects) {
-        try {
-            return subjects.load(
-                    variant.isEmpty()
-                            ? subjects.reference(lab).sources()
-                            : subjects.find(subjects.kit().variants(lab).resolve(variant.get())));
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
+        return Ungradable.orFault(() -> subjects.load(
+                variant.isEmpty()
+                        ? subjects.reference(lab).sources()
+                        : subjects.find(subjects.kit().variants(lab).resolve(variant.get()))));
     }
 
     /** A variant need not have the bonus. */

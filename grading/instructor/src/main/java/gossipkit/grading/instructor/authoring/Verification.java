@@ -192,14 +192,10 @@ public final class Verification {
     }
 
     private boolean changesTheBase(Subject mutant) {
-        try {
-            return !mutant.sources()
-                    .base()
-                    .files()
-                    .equals(reference.sources().base().files());
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
+        return Ungradable.orFault(() -> !mutant.sources()
+                .base()
+                .files()
+                .equals(reference.sources().base().files()));
     }
 
     private boolean failsOutsideTheBonus(LoadedSubject subject) {
@@ -279,19 +275,11 @@ public final class Verification {
     }
 
     private LoadedSubject load(Subject subject) {
-        try {
-            return subjects.load(subject.sources());
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
+        return Ungradable.orFault(() -> subjects.load(subject.sources()));
     }
 
     private LoadedSubject load(SubjectSources sources) {
         doing.accept(sources.name());
-        try {
-            return subjects.load(sources);
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
+        return Ungradable.orFault(() -> subjects.load(sources));
     }
 }

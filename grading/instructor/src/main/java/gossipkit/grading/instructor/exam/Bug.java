@@ -9,6 +9,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -48,11 +49,8 @@ public record Bug(KnownMutant mutant, String source) {
         KnownMutants mutants = new KnownMutants(kit);
         List<Bug> bugs = new ArrayList<>();
         for (KnownMutant mutant : KnownMutants.forOwnTests(lab, mutants.list())) {
-            try {
-                bugs.add(new Bug(mutant, OneFile.of(mutants.sources(mutant).base())));
-            } catch (Ungradable why) {
-                throw why.asFault();
-            }
+            SubjectSources sources = Ungradable.orFault(() -> mutants.sources(mutant));
+            bugs.add(new Bug(mutant, OneFile.of(sources.base())));
         }
         return bugs;
     }

@@ -154,11 +154,7 @@ public final class Examiner {
     }
 
     private LoadedSubject load(KnownMutant mutant) {
-        try {
-            return subjects.load(subjects.mutant(mutant).sources());
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
+        return Ungradable.orFault(() -> subjects.load(subjects.mutant(mutant).sources()));
     }
 
     private static List<SourceLine> lines(SourceLine deciding, List<SourceLine> unreached, Random random) {
