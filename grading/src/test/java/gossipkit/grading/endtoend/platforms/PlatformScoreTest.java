@@ -2,7 +2,6 @@ package gossipkit.grading.endtoend.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.instructor.publish.Platform;
@@ -129,7 +128,7 @@ class PlatformScoreTest {
     private Script evaluate(String grader) throws Exception {
         assertThat(Files.writeString(kit.resolve("grade.sh"), grader).toFile().setExecutable(true))
                 .isTrue();
-        Platform.VPL.writeFiles(Checkout.KIT, work, Swim.LAB);
+        Platform.VPL.writeFiles(work, Swim.LAB);
         assertThat(Script.run(work, List.of("./vpl_evaluate.sh"), Map.of()).status())
                 .isZero();
         Files.deleteIfExists(work.resolve("vpl_environment.sh"));
@@ -138,7 +137,7 @@ class PlatformScoreTest {
 
     private Script autograde(String grader) throws Exception {
         Programs.require("python3");
-        Platform.CLASSROOM50.writeFiles(Checkout.KIT, kit, Swim.LAB);
+        Platform.CLASSROOM50.writeFiles(kit, Swim.LAB);
         zip(grader);
         Map<String, String> runner = new HashMap<>();
         Stream.of("CLASSROOM", "ASSIGNMENT", "SUBMISSION_TAG", "COMMIT_URL", "RELEASE_URL", "REVIEW_URL")

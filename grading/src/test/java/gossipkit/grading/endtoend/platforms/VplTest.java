@@ -2,7 +2,6 @@ package gossipkit.grading.endtoend.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.publish.Platform;
@@ -32,7 +31,7 @@ class VplTest {
     @BeforeAll
     static void install() throws IOException {
         UnpackedKit.of(Platform.VPL, jail, Optional.empty());
-        Platform.VPL.writeFiles(Checkout.KIT, jail, Swim.LAB);
+        Platform.VPL.writeFiles(jail, Swim.LAB);
         String starter = Files.readString(KitFolder.find().exercise(Swim.LAB).resolve("GossipProtocol.java"));
         Files.writeString(
                 jail.resolve("GossipProtocol.java"),

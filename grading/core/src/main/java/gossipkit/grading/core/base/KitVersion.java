@@ -1,9 +1,5 @@
 package gossipkit.grading.core.base;
 
-import java.io.IOException;
-import java.io.StringReader;
-import java.util.Properties;
-
 /** Which version of the kit this is. */
 public final class KitVersion {
 
@@ -30,12 +26,6 @@ public final class KitVersion {
     }
 
     private static String property(String name) {
-        Properties properties = new Properties();
-        try {
-            properties.load(new StringReader(Resource.text(KitVersion.class, RESOURCE)));
-            return properties.getProperty(name);
-        } catch (IOException e) {
-            throw new GraderFault("cannot read " + RESOURCE, e);
-        }
+        return Resource.properties(Resource.text(KitVersion.class, RESOURCE)).getProperty(name);
     }
 }

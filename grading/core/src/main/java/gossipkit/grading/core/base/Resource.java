@@ -2,7 +2,10 @@ package gossipkit.grading.core.base;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Properties;
 
 /** Files among the kit's own classes. */
 public final class Resource {
@@ -22,5 +25,16 @@ public final class Resource {
         } catch (IOException | NullPointerException e) {
             throw new GraderFault("cannot read " + name, e);
         }
+    }
+
+    /** Parses the text of a properties file. */
+    public static Properties properties(String text) {
+        Properties properties = new Properties();
+        try {
+            properties.load(new StringReader(text));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return properties;
     }
 }

@@ -1,10 +1,7 @@
 package gossipkit.grading.core.course;
 
 import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Resource;
-import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +22,7 @@ public final class ActiveCourse {
     static final String VOCABULARIES = "vocabularies";
     static final String CHECKS = "checks";
 
-    private static final Properties ENTRIES = read();
+    private static final Properties ENTRIES = Resource.properties(text(INDEX).orElse(""));
 
     private ActiveCourse() {}
 
@@ -89,15 +86,5 @@ public final class ActiveCourse {
     private static Optional<String> text(String resource) {
         return Optional.ofNullable(ActiveCourse.class.getResource("/" + resource))
                 .map(found -> Resource.text(ActiveCourse.class, "/" + resource));
-    }
-
-    private static Properties read() {
-        Properties entries = new Properties();
-        try {
-            entries.load(new StringReader(text(INDEX).orElse("")));
-        } catch (IOException e) {
-            throw new GraderFault("cannot read " + INDEX, e);
-        }
-        return entries;
     }
 }

@@ -59,7 +59,7 @@ public final class CourseBuild {
      */
     public static List<Path> jars(
             CourseFolder course, Kit kit, Path cache, Function<String, JavaRelease> releaseOfLab) {
-        CourseLayout.check(course, kit.labs());
+        new CourseLayout(course, kit.labs()).check();
         try {
             return new CourseBuild(course, writable(cache)).jars(kit, releaseOfLab);
         } catch (IOException e) {

@@ -24,20 +24,13 @@ final class CourseLayout {
     private final CourseFolder course;
     private final List<String> ofKit;
 
-    private CourseLayout(CourseFolder course, List<String> ofKit) {
+    CourseLayout(CourseFolder course, List<String> ofKit) {
         this.course = course;
         this.ofKit = ofKit;
     }
 
-    /**
-     * @param ofKit the names of the kit's labs
-     * @throws UsageError about the first file that is out of place
-     */
-    static void check(CourseFolder course, List<String> ofKit) {
-        new CourseLayout(course, ofKit).check();
-    }
-
-    private void check() {
+    /** @throws UsageError for the first file or folder that is out of place */
+    void check() {
         requireCourse();
         requireOnly(course.root(), TOP);
         foldersIn(course.labs(), "labs/NAME").forEach(this::checkOwnLab);

@@ -3,6 +3,7 @@ package gossipkit.grading.core.diagram;
 import gossipkit.grading.core.base.ShortHashes;
 import gossipkit.tests.story.Story;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -124,10 +125,7 @@ final class DiagramReader {
                 arrow.label());
     }
 
-    private static List<Integer> columns(Iterable<String> some, List<String> members) {
-        List<Integer> columns = new ArrayList<>();
-        some.forEach(member -> columns.add(members.indexOf(member)));
-        columns.removeIf(column -> column < 0);
-        return columns;
+    private static List<Integer> columns(Collection<String> some, List<String> members) {
+        return some.stream().filter(members::contains).map(members::indexOf).toList();
     }
 }

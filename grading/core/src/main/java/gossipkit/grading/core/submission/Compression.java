@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
+import org.apache.commons.io.function.IOFunction;
 import org.tukaani.xz.SingleXZInputStream;
 
 /** What a tar, or any single file, is compressed with. The first bytes tell, whatever the file is called. */
@@ -21,15 +22,9 @@ enum Compression {
     XZ("fd377a585a00", in -> new SingleXZInputStream(in, UnpackLimit.MEMORY_KIB_MAX));
 
     private final byte[] signature;
-    private final Decoder decoder;
+    private final IOFunction<InputStream, InputStream> decoder;
 
-    /** Reads one compressed stream, and no byte after it. */
-    @FunctionalInterface
-    private interface Decoder {
-        InputStream open(InputStream in) throws IOException;
-    }
-
-    Compression(String signature, Decoder decoder) {
+    Compression(String signature, IOFunction<InputStream, InputStream> decoder) {
         this.signature = HexFormat.of().parseHex(signature);
         this.decoder = decoder;
     }
@@ -45,7 +40,7 @@ enum Compression {
         ByteArrayInputStream rest = new ByteArrayInputStream(file);
         while (beginsAt(file, file.length - rest.available())) {
             limit.countFile();
-            try (InputStream in = decoder.open(rest)) {
+            try (InputStream in = decoder.apply(rest)) {
                 parts.add(new ByteArrayInputStream(limit.readAll(in)));
             }
         }

@@ -25,8 +25,7 @@ final class ClassJson {
         root.put("kit", report.setting().kit());
         root.put("fingerprint", Fingerprint.of(report.setting().lab()));
         root.put("exercise", report.setting().lab().id());
-        report.setting().lab().terms().course().ifPresent(name -> root.put("course", name));
-        report.setting().lab().terms().deadline().ifPresent(time -> root.put("deadline", time));
+        report.setting().lab().terms().forEachField(root::put);
         root.set("seed", JsonText.seed(report.setting().seed()));
         root.put("isolation", report.setting().isolation());
         root.put("anonymous", report.setting().anonymous());

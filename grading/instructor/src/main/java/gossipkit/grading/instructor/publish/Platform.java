@@ -86,13 +86,13 @@ public enum Platform {
         // The zip comes first: if it is refused, nothing is written.
         zip.ifPresent(one ->
                 new OutputFolder(out).write(one.name(), file -> writeZip(file, kit.root(), lab, hiddenSeed)));
-        writeFiles(kit, out, lab);
+        writeFiles(out, lab);
         return Stream.concat(files.stream().map(Placed::path), zip.map(RuntimeZip::name).stream())
                 .toList();
     }
 
     /** Writes all but the zip. */
-    public void writeFiles(KitFolder kit, Path out, Lab lab) {
+    public void writeFiles(Path out, Lab lab) {
         for (Placed placed : files) {
             Path file = out.resolve(placed.path());
             String text = placed.text(lab);

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.classroom.table;
 
 import java.math.BigDecimal;
 import java.text.Normalizer;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,11 +38,7 @@ public final class Numbers {
             return Optional.empty();
         }
         BigDecimal number = new BigDecimal(parts.group("sign") + "0" + parts.group("whole") + "."
-                + orEmpty(parts.group("decimals")) + orEmpty(parts.group("power")));
+                + Objects.toString(parts.group("decimals"), "") + Objects.toString(parts.group("power"), ""));
         return Optional.of(number).filter(value -> value.abs().compareTo(LIMIT) < 0);
-    }
-
-    private static String orEmpty(String group) {
-        return group == null ? "" : group;
     }
 }
