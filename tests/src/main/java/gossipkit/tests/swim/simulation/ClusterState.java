@@ -45,7 +45,6 @@ public final class ClusterState implements Watcher<MembershipProtocol> {
     private final int[][] believers;
     private final int[] wrongOf;
     private final int[] wrongAbout;
-    private long wrong;
 
     /**
      * Nobody has heard of anybody.
@@ -100,11 +99,6 @@ public final class ClusterState implements Watcher<MembershipProtocol> {
 
     private IntStream active() {
         return members().filter(member -> processes[member].takesPart());
-    }
-
-    /** Whether all of them are. */
-    public boolean agreed() {
-        return wrong == 0;
     }
 
     /** How many that take part believe that of somebody. */
@@ -224,7 +218,6 @@ public final class ClusterState implements Watcher<MembershipProtocol> {
         int belief = beliefs[who][about];
         believers[belief][about] += step;
         if (!processes[about].agreesWith(Belief.at(belief))) {
-            wrong += step;
             wrongOf[who] += step;
             wrongAbout[about] += step;
         }

@@ -36,7 +36,6 @@ public final class Hops {
 
     private final byte[][][] hops;
     private int teller = ClusterState.NOBODY;
-    private int last;
     private Sum sum = Sum.NONE;
 
     Hops(int members) {
@@ -46,11 +45,6 @@ public final class Hops {
     /** Who told the member that speaks now; {@link ClusterState#NOBODY} if it has found out for itself. */
     public int teller() {
         return teller;
-    }
-
-    /** How far the last news came. */
-    public int last() {
-        return last;
     }
 
     /** Of all that members were told. */
@@ -80,12 +74,11 @@ public final class Hops {
     /** A member says that the subject with that place is in that state. */
     void change(int who, int subject, MemberState now) {
         byte[][] ofState = hops[now.ordinal()];
-        if (teller == ClusterState.NOBODY) {
-            last = 0;
-        } else {
-            last = Math.min(Byte.MAX_VALUE, ofState[teller][subject] + 1);
-            sum = sum.plus(last);
+        int distance = 0;
+        if (teller != ClusterState.NOBODY) {
+            distance = Math.min(Byte.MAX_VALUE, ofState[teller][subject] + 1);
+            sum = sum.plus(distance);
         }
-        ofState[who][subject] = (byte) last;
+        ofState[who][subject] = (byte) distance;
     }
 }
