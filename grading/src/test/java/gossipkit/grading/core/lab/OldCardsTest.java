@@ -22,7 +22,7 @@ class OldCardsTest {
                 .values();
 
         assertThat(cards).isNotEmpty().allSatisfy(card -> {
-            Lab lab = LabCard.read(card.toString(), TextFile.read(card));
+            Lab lab = LabCard.read(CardNode.read(card.toString(), TextFile.read(card)), Labs.class.getClassLoader());
             CheckCatalogue checks = CheckCatalogue.of(lab);
 
             assertThat(checks.guarantees()).hasSameSizeAs(lab.guarantees());

@@ -33,16 +33,10 @@ public final class LabCard {
         this.card = card;
     }
 
-    /** @throws UsageError if something in it is missing or wrong, with the line */
-    static Lab read(String file, String text) {
-        return read(CardNode.read(file, text));
-    }
-
-    static Lab read(CardNode card) {
-        return read(card, LabCard.class.getClassLoader());
-    }
-
-    /** Reads the card of an imported lab whose checks that class loader has. */
+    /**
+     * @param checks the class loader that has the checks, if the lab is an imported one
+     * @throws UsageError if something in the card is missing or wrong, with the line
+     */
     public static Lab read(CardNode card, ClassLoader checks) {
         return new LabCard(card, checks).lab();
     }

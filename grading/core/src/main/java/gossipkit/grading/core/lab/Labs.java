@@ -116,7 +116,10 @@ public final class Labs {
         }
         JavaRelease release = java().of(id);
         try {
-            return READ.computeIfAbsent(id, name -> LabCard.read(card(name)).with(release));
+            return READ.computeIfAbsent(
+                    id,
+                    name -> LabCard.read(card(name), Labs.class.getClassLoader())
+                            .with(release));
         } catch (UnsupportedClassVersionError ownLabInAHandout) {
             java().newest().requireAvailable();
             throw ownLabInAHandout;

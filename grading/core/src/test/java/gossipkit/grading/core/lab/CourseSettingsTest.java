@@ -172,7 +172,7 @@ public class CourseSettingsTest {
                 Resource.text(Labs.class, "/gossipkit/tests/versions/lab.yaml").replaceFirst("points: 10", "points: 0");
 
         assertThatExceptionOfType(UsageError.class)
-                .isThrownBy(() -> LabCard.read("lab.yaml", card))
+                .isThrownBy(() -> LabCard.read(CardNode.read("lab.yaml", card), Labs.class.getClassLoader()))
                 .withMessageMatching("lab.yaml, line \\d+: points must be at least 1.*course.yaml.*");
     }
 }

@@ -26,7 +26,7 @@ public record Comments(SortedMap<String, String> byMistake) {
     private static final Column COMMENT = Column.sentence("comment", "Comments", "Feedback", "Text", "Note");
 
     /** What {@link #of} reads. */
-    public static final Layout LAYOUT = Layout.of(CHECK, COMMENT);
+    public static final Layout LAYOUT = Layout.of(List.of(CHECK), COMMENT);
 
     /**
      * @param keys see {@link SharedMistake#possibleKeys}

@@ -16,10 +16,6 @@ final class NamedRows {
     private final int group;
     private final Function<String, Optional<Match>> submissions;
 
-    NamedRows(Roster roster, Table table) {
-        this(roster, table, name -> Optional.empty());
-    }
-
     /** @param submissions gives the authors if a text is the name of a submission */
     NamedRows(Roster roster, Table table, Function<String, Optional<Match>> submissions) {
         this.roster = roster;

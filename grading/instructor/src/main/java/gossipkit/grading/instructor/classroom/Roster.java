@@ -107,7 +107,7 @@ public final class Roster {
      * @throws UsageError if a row does not name one learner
      */
     public void addTeams(Table table) {
-        NamedRows names = new NamedRows(this, table);
+        NamedRows names = new NamedRows(this, table, name -> Optional.empty());
         int group = table.indexOf(PersonColumns.GROUP);
         // All rows are looked up first: a name must not be taken for a team that an earlier row has made.
         List<Learner> members = table.rows().stream().map(names::learnerIn).toList();

@@ -14,11 +14,6 @@ import java.util.stream.Stream;
  */
 public record Layout(List<Column> subjects, List<Column> values, List<Column> alternatives, String advice) {
 
-    /** A layout with only one subject column. */
-    public static Layout of(Column subject, Column... values) {
-        return of(List.of(subject), values);
-    }
-
     /** A layout whose advice is its default header. */
     public static Layout of(List<Column> subjects, Column... values) {
         String header = String.join(", ", names(subjects, List.of(values)));

@@ -66,7 +66,7 @@ public final class Table {
     public static List<List<String>> cellsOf(Path file, String... names) {
         List<Column> columns = Stream.of(names).map(Column::text).toList();
         Column[] values = columns.subList(1, columns.size()).toArray(Column[]::new);
-        Table table = read(file, Layout.of(columns.get(0), values), warning -> {});
+        Table table = read(file, Layout.of(List.of(columns.get(0)), values), warning -> {});
         List<Integer> indexes = columns.stream().map(table::indexOf).toList();
         return table.rows.stream()
                 .map(row -> indexes.stream().map(row::cell).toList())

@@ -23,7 +23,7 @@ class TableTest {
     private static final Column NAME = Column.text("name", "Student");
     private static final Column POINTS = Column.number("points", "Adjustment");
     private static final Column REASON = Column.sentence("reason");
-    private static final Layout LAYOUT = Layout.of(NAME, POINTS, REASON);
+    private static final Layout LAYOUT = Layout.of(List.of(NAME), POINTS, REASON);
     private static final List<String> HEADER = List.of("name", "points", "reason");
 
     private final List<String> warnings = new ArrayList<>();
