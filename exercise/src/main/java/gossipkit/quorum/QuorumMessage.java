@@ -21,7 +21,7 @@ public record QuorumMessage(Kind kind, Slot slot, Bytes payload, Certificate cer
         Objects.requireNonNull(certificate, "certificate");
     }
 
-    /** Of the certificate, only the serial: {@code ECHO bob:7946#0 78, certificate 3}. */
+    /** Shows only the serial of the certificate: {@code ECHO bob:7946#0 78, certificate 3}. */
     @Override
     public String toString() {
         return kind + " " + slot + " " + payload + ", certificate " + certificate.serial();

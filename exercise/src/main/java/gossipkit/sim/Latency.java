@@ -13,7 +13,9 @@ record Latency(long minMillis, long span) {
         return new Latency(Millis.roundedUp(min), Millis.roundedUp(max) - Millis.roundedUp(min) + 1);
     }
 
-    /** What {@code nextLong(bound)} makes of that number. Most messages have no copy, and need no division for one. */
+    /**
+     * What {@code nextLong(bound)} makes of a random draw. Most messages have no copy, and need no division for one.
+     */
     long millis(long draw) {
         return minMillis + (Long.bitCount(span) == 1 ? draw & span - 1 : (draw >>> 1) % span);
     }

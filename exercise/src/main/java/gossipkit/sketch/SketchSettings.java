@@ -28,17 +28,17 @@ public record SketchSettings(Shape shape, long salt, int precision) {
         return new SketchSettings(new Shape(9586, 7), 0, 10);
     }
 
-    /** The same with that shape. */
+    /** These settings with another shape. */
     public SketchSettings withShape(Shape newShape) {
         return new SketchSettings(newShape, salt, precision);
     }
 
-    /** The same with that salt. */
+    /** These settings with another salt. */
     public SketchSettings withSalt(long newSalt) {
         return new SketchSettings(shape, newSalt, precision);
     }
 
-    /** The same with that precision. */
+    /** These settings with another precision. */
     public SketchSettings withPrecision(int newPrecision) {
         return new SketchSettings(shape, salt, newPrecision);
     }

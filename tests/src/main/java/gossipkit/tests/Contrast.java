@@ -59,7 +59,7 @@ public final class Contrast {
         return collection instanceof Map<?, ?> ? "{" + joined + "}" : "[" + joined + "]";
     }
 
-    /** Those of a set are sorted: many sets have another order each time Java starts. */
+    /** The elements of a set are sorted: many sets have another order each time Java starts. */
     private static List<String> elements(Object value) {
         if (value instanceof Map<?, ?> map) {
             return map.entrySet().stream()

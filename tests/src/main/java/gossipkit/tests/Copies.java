@@ -105,7 +105,7 @@ public final class Copies {
 
     private record RecordShape(Constructor<?> constructor, List<Method> accessors) {
 
-        /** All of them are public. This only saves the access check of each call. */
+        /** The constructor and the accessors are public. This only saves the access check of each call. */
         RecordShape {
             constructor.setAccessible(true);
             accessors.forEach(accessor -> accessor.setAccessible(true));

@@ -38,17 +38,19 @@ public final class Draw {
         return below(cases) == 0;
     }
 
-    /** One of those numbers. */
+    /** Draws one of the numbers. */
     public int of(int... choices) {
         return choices[below(choices.length)];
     }
 
-    /** One of those. */
+    /** Draws one of the choices. */
     public <T> T of(List<T> choices) {
         return choices.get(below(choices.size()));
     }
 
-    /** All of those, some of them several times: a script that draws from this repeats what is rare in an even mix. */
+    /**
+     * All the choices, some of them several times: a script that draws from this repeats what is rare in an even mix.
+     */
     public <T> List<T> mix(List<T> choices) {
         List<T> mix = new ArrayList<>();
         choices.forEach(choice -> mix.addAll(Collections.nCopies(of(1, 1, 2, 5), choice)));
@@ -62,7 +64,7 @@ public final class Draw {
                 .toList();
     }
 
-    /** So many steps. */
+    /** A list of {@code count} steps from that supplier. */
     public <T> List<T> steps(int count, Supplier<T> step) {
         List<T> steps = new ArrayList<>();
         while (steps.size() < count) {

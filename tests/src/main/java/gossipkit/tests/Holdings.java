@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  *
  * @param member the member's name
  * @param held a short text for each thing that it holds, by the thing's name; empty if it has no view
- * @param expected the same for what it should hold; empty if no model watches it
+ * @param expected a short text for each thing that it should hold; empty if no model watches it
  * @param notes times that matter, such as {@code expires at 60000 ms}, by the name of a thing or of a timer
  */
 public record Holdings(
@@ -21,17 +21,20 @@ public record Holdings(
     private static Supplier<Holdings> offered;
     private static Run offeredIn;
 
-    /** Of a member that a model watches. Where the rules allow several states, pass the member's own as expected. */
+    /**
+     * The holdings of a member that a model watches. Where the rules allow several states, pass the member's own as
+     * expected.
+     */
     public static Holdings of(String member, Map<String, String> held, Map<String, String> expected) {
         return new Holdings(member, Optional.of(held), Optional.of(expected), Map.of());
     }
 
-    /** Of a member that no model watches. */
+    /** The holdings of a member that no model watches. */
     public static Holdings of(String member, Map<String, String> held) {
         return new Holdings(member, Optional.of(held), Optional.empty(), Map.of());
     }
 
-    /** Of a member whose interface does not show what it holds. */
+    /** The expected holdings of a member whose interface does not show what it holds. */
     public static Holdings expectedOf(String member, Map<String, String> expected) {
         return new Holdings(member, Optional.empty(), Optional.of(expected), Map.of());
     }

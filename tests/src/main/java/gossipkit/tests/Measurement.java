@@ -11,12 +11,12 @@ import java.util.Optional;
  */
 public record Measurement(String what, long value, Optional<String> about) {
 
-    /** One that is about no member in particular. */
+    /** A measurement that is about no member in particular. */
     public static Measurement of(String what, long value) {
         return new Measurement(what, value, Optional.empty());
     }
 
-    /** The same, shown by what happened to that member. */
+    /** This measurement, with the member whose part of the run shows it. */
     public Measurement about(String member) {
         return new Measurement(what, value, Optional.of(member));
     }

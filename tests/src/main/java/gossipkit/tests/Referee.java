@@ -51,15 +51,15 @@ public final class Referee {
         this.gap = gap;
     }
 
-    /** One for which those rules count, whatever their tasks are. No other finding ends the run. */
+    /** A referee for which those rules count, whatever their tasks are. No other finding ends the run. */
     public static Referee ofRules(String... rules) {
         return new Referee(null, Set.of(rules), 1);
     }
 
     /**
-     * One for a scene of that task. Those rules count, unless a later task is blamed. So does each mistake of this or an
-     * earlier task that would end a run. After such a mistake of a later task, which the learner need not have begun,
-     * the scene goes on and the referee {@linkplain #isLost is lost}.
+     * A referee for a scene of that task. Those rules count, unless a later task is blamed. So does each mistake of
+     * this or an earlier task that would end a run. After such a mistake of a later task, which the learner need not
+     * have begun, the scene goes on and the referee {@linkplain #isLost is lost}.
      */
     public static Referee ofScene(int task, String... rules) {
         Referee referee = ofRules(rules);

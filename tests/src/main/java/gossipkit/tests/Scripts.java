@@ -20,7 +20,7 @@ public final class Scripts {
     /** The tries of a check that takes {@link #growing} scripts. */
     public static final int TRIES = 60;
 
-    /** How many of them are large. */
+    /** How many of the {@link #TRIES} are large. */
     public static final int LARGE = 4;
 
     private static final int TAME = 12;
@@ -45,7 +45,7 @@ public final class Scripts {
     }
 
     /**
-     * The same for steps that are not {@link Simplifiable}.
+     * Scripts whose steps are not {@link Simplifiable}. Those of one name are the same in all checks of a grade.
      *
      * @param simpler returns a simpler step, or the same one if there is none
      */

@@ -22,7 +22,7 @@ public final class Tame {
         return lower;
     }
 
-    /** The same for a count. */
+    /** Counts from the least up to just below that one, spaced as by {@link #below}. */
     public static List<Integer> fewer(int count, int least) {
         return below(count, least).stream().map(Long::intValue).toList();
     }

@@ -64,7 +64,7 @@ public final class LoneMember<P> {
         return carryOut(text, call);
     }
 
-    /** The same for a method that returns nothing. */
+    /** The application calls a method of the member that returns nothing. */
     public void run(String text, Consumer<P> call) {
         call(text, called -> {
             call.accept(called);

@@ -76,7 +76,7 @@ public final class ManualGroup<P> {
         return carryOut(node, text, call);
     }
 
-    /** The same for a method that returns nothing. */
+    /** The application of a member calls a method that returns nothing. */
     public void run(int node, String text, Consumer<P> call) {
         call(node, text, member -> {
             call.accept(member);
@@ -91,7 +91,7 @@ public final class ManualGroup<P> {
         return envelope;
     }
 
-    /** The same, and it arrives at once. Returns the receiver's actions. */
+    /** The check sends a message in the name of a member, and it arrives at once. Returns the receiver's actions. */
     public Actions tell(int from, int to, Object message) {
         return arrives(sent(from, to, message));
     }

@@ -59,7 +59,7 @@ public final class Roles {
         return played.contains(Cluster.addressOf(node));
     }
 
-    /** The same protocol with members in these roles. A simulation can run it, too. */
+    /** That protocol with members in these roles. A simulation can run it, too. */
     public <P> Protocol<P> applyTo(Protocol<P> protocol) {
         return protocol.withMaker((self, random, clock) -> make(protocol, self, random, clockAt(self, clock)));
     }

@@ -89,7 +89,7 @@ public final class SimulatedGroup<P> {
         }
     }
 
-    /** The same. Returns the calls of honest members that it led to, in order. */
+    /** Acts on the cluster, and returns the calls of honest members that this led to, in order. */
     public List<Step<P>> record(Consumer<Cluster<P>> action) {
         List<Step<P>> steps = new ArrayList<>();
         Consumer<Step<P>> recorder = steps::add;

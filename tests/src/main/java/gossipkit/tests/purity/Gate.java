@@ -93,7 +93,7 @@ public final class Gate {
     }
 
     /**
-     * The same classes with substitutes and traps, and with an empty class for each forbidden type that they name.
+     * Returns the classes with substitutes and traps, and with an empty class for each forbidden type that they name.
      * Classes that cannot be rewritten are returned as they are, for {@link #violations} to refuse.
      *
      * @param classes class files by binary name

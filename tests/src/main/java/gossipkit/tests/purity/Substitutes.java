@@ -70,7 +70,7 @@ final class Substitutes {
     private Substitutes() {}
 
     /**
-     * The same classes, with the substitutes in them.
+     * Returns the classes with the substitutes in them.
      *
      * @param classes class files by binary name
      * @throws RuntimeException if one cannot be read or written

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  */
 public record Attack(int size, int faults, int liars, int strangers, String event, Consumer<AttackedGroup> script) {
 
-    /** With f liars, and no strangers. */
+    /** An attack with f liars, and no strangers. */
     static Attack of(int size, int faults, String event, Consumer<AttackedGroup> script) {
         return new Attack(size, faults, faults, 0, event, script);
     }

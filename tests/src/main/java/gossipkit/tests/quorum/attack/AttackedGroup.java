@@ -121,7 +121,7 @@ final class AttackedGroup {
         lie(from, to, kind, origin, payload, certificate(from, 0));
     }
 
-    /** The same, with that certificate. */
+    /** A message about the first slot of that origin, with that certificate. It arrives at once. */
     void lie(int from, int to, Kind kind, int origin, Bytes payload, Certificate shown) {
         members.tell(from, to, message(kind, origin, payload, shown));
     }
@@ -140,7 +140,7 @@ final class AttackedGroup {
         settle((to, message) -> 0);
     }
 
-    /** The same, but of those on their way, one with the lowest delay to its receiver arrives next. */
+    /** Lets all messages arrive. Of those on their way, one with the lowest delay to its receiver comes next. */
     void settle(ToLongBiFunction<Integer, QuorumMessage> delay) {
         int limit = MESSAGES_PER_PAIR_MAX * size() * size();
         while (!members.waiting().isEmpty() && arrived.size() < limit) {

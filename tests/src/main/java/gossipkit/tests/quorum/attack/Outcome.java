@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * What the honest members of a group have delivered in the end.
  *
  * @param broadcasts what they have broadcast
- * @param deliveries those of each of them
+ * @param deliveries what each of them has delivered
  */
 public record Outcome(List<Broadcast> broadcasts, Map<Address, List<Deliver>> deliveries) {
 

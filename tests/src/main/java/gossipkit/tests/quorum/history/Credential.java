@@ -65,7 +65,7 @@ public enum Credential {
     private static final Authority FORGER = new Authority(Bytes.utf8("a guess"));
     private static final int HASH_FACTOR = 31;
 
-    /** Those that break A2. */
+    /** The certificates that break A2. */
     static List<Credential> bad() {
         return Stream.of(values()).filter(one -> one.compareTo(FORGED) >= 0).toList();
     }

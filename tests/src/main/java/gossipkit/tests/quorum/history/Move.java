@@ -103,12 +103,12 @@ public sealed interface Move extends Simplifiable<Move>, OldMove
         return row.move();
     }
 
-    /** The same with other numbers for the members that it names. */
+    /** This move with other numbers for the members that it names. */
     default Move renumbering(IntUnaryOperator member) {
         return changing(one -> one.from(member.applyAsInt(one.sender())).of(member.applyAsInt(one.origin())));
     }
 
-    /** The same with that change to its message, if it has one. */
+    /** This move with that change to its message, if it has one. */
     default Move changing(UnaryOperator<Message> change) {
         return this;
     }

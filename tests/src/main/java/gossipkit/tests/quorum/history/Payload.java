@@ -43,7 +43,7 @@ public enum Payload {
     /** Another one for each sender. */
     OWN_STORY(null);
 
-    /** Those that do not depend on the group. */
+    /** The payloads that do not depend on the group. */
     static final List<Payload> SMALL = List.of(values()).subList(0, FULL.ordinal());
 
     private static final int BYTE_VALUES = 256;

@@ -36,7 +36,7 @@ public final class Certificates {
         return shown.equals(issue(shown.group(), shown.holder(), shown.serial(), shown.expires()));
     }
 
-    /** The same with another serial and expiry. A forged one is left as it is. */
+    /** That certificate with another serial and expiry. A forged one is left as it is. */
     static Certificate reissued(Certificate old, long serial, Instant expires) {
         return isGenuine(old) ? issue(old.group(), old.holder(), serial, expires) : old;
     }

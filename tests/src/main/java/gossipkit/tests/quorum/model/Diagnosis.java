@@ -26,7 +26,7 @@ public final class Diagnosis {
     private record Cause(int task, String clause) {}
 
     private final Cause cause;
-    /** That of the last run that went wrong. */
+    /** The mismatch of the last run that went wrong. */
     private Mismatch mismatch;
 
     /** Makes the control runs. */

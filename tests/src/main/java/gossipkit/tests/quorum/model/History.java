@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public record History(Group group, Certificate own, List<Call> calls) {
 
-    /** Of a group, unless a history is about the limits. */
+    /** The limits of a group, unless a history is about them. */
     public static final int USUAL_MAX_BROADCASTS = 100;
 
     /** As {@link #USUAL_MAX_BROADCASTS}. */
@@ -44,7 +44,7 @@ public record History(Group group, Certificate own, List<Call> calls) {
         return without(call -> call instanceof Arrival arrival && dropped.test(arrival));
     }
 
-    /** Without the messages to which the rules give that standing. */
+    /** This history without the messages to which the rules give that standing. */
     History without(Standing standing) {
         Model model = new Model(group, own);
         List<Call> kept = new ArrayList<>();

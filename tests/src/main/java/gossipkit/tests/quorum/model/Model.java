@@ -73,7 +73,7 @@ final class Model {
         this.members = new HashSet<>(group.members());
     }
 
-    /** One that has followed all calls of that history. */
+    /** A model that has followed all calls of that history. */
     static Model after(History history) {
         Model model = new Model(history.group(), history.own());
         history.calls().forEach(model::expect);

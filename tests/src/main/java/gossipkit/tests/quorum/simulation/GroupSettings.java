@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  */
 public record GroupSettings(int faults, int liars) {
 
-    /** But at least 1, and at most what the group can tolerate. */
+    /** Stands for as many faults as there are liars, but at least 1, and at most what the group can tolerate. */
     static final int AS_MANY_AS_LIARS = -1;
 
     /** A broadcast takes n + 2n² messages, and a member checks a signature for each. */

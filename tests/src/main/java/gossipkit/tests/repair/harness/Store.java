@@ -57,7 +57,7 @@ public final class Store {
         return syncLosing(from, to, LETTERS_MAX);
     }
 
-    /** The same, but the network loses the message with that number, and all after it. The first has the number 0. */
+    /** A sync in which the network loses the message with that number, counted from 0, and all after it. */
     public int syncLosing(String from, String to, int lost) {
         begin(from, to);
         int entries = deliver(lost);

@@ -17,13 +17,13 @@ final class Samples {
     /** So many rumours last, at the beginning. The others end soon, but never with a tick: then both would be right. */
     static final int LASTING = 3;
 
-    /** So many have tame names. */
+    /** So many rumours have tame names. */
     static final int TAME = 5;
 
-    /** So many are tame or awkward. */
+    /** So many rumours are tame or awkward. */
     static final int AWKWARD = TAME + Awkward.NAMES.size() + 1;
 
-    /** So many more follow them, and so many more peers follow the awkward ones. */
+    /** So many more rumours, and so many more peers, follow the awkward ones. */
     static final int MANY = Collections.max(Awkward.SIZES);
 
     /** Equal ends, ends a nanosecond from a tick, and ends that overflow an int or a long in some unit. */

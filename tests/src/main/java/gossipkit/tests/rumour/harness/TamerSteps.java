@@ -69,7 +69,7 @@ record TamerSteps(Step step) {
         return tamings;
     }
 
-    /** The same step if none can name those rumours together. */
+    /** The step with other rumours; unchanged if no step can name those rumours together. */
     private static Step renumbered(Step step, UnaryOperator<Integer> change) {
         List<Integer> numbers =
                 step.rumourNumbers().stream().map(change).distinct().toList();

@@ -1,6 +1,5 @@
 package gossipkit.tests.seal.harness;
 
-import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,7 +32,7 @@ public enum Concern {
                 .orElseThrow();
     }
 
-    /** As a {@link Referee} knows it. */
+    /** The concern that lists the rule; robustness if none does. */
     static Concern ofRule(String rule) {
         return Stream.of(values())
                 .filter(one -> one.rules.contains(rule))

@@ -156,7 +156,7 @@ final class Diagnosis {
         return play(config, genuine) == Verdict.TOO_MUCH;
     }
 
-    /** Those of the earlier messages, and the last one. */
+    /** The chosen ones of the earlier messages, and the last one. */
     private List<Arrival> only(Predicate<Arrival> kept) {
         List<Arrival> run = new ArrayList<>(earlier.stream().filter(kept).toList());
         run.add(last);

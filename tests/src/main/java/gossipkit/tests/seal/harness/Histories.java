@@ -216,7 +216,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         Scene.begin(SealConfig.defaults()).gate(Scene.ALICE).seal("hello");
     }
 
-    /** The same for the concern that has that rule; R1 stands for a call that throws. */
+    /** Fails if the history shows a mistake in the concern that has that rule; R1 stands for a call that throws. */
     public static void demand(String rule, List<Move> history) {
         demand(Concern.ofRule(rule), history);
     }

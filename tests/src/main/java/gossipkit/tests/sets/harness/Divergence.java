@@ -19,7 +19,7 @@ record Divergence(Side one, Side other, boolean late) {
     /** A replica, the element that it adds, and its next call, which is about that element if it takes one. */
     record Side(String replica, String element, Action call) {}
 
-    /** Any one, between two of those replicas. */
+    /** A random divergence between two of those replicas. */
     static Divergence any(Draw draw, List<String> replicas, List<String> elements) {
         List<Integer> order = draw.shuffled(replicas.size());
         int first = draw.below(elements.size());
@@ -33,8 +33,8 @@ record Divergence(Side one, Side other, boolean late) {
     }
 
     /**
-     * One for each pair of edits. Four turns in a row have all that there are: with one element or two, and with states
-     * that arrive in time or late.
+     * One divergence for each pair of edits. Four turns in a row have all that there are: with one element or two, and
+     * with states that arrive in time or late.
      */
     static List<Divergence> ofTurn(int turn, List<String> replicas, String element) {
         String second = turn % 2 == 0 ? element : element + "2";

@@ -14,7 +14,7 @@ public final class Workload {
 
     private static final int RACES = 8;
 
-    /** Four for each race. */
+    /** Four runs for each race. */
     public static final int RUNS = 4 * RACES;
 
     private static final List<String> REPLICAS = List.of("a", "b", "c");

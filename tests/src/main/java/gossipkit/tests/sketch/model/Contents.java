@@ -102,12 +102,12 @@ record Contents(SketchSettings settings, BitSet bits, byte[] ranks) {
         return fits(registers) && Arrays.equals(registers.ranks().toArray(), ranks);
     }
 
-    /** The same with the bits of that filter, if it fits. */
+    /** These contents with the bits of that filter, if it fits. */
     Contents with(Filter filter) {
         return fits(filter) ? new Contents(settings, bitsOf(filter), ranks) : this;
     }
 
-    /** The same with those registers, if they fit. */
+    /** These contents with those registers, if they fit. */
     Contents with(Registers registers) {
         return fits(registers) ? new Contents(settings, bits, registers.ranks().toArray()) : this;
     }

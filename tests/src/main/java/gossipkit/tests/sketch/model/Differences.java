@@ -55,7 +55,7 @@ public final class Differences {
         return new RuleBroken(rule, what + ": " + Texts.bits(right), summary + notes + picture);
     }
 
-    /** The same for registers. */
+    /** Compares the registers that were found with the expected ones. */
     static RuleBroken between(
             String rule,
             String what,

@@ -37,7 +37,7 @@ public record Opinion(int viewer, int about, boolean isActive) {
         return all(cluster).stream().filter(opinion -> opinion.about == about).toList();
     }
 
-    /** How many they are. A replay draws the member that the first one is about. */
+    /** Counts those opinions. A replay draws the member that the first one is about. */
     public static Measurement count(String what, List<Opinion> wrong) {
         Measurement count = Measurement.of(what, wrong.size());
         return wrong.isEmpty()

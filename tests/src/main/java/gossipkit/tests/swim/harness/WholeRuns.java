@@ -10,8 +10,8 @@ import java.util.function.Function;
 public final class WholeRuns {
 
     /**
-     * Of {@link #demandOneWithNone}, if a correct class fails one run in five at most: 0.2^16. The variant that sends the
-     * least news fails about one run in ten of the hardest kind.
+     * The probability of a false alarm in {@link #demandOneWithNone}, if a correct class fails one run in five at most:
+     * 0.2^16. The variant that sends the least news fails about one run in ten of the hardest kind.
      */
     public static final double FALSE_ALARM = 7e-12;
 

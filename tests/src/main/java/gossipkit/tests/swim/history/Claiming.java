@@ -42,7 +42,7 @@ sealed interface Claiming extends Move {
         }
     }
 
-    /** About so many peers from the first one on, each at the incarnation that is held. */
+    /** Claims about so many peers from the first one on, each at the incarnation that is held. */
     record ClaimMany(int first, int count, MemberState state) implements Claiming {
 
         @Override
@@ -78,7 +78,7 @@ sealed interface Claiming extends Move {
         OTHER_ADDRESS
     }
 
-    /** About the member itself, as an earlier life of it would have made the claim. */
+    /** A claim about the member itself, as an earlier life of it would have made the claim. */
     record EarlierLife(Difference difference, MemberState state, Incarnation incarnation) implements Claiming {
 
         @Override

@@ -30,7 +30,7 @@ record Endings(Draw draw, Choices choices, Consumer<Move> history) {
     /** A class may schedule timers that do nothing beside the one that matters. */
     private static final int RECENT_TIMERS = 3;
 
-    /** One of them. The first two peers are ALIVE again, so there is a target and a relay. */
+    /** A random ending. The first two peers are ALIVE again, so there is a target and a relay. */
     void any() {
         add(new Claim(2, ALIVE, ONE_HIGHER), new Claim(3, ALIVE, ONE_HIGHER), Delivery.gossip());
         draw.of(List.<Runnable>of(this::leaveWithOpenPings, this::timersFireAgain, this::rumourInEachMessage))

@@ -54,7 +54,7 @@ record Episodes(Draw draw, Choices choices, Consumer<Move> history) {
     /** The name of this peer is that of {@link Move#CROWD} with a 1 after it. */
     private static final int TWIN = 10 * CROWD + 1;
 
-    /** The others are left to the {@link Endings}. */
+    /** The other names of timers are left to the {@link Endings}. */
     private static final TimerName[] STALE_NAMES =
             Arrays.copyOf(TimerName.values(), TimerName.FIRED_WITH_INSERTION.ordinal());
 

@@ -28,7 +28,7 @@ sealed interface HostCall extends Move {
         }
     }
 
-    /** Their values, likewise. */
+    /** The values of metadata: the usual ones, and then awkward ones. */
     enum Value {
         A("a"),
         B("b"),

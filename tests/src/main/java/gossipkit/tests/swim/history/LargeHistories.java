@@ -62,7 +62,7 @@ final class LargeHistories {
 
     private LargeHistories() {}
 
-    /** As seeds, and then as members. */
+    /** Peers with awkward names come as seeds, and then as members. */
     private static List<Move> awkwardPeers() {
         int peers = REQUESTER - 2;
         return List.of(
@@ -86,7 +86,7 @@ final class LargeHistories {
         return List.of(new ClaimMany(2, 3, ALIVE), GOSSIP, new Renewals(2, claims));
     }
 
-    /** First another member's, then its own. */
+    /** Large metadata: first another member's, then the member's own. */
     private static List<Move> bulkyMetadata() {
         return List.of(
                 new Claim(2, ALIVE, Incarnation.BULKY),

@@ -36,7 +36,7 @@ final class Queries {
         SEEDS
     }
 
-    /** Those of them whose methods belong to the first three tasks. */
+    /** The calls with null whose methods belong to the first three tasks. */
     static final List<NullCall> EARLY_NULLS = List.of(
             NullCall.SEEDS, NullCall.SENDER, NullCall.MESSAGE, NullCall.ONE_SEED, NullCall.IS_ALIVE, NullCall.METADATA);
 

@@ -155,7 +155,7 @@ public enum Clause implements OldClauses {
         this.id = rule() + words.replaceFirst("_", ".").replace('_', '-');
     }
 
-    /** The same demand, of a method that a later task writes. */
+    /** Repeats the demand of another clause for a method that a later task writes. */
     Clause(int task, Clause same) {
         this.task = task;
         this.id = same.id;

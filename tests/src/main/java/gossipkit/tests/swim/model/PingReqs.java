@@ -13,7 +13,7 @@ import java.util.Set;
 /** P4: to whom the PingReqs of a probe go, and what they say. */
 record PingReqs(GossipConfig config, View view, Referee referee) {
 
-    /** Those are sent, at the right time. */
+    /** Judges the PingReqs that were sent at the right time. */
     void judge(Probe probe, List<Send> requests) {
         List<Address> candidates = probe.relayCandidatesIn(view);
         Set<Address> asked = new HashSet<>();

@@ -45,7 +45,7 @@ final class SuspicionTimers {
 
     private final Set<Timer> repeatedInCall = new HashSet<>();
 
-    /** Those for which the member has scheduled another timer when it heard the suspicion again. */
+    /** The suspicions for which the member has scheduled another timer when it heard the suspicion again. */
     private final Set<Timer> restarted = new HashSet<>();
 
     /** Timers of suspicions that have ended otherwise. If the same suspicion comes again, their effect is free. */

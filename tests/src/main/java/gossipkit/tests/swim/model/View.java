@@ -29,7 +29,7 @@ final class View {
     private final Map<MemberId, MemberUpdate> claims = new HashMap<>();
     private final List<Member> sorted = new ArrayList<>();
 
-    /** Those that were DEAD or LEFT when first heard of, and of whom nothing newer is known (M4). */
+    /** The members that were DEAD or LEFT when first heard of, and of whom nothing newer is known (M4). */
     private final Set<MemberId> deadStrangers = new HashSet<>();
 
     /** States that the member should have moved others to by now, and has not. */

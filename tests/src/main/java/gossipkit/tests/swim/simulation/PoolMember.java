@@ -101,7 +101,7 @@ public final class PoolMember {
         return all;
     }
 
-    /** The same for the member of the slow pool. */
+    /** What the host has to do after the member of the slow pool returned these actions. */
     List<Object> afterSlow(List<GossipAction> actions) {
         List<Object> all = new ArrayList<>();
         present(actions).forEach(action -> all.add(ofSlowPool(action)));

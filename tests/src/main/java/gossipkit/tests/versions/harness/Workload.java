@@ -19,7 +19,7 @@ public final class Workload {
 
     private static final int RACES = 5;
 
-    /** Four for each kind of race. */
+    /** Four runs for each kind of race. */
     public static final int RUNS = 4 * RACES;
 
     /** Replica b needs a newer state, and then a concurrent one. */
