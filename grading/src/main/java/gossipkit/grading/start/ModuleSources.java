@@ -83,7 +83,7 @@ final class ModuleSources {
         return root;
     }
 
-    /** Those of the sources and those in the jar. */
+    /** The names of the sources, and those of the jar's entries. */
     Stream<String> names() {
         return Stream.concat(sources.keySet().stream(), entries.stream());
     }

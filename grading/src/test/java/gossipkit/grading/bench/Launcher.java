@@ -19,12 +19,12 @@ record Launcher(String name, Path root) {
     /** The system property that names a checkout of the release to compare with. */
     private static final String RELEASE = "bench.release";
 
-    /** That of this checkout. */
+    /** The launcher of this checkout. */
     static Launcher current() throws IOException, InterruptedException {
         return new Launcher("this checkout", KitFolder.find().root()).prepared();
     }
 
-    /** That of the release, if one is named, and then that of this checkout. */
+    /** The launcher of the release, if one is named, and then that of this checkout. */
     static List<Launcher> all() throws IOException, InterruptedException {
         List<Launcher> all = new ArrayList<>();
         String release = System.getProperty(RELEASE);
@@ -41,7 +41,7 @@ record Launcher(String name, Path root) {
         return MeasuredCommand.run(root, command(arguments));
     }
 
-    /** The same, while it runs. */
+    /** Starts the launcher, and returns without waiting for it. */
     Process start(String... arguments) throws IOException {
         return MeasuredCommand.builder(Stream.of(command(arguments)))
                 .directory(root.toFile())

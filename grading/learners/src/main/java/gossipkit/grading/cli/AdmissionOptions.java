@@ -58,7 +58,7 @@ final class AdmissionOptions {
         return given == 0 ? Optional.empty() : Optional.of(MutualTls.read(certificate, privateKey, authority));
     }
 
-    /** The same options, for another node. */
+    /** These options as the arguments for another node. */
     List<String> arguments() {
         List<String> options = new ArrayList<>();
         if (!label.isEmpty()) {

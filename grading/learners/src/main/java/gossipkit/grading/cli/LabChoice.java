@@ -128,7 +128,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
         return ownClass(lab);
     }
 
-    /** Those that pass the test, or all if none does. */
+    /** The labs that pass the test, or all if none does. */
     private static List<Lab> prefer(List<Lab> labs, Predicate<Lab> test) {
         List<Lab> passing = labs.size() > 1 ? labs.stream().filter(test).toList() : labs;
         return passing.isEmpty() ? labs : passing;

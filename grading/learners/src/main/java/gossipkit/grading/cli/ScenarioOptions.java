@@ -12,7 +12,7 @@ final class ScenarioOptions {
 
     private ScenarioOptions() {}
 
-    /** Gives them to the command. */
+    /** Adds the options to the command. */
     static void addTo(CommandSpec spec) {
         for (Key key : Key.all()) {
             spec.addOption(OptionSpec.builder("--" + key.word())
@@ -24,7 +24,7 @@ final class ScenarioOptions {
         }
     }
 
-    /** What the command line says with them. */
+    /** What the command line says with these options. */
     static List<Said> said(CommandSpec spec) {
         List<Said> said = new ArrayList<>();
         for (Key key : Key.all()) {

@@ -128,7 +128,7 @@ public enum Strategy {
     }
 
     /**
-     * One line that names the new way.
+     * One line that names the command that replaces this strategy.
      *
      * @param subject whose members run, as a command line names it
      */

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** {@code simulate --compare} without a value: every {@link Strategy} on the same seeds, at three loss rates. */
 public final class StrategyComparison {
 
-    /** Names the new way. */
+    /** Tells the user which options replace this form of the command. */
     public static final String NOTICE = "--compare without a value is deprecated: use --compare KEY=VALUE,..., as in "
             + KitCommand.of("simulate", "rumour", "--compare", "pull-every=1,3,1000000");
 
@@ -50,7 +50,7 @@ public final class StrategyComparison {
     }
 
     /**
-     * Whether a command line asks for it.
+     * Whether a command line asks for this comparison.
      *
      * @param compared the value of {@code --compare}, if that is given
      * @param stacked whether {@code --stack} is given

@@ -36,7 +36,7 @@ final class CallLog {
         this.beforeCall = beforeCall;
     }
 
-    /** The same subject, whose calls are logged. */
+    /** Wraps the subject so that its calls are logged. */
     LoadedSubject observe(LoadedSubject subject) {
         Optional<Instances> bonus = subject.bonus()
                 .instances()

@@ -39,7 +39,7 @@ class CourseTest {
     @TempDir
     private Path folder;
 
-    /** With the check of the template's own example. */
+    /** Writes a course with the check of the template's own example. */
     @BeforeEach
     void writeCourse() throws IOException {
         KitRun.of("course", "new", folder.resolve("course")).ending(0);

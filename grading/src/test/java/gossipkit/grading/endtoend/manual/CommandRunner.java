@@ -39,7 +39,7 @@ final class CommandRunner {
 
     private static int run(CommandLine kit, String[] arguments) {
         if (arguments[0].equals("node") || List.of(arguments).contains("--debug-port")) {
-            // They wait for other programs on fixed ports, and have tests of their own.
+            // These commands wait for other programs on fixed ports, and have tests of their own.
             return parse(kit, arguments);
         }
         return arguments[0].equals("watch") ? watchOnce(kit, arguments) : kit.execute(arguments);

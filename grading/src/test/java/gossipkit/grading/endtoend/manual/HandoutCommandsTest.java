@@ -85,7 +85,7 @@ class HandoutCommandsTest {
         }
     }
 
-    /** Each with the first page that has it. */
+    /** Each command with the first page that has it. */
     private static Map<List<String>, Path> commandsIn(Path root) throws IOException {
         Map<List<String>, Path> commands = new LinkedHashMap<>();
         for (Path page : Pages.of(root)) {

@@ -22,7 +22,7 @@ import java.util.List;
  */
 public record CrashDrill(String id, String title, Scenario scenario) {
 
-    /** By then, the members know each other. */
+    /** By the time of the crash, the members know each other. */
     static final Duration CRASH_AT = Duration.ofSeconds(20);
 
     /** Long enough for the slow pool to declare a bridge dead. */

@@ -23,7 +23,7 @@ public record SiteFigure(
 
     private static final double MILLIS_PER_SECOND = 1_000;
 
-    /** Those of a scenario as the user gave it; none if it has no sites. */
+    /** The figures of a scenario as the user gave it; none if it has no sites. */
     static List<SiteFigure> of(List<ClusterRun> runs) {
         List<SiteFigure> all = new ArrayList<>();
         if (runs.get(0).counts().sites().isEmpty()) {
@@ -48,7 +48,7 @@ public record SiteFigure(
         return all;
     }
 
-    /** Those of the runs of a drill. */
+    /** The figures of the runs of a drill. */
     static List<SiteFigure> of(CrashDrill drill, List<ClusterRun> runs) {
         return Stream.of(crashKnown("seconds until other sites know", runs), believedDead(runs))
                 .map(one -> new SiteFigure(

@@ -34,7 +34,7 @@ public record Frame(boolean isPacket, String sender, Bytes datagram) {
     private static final int WITH_LENGTH = 2;
     private static final int VARINT_BITS = 7;
 
-    /** Write them at once: Alertmanager reads one frame from each TLS record. */
+    /** Write these bytes at once: Alertmanager reads one frame from each TLS record. */
     public byte[] bytes() {
         ByteArrayOutputStream message = new ByteArrayOutputStream();
         writeField(message, VERSION, "v0.1.0".getBytes(StandardCharsets.UTF_8));

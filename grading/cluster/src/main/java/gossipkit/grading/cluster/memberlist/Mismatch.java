@@ -10,7 +10,7 @@ public final class Mismatch extends Malformed {
 
     private final Layer layer;
 
-    /** Where the two differ. */
+    /** The layer in which the sender and this node differ. */
     public enum Layer {
         TLS,
         LABEL,

@@ -26,12 +26,15 @@ final class Connections {
         }
     }
 
-    /** It stays open. */
+    /** Forgets a connection without closing it. */
     synchronized void remove(Socket connection) {
         open.remove(connection);
     }
 
-    /** Closes it then, unless it was removed. A time-out of each read would not stop a peer that sends byte by byte. */
+    /**
+     * Closes a connection after that delay, unless it was removed. A read timeout would not stop a peer that sends byte
+     * by byte.
+     */
     void closeAfter(Socket connection, long millis) {
         CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(() -> close(connection));
@@ -41,14 +44,14 @@ final class Connections {
         List.copyOf(open).forEach(this::close);
     }
 
-    /** Closes it, if it is one of these. */
+    /** Closes a connection, unless it was removed. */
     synchronized void close(Socket connection) {
         try {
             if (open.remove(connection)) {
                 connection.close();
             }
         } catch (IOException e) {
-            // It is released all the same, and nothing more was to be sent.
+            // The socket is released all the same, and nothing more was to be sent.
         }
     }
 }

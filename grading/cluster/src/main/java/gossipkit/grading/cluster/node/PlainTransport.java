@@ -54,7 +54,7 @@ final class PlainTransport implements Transport {
             } catch (IllegalArgumentException fromPortZero) {
                 traffic.refuse(DropReason.MALFORMED);
             } catch (IOException e) {
-                // Closed, or a message that an earlier one of ours found nobody: both are no concern of the next one.
+                // The socket is closed, or an earlier datagram of ours found nobody. Neither affects the next datagram.
             }
         }
     }
@@ -64,7 +64,7 @@ final class PlainTransport implements Transport {
             try {
                 begin(streams.accept(), inbound);
             } catch (IOException e) {
-                // Closed, or somebody who went away again.
+                // The port is closed, or the peer went away again.
             }
         }
     }

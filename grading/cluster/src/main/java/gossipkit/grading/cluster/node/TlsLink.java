@@ -60,7 +60,7 @@ final class TlsLink {
             secure = null;
             connecting.closeAll();
             connected.closeAll();
-            // Each of them would wait as long, and be too old when it arrives.
+            // Each queued frame would wait as long, and be too old when it arrives.
             writer.getQueue().clear();
             traffic.refuse(DropReason.UNREACHABLE);
         }

@@ -24,10 +24,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class TlsTransport implements Transport {
 
-    /** Anybody can begin one, so these have their own limit and take no room from members. */
+    /** Anybody can begin a handshake, so handshakes have their own limit and take no room from members. */
     static final int HANDSHAKES_MAX = 64;
 
-    /** In each direction. */
+    /** The limit holds for each direction separately. */
     private static final int CONNECTIONS_MAX = 256;
 
     /** Alertmanager loses a datagram when it finds its connection closed, so this is long. */
@@ -63,7 +63,7 @@ final class TlsTransport implements Transport {
                 handshakes.closeAfter(connection, PATIENCE_MILLIS);
                 Transport.daemon("tls-in", () -> serve(connection, inbound)).start();
             } catch (IOException e) {
-                // Closed, or somebody who went away again.
+                // The port is closed, or the peer went away again.
             }
         }
     }
@@ -102,7 +102,7 @@ final class TlsTransport implements Transport {
             connection.shutdownOutput();
             connection.getInputStream().readNBytes(Frame.BYTES_MAX);
         } catch (IOException e) {
-            // It has gone already, or its time for the handshake is over.
+            // The peer has gone already, or its time for the handshake is over.
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
  */
 record SiteLayout(String name, List<String> members, List<String> bridges) {
 
-    /** Those of a scenario; none if it has no sites. */
+    /** The sites of a scenario; none if it has no sites. */
     static List<SiteLayout> of(Scenario scenario) {
         return scenario.sites().map(Sites::all).orElse(List.of()).stream()
                 .map(site -> new SiteLayout(

@@ -23,10 +23,10 @@ public final class Handshakes {
     /** The first byte of a TLS connection. */
     public static final int FIRST_BYTE = 22;
 
-    /** For a node without TLS. */
+    /** The advice for a node without TLS whose peer uses it. */
     public static final String USES_TLS = "it uses TLS. Give this node " + MutualTls.OPTIONS + ".";
 
-    /** For a node with TLS. */
+    /** The advice for a node with TLS whose peer does not use it. */
     public static final String USES_NO_TLS = "it does not use TLS. Either all members of a cluster do, or none.";
 
     private static final int CAUSES_MAX = 10;

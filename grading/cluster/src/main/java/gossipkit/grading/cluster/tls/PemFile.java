@@ -61,7 +61,7 @@ final class PemFile {
         }
     }
 
-    /** In the order of the file; at least one. */
+    /** The certificates in the order of the file; at least one. */
     List<X509Certificate> certificates() {
         List<X509Certificate> certificates = new ArrayList<>();
         try {

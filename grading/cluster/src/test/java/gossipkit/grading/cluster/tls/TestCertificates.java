@@ -11,7 +11,7 @@ public final class TestCertificates {
         return Path.of("src/test/resources/tls", name).toAbsolutePath().toString();
     }
 
-    /** With that certificate, and trust in the cluster's authority. */
+    /** TLS with that certificate, and trust in the cluster's authority. */
     public static MutualTls of(String name) {
         return MutualTls.read(file(name + ".pem"), file(name + ".key"), file("ca.pem"));
     }

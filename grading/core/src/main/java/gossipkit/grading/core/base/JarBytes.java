@@ -17,7 +17,7 @@ public final class JarBytes {
 
     private JarBytes() {}
 
-    /** Not compressed: another Java may do that otherwise, and would give another jar. */
+    /** The jar is not compressed, because another JDK may compress to other bytes. */
     public static byte[] of(SortedMap<String, byte[]> entries) throws IOException {
         ByteArrayOutputStream jar = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(jar)) {

@@ -12,7 +12,7 @@ public record JavaOptions(Map<String, String> environment) {
 
     private static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    /** Those of this process, which its children inherit. */
+    /** The options of this process, which its children inherit. */
     public static JavaOptions inherited() {
         return new JavaOptions(System.getenv());
     }

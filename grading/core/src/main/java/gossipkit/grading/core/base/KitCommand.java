@@ -17,10 +17,12 @@ public record KitCommand(String launcher, Shell shell) {
     /** The system property with the folder that the user has named after {@code --course}. */
     public static final String COURSE = "gossipkit.courseOption";
 
-    /** For files. They are read on other machines, and must be the same bytes wherever they are written. */
+    /**
+     * The command as files name it. They are read on other machines, and must be the same wherever they are written.
+     */
     public static final KitCommand IN_FILES = new KitCommand(SCRIPT, Shell.POSIX);
 
-    /** For the terminal. The launcher tells its shell, and that of the package also how its user calls it. */
+    /** The command as the terminal names it. The launcher reports its shell and, in the zip, how the user called it. */
     public static final KitCommand ON_TERMINAL = started(
                     System.getProperty("gossipkit.command", SCRIPT), Shell.ofUser())
             .withCourse(System.getProperty(COURSE));

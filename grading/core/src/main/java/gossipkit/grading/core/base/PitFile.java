@@ -35,7 +35,7 @@ public record PitFile(List<Entry> entries, FileTime written) {
             return found.getLength() == 0 ? "" : found.item(0).getTextContent();
         }
 
-        /** From 1; 0 if it is unknown. */
+        /** The mutated line, from 1; 0 if it is unknown. */
         public int line() {
             return number("lineNumber");
         }

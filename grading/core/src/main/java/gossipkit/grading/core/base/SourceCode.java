@@ -138,7 +138,7 @@ public final class SourceCode {
         return joined(body) + String.join("", used);
     }
 
-    /** The compiler translates them first, so one of them can end a comment. */
+    /** The compiler translates Unicode escapes first, so one of them can end a comment. */
     private static String withoutUnicodeEscapes(String source) {
         if (!source.contains("\\u")) {
             return source;

@@ -8,7 +8,7 @@ public final class UserCache {
 
     private UserCache() {}
 
-    /** For the user of this process. It need not exist. */
+    /** The cache folder of this process's user. It need not exist. */
     public static Path folder() {
         return folder(System.getenv(), System.getProperty("os.name"));
     }

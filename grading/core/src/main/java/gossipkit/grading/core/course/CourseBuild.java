@@ -67,7 +67,7 @@ public final class CourseBuild {
         }
     }
 
-    /** Whether an entry of a class path is one of those jars. */
+    /** Whether an entry of a class path is a jar that was built from a course. */
     public static boolean isJarOfACourse(Path entry) {
         return String.valueOf(entry.getFileName()).matches("[0-9a-f]{" + DIGITS + "}-(exercise|tests|course)\\.jar");
     }
@@ -141,7 +141,7 @@ public final class CourseBuild {
         return jar;
     }
 
-    /** Whole or not at all. Only its owner can read a temporary file, which suits hidden checks. */
+    /** Writes the jar whole or not at all. Only its owner can read a temporary file, which suits hidden checks. */
     private void write(Path jar, SortedMap<String, byte[]> entries) throws IOException {
         Path unfinished = Files.createTempFile(cache, "course", ".unfinished");
         try {

@@ -112,14 +112,14 @@ public record CourseFolder(Path root) {
         }
     }
 
-    /** The same without the files that are only for people to read. */
+    /** The {@link #entries} of a folder, without README and LICENSE files. */
     public static List<Path> withoutNotes(Path folder) {
         return entries(folder).stream()
                 .filter(entry -> !NOTES.matcher(entry.getFileName().toString()).matches())
                 .toList();
     }
 
-    /** The same for all files below a folder. */
+    /** All files below a folder, sorted, without the files of editors. */
     public static List<Path> files(Path folder) {
         List<Path> files = new ArrayList<>();
         for (Path entry : entries(folder)) {

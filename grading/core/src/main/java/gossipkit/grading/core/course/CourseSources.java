@@ -88,7 +88,7 @@ final class CourseSources {
         return List.copyOf(vocabularies.values());
     }
 
-    /** What the module {@code tests} has of them, and all hidden checks. */
+    /** What the module {@code tests} has of the course's own labs, and all hidden checks. */
     List<Source> checks() {
         return List.copyOf(checks.values());
     }
@@ -99,14 +99,14 @@ final class CourseSources {
         return all;
     }
 
-    /** Of all files, as they are. */
+    /** A hash of the names and bytes of all files. */
     String hash() {
         Sha256 hash = new Sha256();
         all().forEach(one -> hash.addPart(one.name()).addPart(one.content()));
         return hash.hex();
     }
 
-    /** Of the code that decides the grades of that lab. */
+    /** A hash of the code that decides the grades of that lab. */
     String hash(String lab, boolean withHiddenChecks) {
         return SourceCode.hash(SourceCode.of(all().stream()
                 .filter(one -> one.lab().equals(lab) && (withHiddenChecks || !one.isHidden()))

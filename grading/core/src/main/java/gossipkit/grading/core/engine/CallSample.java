@@ -23,7 +23,7 @@ public final class CallSample {
     private int made;
     private RecordedMember.Allowance allowance;
 
-    /** One that keeps nothing. */
+    /** A sample that keeps nothing. */
     CallSample() {
         this(false);
     }

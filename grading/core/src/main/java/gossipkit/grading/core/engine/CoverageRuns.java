@@ -41,7 +41,7 @@ final class CoverageRuns {
         Instances instances = check.item().bonus() ? copy.bonus().instances().orElseThrow() : copy.instances();
         Binding.bind(recorded, seed);
         try {
-            // In this process, a run that hung may have left some.
+            // In this process, a run that hung may have left probes marked as reached.
             Coverage.take();
             Optional<Diagnosis> diagnosis = check.isPlain()
                     ? new PlainRun(check, 0, null).on(recorded, seed, killSwitch)

@@ -127,7 +127,7 @@ public final class Fingerprint {
 
     private static synchronized SortedMap<String, String> hashes() {
         if (hashes == null) {
-            // An IDE builds without the step that stores them, but it has the sources.
+            // An IDE builds without the step that stores the hashes, but it has the sources.
             boolean stored = Fingerprint.class.getResource("/" + RESOURCE) != null;
             hashes = stored ? readStored() : SourceHashes.of(KitFolder.find().root());
         }

@@ -35,7 +35,7 @@ import java.util.Optional;
 
 /** Runs the checks of an imported lab, in the subject's sandbox or else in this process. */
 public final class ImportedRun {
-    /** For labs with a higher limit. Each has a thread, so they are kept. */
+    /** The kill switches for labs with a higher limit. Each has a thread, so they are kept. */
     private static final Map<Duration, KillSwitch> SLOWER = new HashMap<>();
 
     private ImportedRun() {}

@@ -37,7 +37,7 @@ public final class OtherOrderRun {
         return sample;
     }
 
-    /** The same results, but the named check has failed if a difference is found. */
+    /** Returns the results, in which the named check has failed if a difference is found. */
     public List<CheckResult> judge(List<CheckResult> results) {
         return results.stream().map(this::judge).toList();
     }

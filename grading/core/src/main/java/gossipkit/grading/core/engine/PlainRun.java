@@ -55,13 +55,13 @@ final class PlainRun implements TestExecutionListener {
         this.recorder = recorder;
     }
 
-    /** The one that is under way, for jqwik's hooks. */
+    /** The run that is under way, for jqwik's hooks. */
     static Optional<PlainRun> current() {
         return Optional.ofNullable(current);
     }
 
     /**
-     * Runs it.
+     * Runs the test.
      *
      * @return why it did not pass; empty if it did
      */
@@ -102,7 +102,7 @@ final class PlainRun implements TestExecutionListener {
         return Optional.ofNullable(story);
     }
 
-    /** What those calls printed. */
+    /** What the calls of {@link #story} printed. */
     List<Print> prints() {
         return prints;
     }

@@ -51,7 +51,7 @@ final class RecordedMember {
     /** One call, with copies of its arguments. */
     record Call(Operation operation, Object[] arguments, Instant at) {
 
-        /** Makes it on that member. The result is a copy that later calls cannot change. */
+        /** Makes this call on that member. The result is a copy that later calls cannot change. */
         Object on(InvocationHandler member) throws Throwable {
             Object result = member.invoke(null, operation.method(), copies(operation, arguments));
             return operation.result() == null ? null : copy(operation.result(), result);

@@ -52,7 +52,7 @@ final class Shadow {
     }
 
     /**
-     * The first call of a run that the two answer differently.
+     * The first call of a run that the mutant and its original answer differently.
      *
      * @param number of that call in the run, from 1
      */

@@ -54,7 +54,7 @@ final class SuspectSearch {
     }
 
     /**
-     * The same report, with suspects at its first failure if that has a run to show.
+     * Returns the report with suspects at its first failure if that has a run to show.
      *
      * @param results those that the report was made from
      * @param passed runs that have held

@@ -21,7 +21,7 @@ public record Witness(String check, String method, long calls, Optional<Witness.
     }
 
     /**
-     * A run whose last call the two answer differently. All text in it is safe to print.
+     * A run whose last call the mutant and its original answer differently. All text in it is safe to print.
      *
      * @param length its number of calls
      * @param call the last one, with the member that gets it

@@ -28,7 +28,7 @@ public record CourseTerms(
         Optional<LatePolicy> late,
         Map<String, Integer> parts) {
 
-    /** Those of a lab as its card has it. */
+    /** The terms of a lab as its card has it. */
     public static final CourseTerms NONE = named(Optional.empty());
 
     /** Copies the collections. */
@@ -52,7 +52,7 @@ public record CourseTerms(
         return dropped.contains(item);
     }
 
-    /** The same for the item of the check with that id. */
+    /** Whether the task of the check with that id is dropped. */
     public boolean dropsCheck(String check) {
         return drops(check.split("\\.", 2)[0]);
     }

@@ -136,7 +136,7 @@ final class LabSettings {
         return parts;
     }
 
-    /** The other way round. */
+    /** Writes the settings of a lab, in the form that {@link #apply} reads. */
     static void write(Lab lab, ObjectNode settings) {
         CourseTerms terms = lab.terms();
         terms.deadline().ifPresent(deadline -> settings.put(DEADLINE, deadline));

@@ -52,7 +52,7 @@ public final class RepeatableTests {
         return all;
     }
 
-    /** The same class with the replacements in it. */
+    /** Returns the class file with the replacements in it. */
     public static byte[] of(byte[] classFile) {
         ClassNode type = new ClassNode();
         new ClassReader(classFile).accept(new ClassRemapper(type, new SimpleRemapper(Opcodes.ASM9, TYPES)), 0);

@@ -22,7 +22,7 @@ record Confirmation(int onMutant, int onOriginal) {
     private static final int ON_MUTANT_MAX = 16;
 
     /**
-     * The one with the fewest runs.
+     * The confirmation with the fewest runs that reaches {@link #ODDS}.
      *
      * @param mutants how many the test seems to kill
      * @param tests how many tests the learner has: each is one more attempt to guess

@@ -91,7 +91,7 @@ final class TestList {
         leftOut.add(code.leftOut(name, method, cause, reason));
     }
 
-    /** With its package and parameters if there is another of that name. */
+    /** A test's name, with its package and parameters if there is another of that name. */
     private String freeName(TestMethod method) {
         return tests.containsKey(shortName(method)) ? signature(method.className(), method) : shortName(method);
     }
@@ -101,7 +101,7 @@ final class TestList {
         return className.replace('$', '.') + "." + method.name();
     }
 
-    /** By name. */
+    /** The tests, sorted by name. */
     List<Test> tests() {
         return List.copyOf(tests.values());
     }

@@ -54,7 +54,7 @@ public final class TestRunner {
         }
     }
 
-    /** The same for class files from anywhere. */
+    /** Runs tests that are already compiled, wherever their class files come from. */
     static TestResults run(
             SubjectSources sources,
             CompiledTests compiled,

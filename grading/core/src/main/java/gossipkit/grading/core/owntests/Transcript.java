@@ -11,7 +11,7 @@ import java.util.zip.CRC32;
 /** The calls of one run, with their answers. A test cannot end differently on a class that gives the same answers. */
 final class Transcript {
 
-    /** A longer one is not kept: the test then runs on every implementation. */
+    /** A longer transcript is not kept: the test then runs on every implementation. */
     private static final long BYTES_MAX = 32 << 20;
 
     private record Exchange(byte[] call, byte[] answer) {}
@@ -20,7 +20,7 @@ final class Transcript {
     private final CRC32 checksum = new CRC32();
     private long bytes;
 
-    /** The same answers, which are added to this transcript. */
+    /** Passes those answers on, and adds each to this transcript. */
     Answers recording(Answers answers) {
         return call -> {
             Optional<byte[]> answer = answers.to(call);

@@ -34,7 +34,7 @@ public record GuaranteeReport(
         NOT_SHOWN
     }
 
-    /** One for each guarantee that was judged, in the order of the instructions. */
+    /** One report for each guarantee that was judged, in the order of the instructions. */
     public static List<GuaranteeReport> of(GradeReport report) {
         return report.decidingGuarantees().stream()
                 .map(check -> of(report, check))

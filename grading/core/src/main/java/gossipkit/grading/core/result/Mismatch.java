@@ -20,7 +20,7 @@ public record Mismatch(String expected, String found) {
         return new Mismatch(Harmless.withoutCommands(wanted), Harmless.withoutCommands(got + note));
     }
 
-    /** The same in at most so many characters each. Both keep their beginning, and the place where they part. */
+    /** Cuts both texts to that length. Both keep their beginning, and the place where they differ. */
     public Mismatch within(int expectedMax, int foundMax) {
         int shared = sharedLength();
         int parting = shared == 0 ? 0 : expected.indexOf(found.substring(0, shared)) + shared;

@@ -22,10 +22,10 @@ public record Suspects(List<Place> lines, List<String> methods, List<SourceLine>
     /** Nothing stands out. */
     public static final Suspects NONE = new Suspects(List.of(), List.of(), List.of());
 
-    /** There are never more. */
+    /** The most suspicious lines that a report shows. */
     public static final int LINES_MAX = 5;
 
-    /** They are shown with this hint, and the later ones. */
+    /** Suspicious lines are shown with this hint, and the later ones. */
     public static final int FROM_HINT = 2;
 
     /** A line of code, safe to print. */

@@ -34,11 +34,11 @@ import org.tukaani.xz.BasicArrayCache;
 /** Unpacks one zip, jar, 7z or tar into memory. Only an {@link UnpackHost} may do so. */
 final class ArchiveReader {
 
-    /** With those that cannot be opened: their authors are told so. */
+    /** The endings of archives, including formats that the kit cannot open: their authors are told so. */
     private static final Pattern ENDING =
             Pattern.compile("\\.(zip|jar|7z|tar|t?gz|t?bz2?|t?xz|rar|zipx|t?zst|lz|lzma|lz4|cab|7z\\.001)$");
 
-    /** The others need a library that the kit lacks, or allocate what the archive asks for. */
+    /** Other methods of compression need a library that the kit lacks, or allocate what the archive asks for. */
     private static final Set<ZipMethod> ZIP_METHODS =
             Set.of(ZipMethod.STORED, ZipMethod.DEFLATED, ZipMethod.ENHANCED_DEFLATED, ZipMethod.BZIP2);
 
@@ -120,7 +120,7 @@ final class ArchiveReader {
         }
     }
 
-    /** Such as {@code Gate.java.gz}. */
+    /** Adds one compressed source file, such as {@code Gate.java.gz}. */
     private void addSingleSource(byte[] content) throws Ungradable {
         String own = path.isEmpty() ? name : path.substring(path.lastIndexOf('/') + 1);
         String file = own.substring(0, own.lastIndexOf('.'));

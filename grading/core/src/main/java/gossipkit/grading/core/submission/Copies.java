@@ -88,7 +88,7 @@ final class Copies {
     }
 
     /**
-     * The one that is left, or the first of several that are the same.
+     * The file that is left, or the first of several that are the same.
      *
      * @throws Ungradable if they differ
      */

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /** The Java files of a submission, those in its archives included, and what of it cannot be opened. */
 final class Inventory {
 
-    /** There are archives that hold themselves. */
+    /** Limits the nesting, since an archive can contain itself. */
     private static final int DEPTH_MAX = 4;
 
     private static final int TYPES_MAX = 100_000;

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public record LeftOut(Optional<String> test, String file, int line, Verdict cause, String reason) {
 
-    /** As they stand in the sources. */
+    /** The order in the sources: by file, then by line. */
     public static final Comparator<LeftOut> ORDER = Comparator.comparing(LeftOut::file)
             .thenComparingInt(LeftOut::line)
             .thenComparing(one -> one.test().orElse(""));

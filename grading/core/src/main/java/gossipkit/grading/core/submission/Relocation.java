@@ -55,7 +55,7 @@ public record Relocation(Set<String> from, SortedMap<String, String> names) {
                 && names.keySet().containsAll(file.types());
     }
 
-    /** The same files, with those that it covers in that package. */
+    /** Returns all files, with those that this relocation covers moved to that package. */
     SortedMap<String, String> move(SortedMap<String, String> files, String target) {
         Set<String> packages = new TreeSet<>(from);
         files.values().stream().map(Outline::of).filter(this::covers).forEach(file -> packages.add(file.packageName()));
@@ -65,7 +65,7 @@ public record Relocation(Set<String> from, SortedMap<String, String> names) {
         return moved;
     }
 
-    /** One file in that package. A type of the old packages that has no fixed place is taken to be there too. */
+    /** Moves one file to that package. A type of the old packages that has no fixed place is taken to be there too. */
     public String move(String text, String target) {
         Outline outline = Outline.of(text);
         String moved = text;
@@ -86,7 +86,10 @@ public record Relocation(Set<String> from, SortedMap<String, String> names) {
                         Matcher.quoteReplacement(head));
     }
 
-    /** One by one: with a star, a {@code Stack} of the vocabulary would clash with that of {@code java.util.*}. */
+    /**
+     * Imports types one by one: with a star, a {@code Stack} of the vocabulary would clash with that of {@code
+     * java.util.*}.
+     */
     private String imports(String text, Outline outline, String target) {
         Set<String> words = new HashSet<>(JavaLexer.tokens(text));
         return names.entrySet().stream()

@@ -53,7 +53,7 @@ final class SevenZipIndex {
         return number();
     }
 
-    /** Its position, that there is one, its size, and possibly its checksum. */
+    /** Skips the position of the packed stream, the count of one, its size, and any checksum. */
     private void skipPackedStream() throws IOException {
         expect(0x06);
         number();

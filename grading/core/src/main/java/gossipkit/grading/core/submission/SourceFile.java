@@ -14,7 +14,7 @@ record SourceFile(String path, SourceTree tree, int depth, Outline outline) {
         return path.substring(folder().length());
     }
 
-    /** Empty, or ended by a slash. */
+    /** The folder of the file: empty, or ending with a slash. */
     String folder() {
         return path.substring(0, path.lastIndexOf('/') + 1);
     }

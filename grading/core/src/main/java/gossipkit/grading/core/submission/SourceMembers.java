@@ -82,7 +82,7 @@ final class SourceMembers {
         return new Span((int) positions.getStartPosition(unit, tree), (int) positions.getEndPosition(unit, tree));
     }
 
-    /** The innermost one around that character; empty if there is only a top-level class, or nothing. */
+    /** The innermost member around that character; empty if there is only a top-level class, or nothing. */
     Optional<Member> at(int position) {
         return members.stream()
                 .filter(member -> member.span().start() >= 0 && member.span().contains(position))

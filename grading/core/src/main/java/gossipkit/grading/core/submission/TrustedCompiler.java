@@ -16,7 +16,7 @@ public final class TrustedCompiler {
     private final Javac javac = new Javac(ToolProvider.getSystemJavaCompiler(), "-XDstringConcat=inline");
 
     /**
-     * Their class files, in the same order; the base alone, and without the gate.
+     * Compiles the implementations without their bonus and without the gate, and keeps their order.
      *
      * @throws gossipkit.grading.core.base.GraderFault if one does not compile
      */

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** The file of a class and all files that it refers to, directly or not, under the names that javac expects. */
 final class UsedFiles {
 
-    /** Each costs a look into all jars. */
+    /** Each imported package costs a look into all jars. */
     private static final int IMPORTS_MAX = 30;
 
     private final String subject;
@@ -36,7 +36,7 @@ final class UsedFiles {
     private final Set<String> declared = new HashSet<>();
 
     /**
-     * None yet.
+     * Starts with no file in use.
      *
      * @param subject the subject's name
      * @param helpers the files that may be used
@@ -83,12 +83,12 @@ final class UsedFiles {
         return passedOver;
     }
 
-    /** The names of those that are in an old encoding. */
+    /** The names of the files that are in an old encoding. */
     List<String> notUtf8() {
         return notUtf8;
     }
 
-    /** Equal if all of their code is. */
+    /** A hash of the names and the code of all these files. */
     String codeHash() {
         Sha256 hash = new Sha256();
         files.forEach((name, file) -> hash.addPart(name).addPart(file.codeHash()));

@@ -29,7 +29,7 @@ record WantedClass(Lab lab, String name, Predicate<SourceFile> isStarter) {
         return new WantedClass(lab, part.className(), file -> file.outline().stubs() >= Math.max(1, methods));
     }
 
-    /** The same, if learners were also given that text to work on. */
+    /** This class, for learners who were also given that text as a starter. */
     WantedClass withStarter(String text) {
         String code = Outline.of(text).codeHash();
         return new WantedClass(lab, name, isStarter.or(file -> file.codeHash().equals(code)));

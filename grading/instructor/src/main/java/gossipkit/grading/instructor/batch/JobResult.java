@@ -8,7 +8,7 @@ public sealed interface JobResult permits TimedReport, TestsGrade {
     /** Why the grader itself failed, if it did. */
     Optional<String> graderFault();
 
-    /** The same with nothing in it that leads to a hidden seed. */
+    /** This result with nothing in it that leads to a hidden seed. */
     JobResult withoutSeed();
 
     default Record asRecord() {

@@ -75,7 +75,7 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
                     .ifPresentOrElse(kept -> write(job, kept), () -> open.add(job));
         }
         store.tellIfOutdated(open);
-        // Those so far needed no worker: they say nothing of how long the others will take.
+        // The results so far needed no worker: they say nothing of how long the others will take.
         progress = new BatchProgress(progress.done(), progress.total(), progress.done(), progress.ungraded());
         if (!open.isEmpty()) {
             graders.grade(open, this);
@@ -83,7 +83,7 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
         return open.size();
     }
 
-    /** One for all that are identical; a submission that cannot be read has its report already. */
+    /** One job for all submissions that are identical; a submission that cannot be read has its report already. */
     private Collection<Job> jobs(JobKind kind, List<Submission> submissions) {
         String suite = Fingerprint.ofSuite();
         Map<GradeKey, Job> jobs = new LinkedHashMap<>();

@@ -15,7 +15,7 @@ import java.util.Optional;
 public record TestsGrade(Verdict verdict, Optional<String> reason, Isolation isolation, TestResults results)
         implements JobResult {
 
-    /** Of tests that could not be graded. */
+    /** The grade of tests that could not be graded. */
     public static TestsGrade of(Ungradable why, Isolation isolation) {
         return new TestsGrade(why.verdict(), Optional.of(why.reason()), isolation, TestResults.NONE);
     }

@@ -55,7 +55,7 @@ final class Attribution {
         matches.forEach((name, match) -> match.doubt().ifPresent(doubt -> action.accept(name, doubt)));
     }
 
-    /** Those that are clearly this learner's. */
+    /** The submissions that are clearly this learner's. */
     List<Submission> submissionsOf(Learner learner) {
         return handedIn.getOrDefault(learner, List.of());
     }

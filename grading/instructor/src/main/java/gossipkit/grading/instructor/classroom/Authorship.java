@@ -55,7 +55,7 @@ final class Authorship {
         return others >= OTHER_NUMBERS_MIN ? Numbering.DIFFERENT : Numbering.UNKNOWN;
     }
 
-    /** A doubt also says what to do. */
+    /** Finds the authors of a submission. If they are in doubt, the match also says what to do. */
     Match of(String name, Optional<DownloadName> download) {
         if (roster.format().isEmpty()) {
             return Match.of(roster.withExactly(name).stream()
@@ -128,7 +128,7 @@ final class Authorship {
                         + (owner.named() ? ", but another name" : ", but the roster has no name to confirm it"));
     }
 
-    /** Those to whom the platform may have given that number. */
+    /** The learners to whom the platform may have given that number. */
     private List<Learner> owners(String id) {
         return roster.withId(id).stream()
                 .filter(learner -> learner.id().isEmpty() || learner.id().equals(id))

@@ -94,7 +94,7 @@ final class CanvasFolder {
         return owners(name).findAny().isPresent();
     }
 
-    /** Those who have that number in Canvas's own roster. */
+    /** The learners who have that number in Canvas's own roster. */
     private Stream<Learner> owners(DownloadName name) {
         String id = name.id().orElse("");
         return roster.filter(known -> known.is(CanvasExport.class::isInstance)).stream()

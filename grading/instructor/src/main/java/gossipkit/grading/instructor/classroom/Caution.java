@@ -23,7 +23,7 @@ record Caution(Kind kind, String text) {
             "your comment stays, but loses any links, lists and <bracketed> words: the platform does not export them");
 
     /**
-     * Those for a learner whose submission is in the folder.
+     * The cautions for a learner whose submission is in the folder.
      *
      * @param hasLateDays whether the instructor has said how many days are to count
      */

@@ -30,7 +30,7 @@ record LearnerResult(
         return mark.filter(given -> isWritten());
     }
 
-    /** Only for one that is not written. */
+    /** Why the mark is not written. Call it only for such a result. */
     Gradebook.Problem problemIn(Roster roster) {
         return new Gradebook.Problem(roster.labelOf(learner), problem.orElseThrow());
     }

@@ -22,12 +22,12 @@ final class NameIndex<T> {
         this.gap = Pattern.compile(gap);
     }
 
-    /** One in which "wei-1" is not the login "wei1". */
+    /** An index in which "wei-1" is not the login "wei1". */
     static <T> NameIndex<T> forPeople() {
         return new NameIndex<>("[^\\p{L}\\p{N}](?=\\d)");
     }
 
-    /** One in which "Team 1" is "team1", but "Team 1-1" is not "Team 11". */
+    /** An index in which "Team 1" is "team1", but "Team 1-1" is not "Team 11". */
     static <T> NameIndex<T> forTeams() {
         return new NameIndex<>("(?<=\\d)[^\\p{L}\\p{N}]+(?=\\d)");
     }
@@ -40,7 +40,7 @@ final class NameIndex<T> {
         }
     }
 
-    /** In the order in which they were added. */
+    /** The values with that name, in the order in which they were added. */
     List<T> find(String name) {
         return List.copyOf(byKey.getOrDefault(keyWithGaps(name), Set.of()));
     }

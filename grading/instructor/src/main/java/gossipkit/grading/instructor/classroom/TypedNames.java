@@ -45,7 +45,7 @@ final class TypedNames {
         return whole.learners().isEmpty() ? withNumber(name).orElseGet(() -> byParts.apply(name)) : whole;
     }
 
-    /** As in {@code Ada Byron_4711}. */
+    /** Matches a name that is followed by a number, as in {@code Ada Byron_4711}. */
     private Optional<Match> withNumber(String name) {
         Matcher parts = WITH_NUMBER.matcher(name);
         List<Learner> named = parts.matches() ? roster.withNameOrId(parts.group(1)) : List.of();

@@ -158,7 +158,10 @@ record Worksheet(Table table) implements RosterFormat {
         return time;
     }
 
-    /** Whether marks must be released. In each language, only that column stands between these two. */
+    /**
+     * Whether marks must be released. In each language, only the workflow's column can stand between the maximum and
+     * {@link #CHANGEABLE}.
+     */
     boolean hasWorkflow() {
         int maximum = Math.max(table.indexOf(MAXIMUM), table.indexOf(SCALE));
         return has(WORKFLOW) || table.indexOf(CHANGEABLE) == maximum + 2;

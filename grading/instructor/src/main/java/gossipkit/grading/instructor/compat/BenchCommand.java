@@ -43,7 +43,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--simulate", description = "Instead, measure how fast the simulator is.")
     private boolean simulate;
 
-    /** With the Maven on the PATH. */
+    /** Uses the Maven on the PATH. */
     public BenchCommand(KitFolder kit) {
         this(kit, File.separatorChar == '\\' ? "mvn.cmd" : "mvn");
     }

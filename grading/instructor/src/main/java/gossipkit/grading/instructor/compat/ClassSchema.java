@@ -37,7 +37,7 @@ public enum ClassSchema {
     private static final JsonMapper JSON = new JsonMapper();
 
     /**
-     * The one that was asked for, or else the one that the folder has: the programs that read it expect that.
+     * The schema that was asked for, or else the one that the folder has: the programs that read it expect that.
      *
      * @throws UsageError if there is none with that number
      */

@@ -133,7 +133,7 @@ public final class LabImport {
         }
     }
 
-    /** Whole or not at all. A course ignores a folder whose name begins with a dot. */
+    /** Writes the lab whole or not at all. A course ignores a folder whose name begins with a dot. */
     private void install(LabFiles files, ImportOptions options) throws IOException {
         Path labs = Files.createDirectories(target.getParent());
         try (TemporaryFolder unfinished = new TemporaryFolder(Files.createTempDirectory(labs, "." + lab))) {

@@ -26,7 +26,9 @@ import java.util.stream.IntStream;
 
 /** Finds the mutations of a reference that its tests kill, and writes each as a diff. */
 public final class MutantSearch {
-    /** Beyond the reference's needs. It keeps a loop without end short, also one that builds a string. */
+    /**
+     * Steps and calls beyond the reference's needs. It keeps a loop without end short, also one that builds a string.
+     */
     private static final int SPARE = 20_000;
 
     private final TrialBench bench;

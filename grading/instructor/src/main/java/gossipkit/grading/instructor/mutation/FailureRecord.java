@@ -36,7 +36,10 @@ public final class FailureRecord {
         this.store = store;
     }
 
-    /** The one that is committed with the lab. Its hash leaves the grader out, or each change of that would outdate it. */
+    /**
+     * The record that is committed with the lab. Its hash leaves the grader out, or each change of that would outdate
+     * it.
+     */
     public static FailureRecord committed(Path file, MutantRun run) {
         Lab lab = run.catalogue().lab();
         String command = KitCommand.IN_FILES.line("mutants", "--record", "--lab", lab);
@@ -45,13 +48,13 @@ public final class FailureRecord {
         return new FailureRecord(run, SEED, new ResultStore(file, COMMENT.formatted(SEED, command), checks));
     }
 
-    /** One in the cache, for what the committed one lacks. */
+    /** A record in the cache, for what the committed one lacks. */
     static FailureRecord cached(KitFolder kit, MutantRun run, long seed) {
         return new FailureRecord(
                 run, seed, ResultStore.inCache(kit, run.catalogue().lab(), "mutants " + seed, withGrader(run)));
     }
 
-    /** One in the folder of a batch. */
+    /** A record in the folder of a batch. */
     public static FailureRecord kept(Path file, MutantRun run, long seed) {
         return new FailureRecord(run, seed, new ResultStore(file, "", withGrader(run)));
     }
@@ -95,7 +98,7 @@ public final class FailureRecord {
         return store.find(mutant.id(), run.codeHash(mutant), MutantFailures.class);
     }
 
-    /** Grades it if it is missing. */
+    /** What the mutant fails. Grades the mutant if the record lacks it. */
     MutantFailures get(KnownMutant mutant) {
         return store.get(
                 mutant.id(),
@@ -109,7 +112,7 @@ public final class FailureRecord {
         return get(mutant).killers();
     }
 
-    /** The same of some checks, which alone are run. */
+    /** Which of those checks the mutant fails. Only these are run. */
     public List<String> failed(KnownMutant mutant, List<CheckInfo> some) {
         String id = mutant.id() + "/" + ids(some.stream()).substring(0, SUBSET_DIGITS);
         return store.get(id, run.codeHash(mutant), MutantFailures.class, () -> run.check(mutant, some, seed))

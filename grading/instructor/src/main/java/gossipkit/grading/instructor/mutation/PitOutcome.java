@@ -44,7 +44,7 @@ public record PitOutcome(
         return results.stream().flatMap(found -> found.mutations().stream());
     }
 
-    /** Those of one class, in the order of its sources. */
+    /** The survivors of one class, in the order of its sources. */
     public List<Survivor> survivors() {
         return target.stream()
                 .flatMap(one -> results.orElseThrow().survivors().stream().map(mutation -> new Survivor(one, mutation)))

@@ -55,7 +55,7 @@ final class ResultStore {
         }
     }
 
-    /** One in the {@link #cache} of that kit. */
+    /** A store in the {@link #cache} of that kit. */
     static ResultStore inCache(KitFolder kit, Lab lab, String name, String checks) {
         return new ResultStore(cache(kit).resolve(lab.id()).resolve(name.replace(' ', '-') + ".txt"), "", checks);
     }
@@ -103,7 +103,7 @@ final class ResultStore {
         }
     }
 
-    /** The same, computed and kept if it is not there. */
+    /** The stored result. If there is none, computes and stores it. */
     <T extends Record> T get(String id, String code, Class<T> type, Supplier<T> computing) {
         return find(id, code, type).orElseGet(() -> {
             T result = computing.get();

@@ -37,7 +37,7 @@ public record Survivor(PitTarget target, PitMutation mutation) {
         return String.format(Locale.ROOT, count == 1 ? "%d call" : "%,d calls", count);
     }
 
-    /** The same with both answers. */
+    /** The {@link #evidence}, with the answers of the mutant and of its original. */
     String evidenceWithAnswers() {
         return evidence()
                 + run().flatMap(Witness.Run::answers)

@@ -103,7 +103,7 @@ final class CourseInstructions {
         return lab.terms().drops(Item.GUARANTEES.id());
     }
 
-    /** In the task's heading, in the links to that heading, and in the table. */
+    /** Writes the course's points into the task's heading, the links to that heading, and the table. */
     private String withPoints(String page, Item item, Words words) {
         int points = lab.item(item.id()).map(Item::points).orElse(0);
         String id = Pattern.quote(item.id());

@@ -60,7 +60,7 @@ final class SourceJars {
         return files;
     }
 
-    /** Everything in them, by jar and path. */
+    /** The contents of the jars, by jar and path. */
     SortedMap<String, byte[]> sources() {
         SortedMap<String, byte[]> all = new TreeMap<>();
         jars.forEach((jar, sources) -> sources.forEach((path, content) -> all.put(jar + "/" + path, content)));

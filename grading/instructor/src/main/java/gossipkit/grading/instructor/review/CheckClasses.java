@@ -55,7 +55,7 @@ final class CheckClasses {
         return LabFile.read(kit.sourceOf(type));
     }
 
-    /** It refuses two checks with one id, and guarantees that do not fit the card. */
+    /** The catalogue refuses two checks with one id, and guarantees that do not fit the card. */
     private void requireACatalogue() {
         try {
             CheckCatalogue.of(lab);

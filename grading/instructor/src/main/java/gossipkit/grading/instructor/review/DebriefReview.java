@@ -48,7 +48,7 @@ final class DebriefReview {
         return Finding.of(PROMISE, experiments.size() + " experiments", flaws);
     }
 
-    /** Those that show without running a command. */
+    /** The flaws that show without running a command. */
     List<Flaw> flawsOfThePage() {
         List<Flaw> flaws = new ArrayList<>();
         if (experiments.size() < EXPERIMENTS_MIN || experiments.size() != answers.size()) {

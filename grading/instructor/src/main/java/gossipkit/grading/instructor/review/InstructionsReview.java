@@ -216,7 +216,7 @@ final class InstructionsReview {
                 .forEach(sentence -> flaws.add(page.flaw("it does not state the guarantee \"" + sentence + "\"")));
     }
 
-    /** The sentence is optional. */
+    /** If the page has that sentence, its numbers must be those of the card. */
     private void requireNumbers(Pattern sentence, String what, int... numbers) {
         List<String> expected = IntStream.of(numbers).mapToObj(String::valueOf).toList();
         for (MatchResult found : page.matches(sentence)) {

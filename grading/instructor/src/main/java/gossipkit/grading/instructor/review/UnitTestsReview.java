@@ -117,7 +117,7 @@ final class UnitTestsReview {
         return flaws.isEmpty();
     }
 
-    /** In the folder that Maven would run them in. */
+    /** Runs the tests in the folder that Maven would run them in. */
     private void run(Path classes) throws IOException {
         Path results = work.resolve("results.txt");
         Path log = work.resolve("log.txt");

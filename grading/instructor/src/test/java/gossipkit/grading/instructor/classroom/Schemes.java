@@ -7,7 +7,7 @@ import java.util.Map;
 public final class Schemes {
     private Schemes() {}
 
-    /** One without parts, in which 70 points pass and a late day costs 10. */
+    /** A scheme without parts, in which 70 points pass and a late day costs 10. */
     public static MarkingScheme plain(MarkingScheme.Work work) {
         return new MarkingScheme(work, 70, Map.of(), LatePolicy.DEFAULT);
     }

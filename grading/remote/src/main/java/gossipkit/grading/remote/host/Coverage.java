@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public final class Coverage {
 
-    /** There are never more probes. */
+    /** The most probes that a submission can have. */
     public static final int PROBES_MAX = Short.MAX_VALUE;
 
     /** How many probes in a row an {@code observe} method chooses from. */

@@ -31,7 +31,7 @@ public final class StandIns {
     private static final String OBJECT_TO_INT = "(Ljava/lang/Object;)I";
     private static final String OBJECTS_TO_INT = "([Ljava/lang/Object;)I";
 
-    /** Replaced wherever they are named. */
+    /** Types that are replaced wherever they are named. */
     private static final Map<String, String> TYPES = Map.of(
             "java/util/logging/Logger", Type.getInternalName(PrintingLogger.class),
             "java/util/logging/Handler", Type.getInternalName(PrintingHandler.class),
@@ -39,7 +39,7 @@ public final class StandIns {
             "java/util/logging/Formatter", Type.getInternalName(PrintingHandler.Format.class),
             "java/util/logging/SimpleFormatter", Type.getInternalName(PrintingHandler.Format.class));
 
-    /** Replaced with a subclass where they are made or extended. */
+    /** Types that are replaced with a subclass where they are made or extended. */
     private static final Map<String, String> SUBCLASSES = Map.of(
             "java/util/HashMap", Type.getInternalName(OrderedHashMap.class),
             "java/util/HashSet", Type.getInternalName(OrderedHashSet.class),

@@ -7,7 +7,10 @@ record SubmissionLine(SubmissionScope submission, String file, int number) {
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-    /** The newest one on this thread's stack. Methods that the kit has added have no lines, so their caller counts. */
+    /**
+     * The submission's newest line on this thread's stack. Methods that the kit has added have no lines, so their
+     * caller counts.
+     */
     static Optional<SubmissionLine> running() {
         return STACK.walk(frames -> frames.filter(
                         frame -> frame.getDeclaringClass().getClassLoader() instanceof SubmissionScope scope

@@ -17,7 +17,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /** The test engines, set up so that no result depends on the clock or on an earlier run. */
 public final class Engines {
-    /** They keep nothing of a run, so one instance serves a whole process. */
+    /** These engines keep nothing of a run, so one instance serves a whole process. */
     public static final Engines SHARED = new Engines();
 
     private static final Map<String, String> SETTINGS = Map.of(

@@ -14,6 +14,6 @@ import java.util.Map;
  */
 public record LinkedClasses(
         Map<String, byte[]> classes, List<String> required, List<String> given, boolean assertions, int limitFactor) {
-    /** For tests whose implementation is in another process. */
+    /** No classes, for tests whose implementation is in another process. */
     public static final LinkedClasses NONE = new LinkedClasses(Map.of(), List.of(), List.of(), true, 1);
 }

@@ -52,7 +52,7 @@ public final class RepeatableJdk {
         now = START;
     }
 
-    /** For the constructor of a generator that was given no seed. */
+    /** The seed for the constructor of a generator that was given no seed. */
     public static synchronized long seed() {
         return seeds.nextLong();
     }

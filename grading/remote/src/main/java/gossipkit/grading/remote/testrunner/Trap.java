@@ -22,7 +22,7 @@ public final class Trap extends Error {
         return trap;
     }
 
-    /** The first one that was reached since this was last asked. */
+    /** The first trap that was reached since this was last asked. */
     static Optional<Trap> take() {
         Optional<Trap> reached = Optional.ofNullable(first);
         first = null;

@@ -16,10 +16,10 @@ public interface Words {
         Collection<? extends T> all(T[] more);
     }
 
-    /** All of it can cross. */
+    /** An interface whose arguments and results can all be sent to another process. */
     interface Marks extends Pile<Mark> {}
 
-    /** Nothing of it can. */
+    /** An interface whose arguments and results cannot be sent to another process. */
     interface Files<T> {
         void save(File file);
 

@@ -10,7 +10,7 @@ public final class LeftOutText {
 
     private LeftOutText() {}
 
-    /** Each with its place, and its reason below it. Neighbours with the same reason share it. */
+    /** Each left-out part with its place, and its reason below it. Neighbours with the same reason share it. */
     public static String of(String heading, List<LeftOut> all, Paint paint) {
         List<LeftOut> shown = all.subList(0, Math.min(all.size(), SHOWN));
         StringBuilder text = new StringBuilder("  " + heading + "\n");

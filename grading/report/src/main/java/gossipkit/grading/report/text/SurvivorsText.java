@@ -32,7 +32,7 @@ public final class SurvivorsText {
         return count(mutations, NOT_RUN) < mutations.size();
     }
 
-    /** Whether the tests run any of them without noticing. */
+    /** Whether the tests run any of those mutations without noticing. */
     public static boolean hasSurvivors(List<Entry> mutations) {
         return count(mutations, SURVIVED) > 0;
     }

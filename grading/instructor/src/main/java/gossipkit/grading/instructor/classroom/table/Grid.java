@@ -104,7 +104,7 @@ final class Grid {
         return separator;
     }
 
-    /** Those that are not empty. */
+    /** The lines that are not empty. */
     List<Line> lines() {
         return lines;
     }

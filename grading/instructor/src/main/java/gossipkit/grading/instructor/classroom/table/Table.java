@@ -88,7 +88,10 @@ public final class Table {
         return rows;
     }
 
-    /** The same, after the lines above the header that are data and no title: sorting a file moves its header. */
+    /**
+     * The rows below the header, after the lines above the header that are data and no title: sorting a file moves its
+     * header.
+     */
     public List<Row> rows(Predicate<Row> isData) {
         Stream<Row> above = header.grid().lines().stream()
                 .limit(Math.max(0, header.index()))

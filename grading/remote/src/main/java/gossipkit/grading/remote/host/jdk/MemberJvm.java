@@ -29,7 +29,7 @@ public final class MemberJvm {
     private boolean sorting;
 
     /**
-     * Makes one.
+     * Creates the JVM that one member sees.
      *
      * @param otherOrder whether it is of the other kind
      * @param orderUsed called whenever the member reads something in which the two kinds differ
