@@ -39,7 +39,6 @@ public record Holdings(
         return new Holdings(member, Optional.empty(), Optional.of(expected), Map.of());
     }
 
-    /** The same with those notes. */
     public Holdings withNotes(Map<String, String> times) {
         return new Holdings(member, held, expected, times);
     }

@@ -19,7 +19,6 @@ public record WithdrawnCheck(String lab, String id, Optional<String> successor, 
     private static final String RENAMED = "renamed";
     private static final int FIELDS = 4;
 
-    /** Those of all labs. */
     public static List<WithdrawnCheck> all() {
         return Resource.text(WithdrawnCheck.class, FILE)
                 .lines()

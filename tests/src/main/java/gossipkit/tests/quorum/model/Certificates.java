@@ -13,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The authority of all checks. It signs each certificate once, because histories show the same ones again and again. */
 public final class Certificates {
 
-    /** Members get this one. */
     public static final Authority AUTHORITY = new Authority(Bytes.utf8("the key of the authority"));
 
     /** When a certificate expires, unless a history is about that. */
@@ -26,7 +25,6 @@ public final class Certificates {
 
     private Certificates() {}
 
-    /** A genuine one. */
     public static Certificate issue(String group, Address holder, long serial, Instant expires) {
         return ISSUED.computeIfAbsent(
                 List.of(group, holder, serial, expires), fields -> AUTHORITY.issue(group, holder, serial, expires));

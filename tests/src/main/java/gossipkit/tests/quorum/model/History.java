@@ -21,7 +21,6 @@ public record History(Group group, Certificate own, List<Call> calls) {
     /** The limits of a group, unless a history is about them. */
     public static final int USUAL_MAX_BROADCASTS = 100;
 
-    /** As {@link #USUAL_MAX_BROADCASTS}. */
     public static final int USUAL_MAX_PAYLOAD = 16;
 
     /** Only the histories of the task "flood" have messages with a higher number. */

@@ -78,7 +78,6 @@ public final class Scene {
         return watched.member().self();
     }
 
-    /** Its settings. */
     public GossipConfig config() {
         return watched.member().config();
     }

@@ -32,7 +32,6 @@ public record SiteCounts(long messages, List<Long> bytesByRound, Optional<Belief
         bytesByRound = List.copyOf(bytesByRound);
     }
 
-    /** Of all rounds together. */
     public long bytes() {
         return bytesByRound.stream().mapToLong(Long::longValue).sum();
     }

@@ -46,7 +46,6 @@ public final class ActiveCourse {
         return path(CHECKS);
     }
 
-    /** Both jars, or none. */
     private static List<Path> classes() {
         return Stream.concat(vocabularies().stream(), checks().stream()).toList();
     }

@@ -56,7 +56,6 @@ public record CourseFolder(Path root) {
         return root.resolve("labs");
     }
 
-    /** The card of one of them. */
     public Path card(String lab) {
         return labs().resolve(lab + "/tests/src/main/resources/gossipkit/tests/" + lab + "/lab.yaml");
     }

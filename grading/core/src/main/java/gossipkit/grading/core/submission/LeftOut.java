@@ -73,7 +73,6 @@ public record LeftOut(Optional<String> test, String file, int line, Verdict caus
         return place() + test.map(", test "::concat).orElse("");
     }
 
-    /** All of it in a line. */
     public String text() {
         return title() + ": " + reason;
     }

@@ -9,7 +9,6 @@ package gossipkit.grading.core.submission;
  */
 record SourceFile(String path, SourceTree tree, int depth, Outline outline) {
 
-    /** Without any folder. */
     String name() {
         return path.substring(folder().length());
     }
@@ -23,7 +22,6 @@ record SourceFile(String path, SourceTree tree, int depth, Outline outline) {
         return outline.types().contains(type);
     }
 
-    /** See {@link Outline#codeHash()}. */
     String codeHash() {
         return outline.codeHash();
     }

@@ -67,7 +67,6 @@ final class Teams {
         return NO_TEAM.contains(Words.key(name)) || Platform.isNoTeam(name);
     }
 
-    /** All that the name may mean. */
     List<Team> named(String name) {
         List<Team> found = index.find(name);
         return found.isEmpty() && GARBLED.matcher(name).find() ? withLostLetters(name) : found;

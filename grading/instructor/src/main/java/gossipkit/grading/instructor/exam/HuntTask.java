@@ -18,7 +18,6 @@ public record HuntTask(Lab lab, String instructions, String test) {
     /** The file in which learners show their bug. */
     static final String TEST = "HuntTest.java";
 
-    /** That of a lab. */
     public static HuntTask of(KitFolder kit, Lab lab) {
         String test = Files.exists(kit.huntTest(lab)) ? TextFile.read(kit.huntTest(lab)) : filled("HuntTest.txt", lab);
         return new HuntTask(lab, filled("HUNT.md", lab), test);

@@ -10,7 +10,6 @@ import gossipkit.grading.report.html.Page;
  */
 public record OwnTestsPage(OwnTestsReport report, String account) {
 
-    /** What the layout needs to know. */
     public Page page() {
         return Page.of("Own tests: " + report.subject()).withStyle(Asset.text("classreport.css"));
     }

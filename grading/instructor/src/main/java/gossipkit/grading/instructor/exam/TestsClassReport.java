@@ -92,7 +92,6 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
         return Harmless.line(row.name(), Harmless.CHARS_MAX);
     }
 
-    /** What the layout needs to know. */
     public Page page() {
         return Page.of("Own tests of the lab " + order.lab())
                 .withStyle(Asset.text("sortable.css") + Asset.text("classreport.css"))

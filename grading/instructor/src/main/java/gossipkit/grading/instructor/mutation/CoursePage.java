@@ -16,7 +16,6 @@ public record CoursePage(List<InstructorReport> reports) {
         return Templates.fill("instructor/index.jte", new CoursePage(reports));
     }
 
-    /** For the layout. */
     public Page page() {
         return Page.of("How good the checks are - Gossip Kit").withStyle(Asset.text("instructor.css"));
     }

@@ -30,7 +30,6 @@ final class ClassesReview {
         this.lab = lab;
     }
 
-    /** The starter and the reference. */
     Finding starterAndReference() {
         List<Flaw> flaws = new ArrayList<>(flawsOf(kit.exercise(lab)));
         flaws.addAll(flawsOf(kit.solution(lab)));

@@ -31,7 +31,6 @@ public record Observations(Optional<String> forbiddenCall, boolean usedOrder, Li
         return new Observations(forbiddenCall.or(() -> Optional.of(message)), usedOrder, orderLines);
     }
 
-    /** The same, with an order used. */
     public Observations withOrderUsed() {
         return usedOrder ? this : new Observations(forbiddenCall, true, orderLines);
     }

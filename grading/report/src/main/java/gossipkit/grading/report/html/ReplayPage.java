@@ -40,7 +40,6 @@ public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, 
         return Templates.fill("report/replay.jte", this);
     }
 
-    /** What the layout needs to know. */
     public Page page() {
         return addTo(Page.of(title).withStyle(Asset.text("report.css")));
     }
