@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.engine.Rubric;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -13,6 +14,7 @@ import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Guarantee;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +44,7 @@ class PassTest {
         assertThat(report.score()).hasToString("100.0");
         assertThat(report.passed()).isFalse();
         assertThat(report.isPerfect()).isFalse();
-        assertThat(report.leadingGuarantee()).map(CheckReport::id).contains(GUARANTEE);
+        assertThat(report.diagnosis().leadingGuarantee()).map(CheckReport::id).contains(GUARANTEE);
     }
 
     @ParameterizedTest
@@ -97,7 +99,7 @@ class PassTest {
                         failed("fanout_limit.marks", "G3", Outcome.FAILED, TOO_FEW.asSymptom()))
                 .withGuarantees(List.of(guarantee(Outcome.FAILED)));
 
-        assertThat(report.withUnmetGuarantees(report.mistakes()))
+        assertThat(report.diagnosis().withUnmetGuarantees(report.diagnosis().mistakes()))
                 .map(CheckReport::id)
                 .containsExactly("fanout_limit.marks", "bootstrap.one", "bootstrap.two", GUARANTEE);
     }
@@ -109,7 +111,9 @@ class PassTest {
                 CheckResult.of(check("ping_ack.answers", Swim.item("ping_ack"), true, "P3"), Outcome.FAILED, noAck),
                 failed("fanout_limit.marks", "G3", Outcome.FAILED, TOO_FEW.asSymptom()));
 
-        assertThat(report.mistakes()).map(CheckReport::id).containsExactly("ping_ack.answers", "fanout_limit.marks");
+        assertThat(report.diagnosis().mistakes())
+                .map(CheckReport::id)
+                .containsExactly("ping_ack.answers", "fanout_limit.marks");
     }
 
     @Test
@@ -131,7 +135,11 @@ class PassTest {
 
     private static GradeReport report(Lab lab, List<ItemReport> items) {
         return new GradeReport(
-                "1", lab, "x", OptionalLong.of(1), Isolation.NONE, Verdict.GRADED, Optional.empty(), items, "");
+                new GradeHeader("1", lab, "x", OptionalLong.of(1), Isolation.NONE),
+                Verdict.GRADED,
+                Optional.empty(),
+                items,
+                "");
     }
 
     private static CheckResult failed(String id, String rule, Outcome outcome, Failure failure) {
@@ -176,5 +184,13 @@ class PassTest {
                 Map.of(),
                 CourseTerms.NONE,
                 JavaRelease.DEFAULT);
+    }
+
+    @Test
+    void aCachedGradeHasTheFieldsOfItsHeaderFirstAndAtItsTopLevel() throws IOException {
+        String line = WireText.of(report());
+
+        assertThat(line).startsWith("{\"kit\":\"1\",\"lab\":").doesNotContain("header");
+        assertThat(WireText.of(WireText.read(line, GradeReport.class))).isEqualTo(line);
     }
 }
