@@ -1,14 +1,13 @@
 package gossipkit.grading.debug;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.remote.host.DebugStop;
-import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -27,6 +26,7 @@ public final class DebugSession {
     private static final String LISTENING = "gossipkit-listening";
 
     private final int port;
+    private boolean listened;
 
     /**
      * @param port 0 for any free one
@@ -54,24 +54,14 @@ public final class DebugSession {
      */
     public void run(KitFolder kit, Subject subject, Token token, PrintWriter out) {
         try {
-            Process jvm = new ProcessBuilder(command(kit, subject, token))
-                    .redirectErrorStream(true)
-                    .start();
-            // A suspended JVM does not react to a polite signal.
-            ShutdownHook hook = new ShutdownHook(jvm::destroyForcibly);
-            try (hook) {
-                boolean listened = relay(jvm, out);
-                if (jvm.waitFor() != 0 && !listened) {
-                    throw new GraderFault("the JVM for the debugger ended with status " + jvm.exitValue());
-                }
-            } finally {
-                jvm.destroyForcibly();
+            int status = new Program(command(kit, subject, token))
+                    .mergingErrors()
+                    .relay(StandardCharsets.UTF_8, line -> show(line, out));
+            if (status != 0 && !listened) {
+                throw new GraderFault("the JVM for the debugger ended with status " + status);
             }
         } catch (IOException e) {
             throw new GraderFault("cannot run a JVM for the debugger: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new GraderFault("interrupted", e);
         }
     }
 
@@ -97,21 +87,13 @@ public final class DebugSession {
                 + DebugStop.class.getName() + ",launch=" + echo + " " + LISTENING;
     }
 
-    /** Copies the JVM's output, and returns whether the agent has listened. */
-    private static boolean relay(Process jvm, PrintWriter out) throws IOException {
-        boolean listened = false;
-        try (BufferedReader lines = jvm.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                boolean listens = line.contains(LISTENING);
-                listened |= listens;
-                if (listens) {
-                    out.println("  Waiting for a debugger on " + LOOPBACK + ":" + line.replaceAll(".*[ :]", ""));
-                } else if (!line.startsWith("Listening for transport")) {
-                    out.println(line);
-                }
-                out.flush();
-            }
+    private void show(String line, PrintWriter out) {
+        if (line.contains(LISTENING)) {
+            listened = true;
+            out.println("  Waiting for a debugger on " + LOOPBACK + ":" + line.replaceAll(".*[ :]", ""));
+        } else if (!line.startsWith("Listening for transport")) {
+            out.println(line);
         }
-        return listened;
+        out.flush();
     }
 }

@@ -8,6 +8,7 @@ import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LoadedSubject;

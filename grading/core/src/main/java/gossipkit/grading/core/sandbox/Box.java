@@ -1,5 +1,6 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.process.OwnUser;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,15 +4,18 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.process.ChildEnvironment;
+import gossipkit.grading.core.process.ChildProcess;
+import gossipkit.grading.core.process.OwnUser;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.tests.Check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The boxes that may be had on this machine. A process in one sees no files but a Java and what that is to run. */
@@ -56,29 +59,11 @@ final class Boxes {
 
     /** Whether a harmless process runs in it and cannot see the kit. */
     boolean works(Box box) {
-        try {
-            return succeeds(Jvm.probe(box, files, filesOfKit()));
-        } catch (IOException | GraderFault cannotStart) {
+        Duration limit = Duration.ofSeconds(PROBE_SECONDS_MAX);
+        try (ChildProcess probe = new ChildProcess(Jvm.probe(box, files, filesOfKit()), limit, limit)) {
+            return probe.endsWith(List.of(0), PROBE_SECONDS_MAX);
+        } catch (GraderFault cannotStart) {
             return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private static boolean succeeds(List<String> command) throws IOException, InterruptedException {
-        Optional<OwnUser> user = OwnUser.neededBy(command);
-        try {
-            Process probe = ChildEnvironment.builder(
-                            user.map(own -> own.in(command)).orElse(command))
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            boolean ended = probe.waitFor(PROBE_SECONDS_MAX, TimeUnit.SECONDS);
-            probe.destroyForcibly();
-            return ended && probe.exitValue() == 0;
-        } finally {
-            user.ifPresent(OwnUser::close);
         }
     }
 

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.core.submission.CompiledBonus;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
@@ -113,9 +114,7 @@ final class CompilerProcess implements AutoCloseable {
             child = new ChildProcess(command, Limits.COMPILING, LIFE);
         }
         try {
-            child.send(request(kind, sources));
-            Decoder answer = child.receive();
-            child.answered();
+            Decoder answer = child.exchange(request(kind, sources));
             if (answer.u8() == CompilerHost.REFUSED) {
                 throw new Ungradable(Verdict.values()[answer.u8()], sources.name(), answer.text());
             }

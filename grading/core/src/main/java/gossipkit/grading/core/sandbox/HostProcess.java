@@ -2,6 +2,7 @@ package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.core.sandbox.HostGone.Reason;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
@@ -47,7 +48,9 @@ final class HostProcess implements Pipe, AutoCloseable {
         this.budget = budget;
         child = hosts.next();
         child.awaitHello("the host of submissions");
-        child.employ(budget.computingLeft());
+        child.beginLife(budget.computingLeft());
+        // Before it gets any foreign code: a program runs as its user for a moment, outside the box.
+        OneCore.shareWith(child.tree(), child.user());
         try {
             load();
         } catch (IOException broken) {
@@ -65,9 +68,7 @@ final class HostProcess implements Pipe, AutoCloseable {
             request.text(name);
             request.blob(bytes);
         });
-        child.send(request);
-        Decoder answer = child.receive();
-        child.answered();
+        Decoder answer = child.exchange(request);
         if (answer.u8() != Protocol.ANSWER || answer.u8() != Protocol.RETURNED) {
             throw new IOException("it refuses " + subject.className(part));
         }

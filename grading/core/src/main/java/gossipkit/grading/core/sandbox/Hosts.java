@@ -1,5 +1,6 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.remote.host.Limits;
 import java.util.List;
 

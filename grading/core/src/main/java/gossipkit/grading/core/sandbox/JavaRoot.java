@@ -1,7 +1,8 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.process.ChildEnvironment;
+import gossipkit.grading.core.process.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,10 +62,7 @@ final class JavaRoot {
     private static List<Path> libraries(Path... of) throws IOException {
         List<String> command = Stream.concat(Stream.of("ldd"), Stream.of(of).map(Path::toString))
                 .toList();
-        Process ldd = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        String said = new String(ldd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String said = new Program(command).run().output();
         return LIBRARY.matcher(said)
                 .results()
                 .map(MatchResult::group)

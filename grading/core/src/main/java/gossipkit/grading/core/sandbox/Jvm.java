@@ -3,6 +3,7 @@ package gossipkit.grading.core.sandbox;
 import gossipkit.grading.core.base.ClassArchives;
 import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.process.ChildEnvironment;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.remote.host.Host;
 import gossipkit.grading.remote.host.Limits;

@@ -1,7 +1,9 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.process.OwnUser;
+import gossipkit.grading.core.process.ProcFs;
+import gossipkit.grading.core.process.Program;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +39,7 @@ final class OneCore {
             String stat = Files.readString(THREAD);
             tie(stat.substring(0, stat.indexOf(' ')), coreIn(stat), Optional.empty());
             for (ProcessHandle process : box) {
-                for (Path thread : ProcessorTime.threadsOf(process)) {
+                for (Path thread : ProcFs.threadsOf(process)) {
                     if (isMainOfJvm(thread, process)) {
                         tie(thread.getFileName().toString(), coreIn(stat), user);
                     }
@@ -45,8 +47,6 @@ final class OneCore {
             }
         } catch (IOException notLinuxOrNoTaskset) {
             return;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -56,16 +56,11 @@ final class OneCore {
                 && Files.readString(thread.resolve("comm")).equals("java\n");
     }
 
-    private static void tie(String thread, String core, Optional<OwnUser> user)
-            throws IOException, InterruptedException {
+    private static void tie(String thread, String core, Optional<OwnUser> user) throws IOException {
         List<String> command = new ArrayList<>();
         user.ifPresent(own -> command.addAll(own.in(List.of("setpriv", "--reuid", OwnUser.ID))));
         command.addAll(List.of("taskset", "-cp", core, thread));
-        new ProcessBuilder(command)
-                .redirectOutput(Redirect.DISCARD)
-                .redirectError(Redirect.DISCARD)
-                .start()
-                .waitFor();
+        new Program(command).run();
     }
 
     /** @param stat of a thread */

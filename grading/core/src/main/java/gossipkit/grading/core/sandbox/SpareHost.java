@@ -1,5 +1,6 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.remote.host.AsItIs;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.remote.host.Codec;
@@ -133,7 +134,7 @@ public final class TestProcess implements AutoCloseable {
 
     private void sendClasses() {
         try {
-            exchange();
+            child.exchange(request);
         } catch (IOException gone) {
             throw new GraderFault("the host of tests did not take the tests", gone);
         }
@@ -144,7 +145,7 @@ public final class TestProcess implements AutoCloseable {
         prepare(TestProtocol.FIND);
         request.text(className);
         try {
-            return Lists.read(exchange(), TestMethod::read);
+            return Lists.read(child.exchange(request), TestMethod::read);
         } catch (IOException gone) {
             String problem = "while JUnit looked for its tests, the class " + end().message();
             return List.of(new TestMethod("", className, className, "", "", false, problem));
@@ -163,7 +164,7 @@ public final class TestProcess implements AutoCloseable {
         request.text(test.id());
         Lists.write(request, earlier, (frame, one) -> frame.text(one.id()));
         try {
-            Decoder answer = exchange();
+            Decoder answer = child.exchange(request);
             int kind = answer.u8();
             boolean goesOn = true;
             while (kind == TestProtocol.CALL && goesOn) {
@@ -172,7 +173,7 @@ public final class TestProcess implements AutoCloseable {
                 request.clear();
                 request.bool(goesOn);
                 result.ifPresent(request::raw);
-                answer = exchange();
+                answer = child.exchange(request);
                 kind = answer.u8();
             }
             return new TestResult(
@@ -187,7 +188,7 @@ public final class TestProcess implements AutoCloseable {
         prepare(TestProtocol.CHECK);
         Codec.of(CheckRequest.class).write(request, check);
         try {
-            return (CheckAnswer) Codec.of(CheckAnswer.class).read(exchange());
+            return (CheckAnswer) Codec.of(CheckAnswer.class).read(child.exchange(request));
         } catch (IOException gone) {
             String stopped = child.wasIdle()
                     ? "waits for ever"
@@ -205,13 +206,6 @@ public final class TestProcess implements AutoCloseable {
             computed = computed.plusNanos(child.takeComputedNanos());
         }
         return computed;
-    }
-
-    private Decoder exchange() throws IOException {
-        child.send(request);
-        Decoder answer = child.receive();
-        child.answered();
-        return answer;
     }
 
     private static Outcome outcome(int kind) throws IOException {

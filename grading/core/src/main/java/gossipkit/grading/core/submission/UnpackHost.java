@@ -1,11 +1,10 @@
 package gossipkit.grading.core.submission;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import gossipkit.grading.remote.host.Decoder;
+import gossipkit.grading.remote.host.Encoder;
+import gossipkit.grading.remote.host.Frames;
+import gossipkit.grading.remote.host.Protocol;
 import java.io.IOException;
-import java.util.Map;
 import java.util.SortedMap;
 
 /** The process that unpacks archives for an {@link UnpackProcess}. It ends when its input does. */
@@ -15,32 +14,37 @@ final class UnpackHost {
 
     /** Answers one request after another. */
     public static void main(String[] arguments) throws IOException {
-        DataInputStream in = new DataInputStream(new BufferedInputStream(System.in));
-        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(System.out));
-        while (in.read() == UnpackProcess.REQUEST) {
-            answer(in, out);
-            out.flush();
+        Frames frames = Frames.ofStandardStreams();
+        while (true) {
+            answer(frames.receive(), frames);
         }
     }
 
-    private static void answer(DataInputStream in, DataOutputStream out) throws IOException {
-        String name = in.readUTF();
-        String path = in.readUTF();
+    /** One frame has the names and lengths of the files, or the reason for a refusal. Their contents follow it. */
+    private static void answer(Decoder request, Frames frames) throws IOException {
+        String name = request.text();
+        String path = request.text();
         UnpackLimit limit = new UnpackLimit(name);
-        limit.readFrom(in);
-        byte[] archive = UnpackProcess.readBytes(in);
+        limit.readFrom(request);
+        byte[] archive = frames.receiveBytes(request.i32());
+        Encoder answer = new Encoder(Protocol.FRAME_BYTES_MAX);
         try {
             SortedMap<String, byte[]> files = new ArchiveReader(name, path, limit).read(archive);
-            limit.writeTo(out);
-            out.writeInt(files.size());
-            for (Map.Entry<String, byte[]> file : files.entrySet()) {
-                out.writeUTF(file.getKey());
-                UnpackProcess.writeBytes(file.getValue(), out);
+            limit.writeTo(answer);
+            answer.bool(true);
+            files.forEach((file, content) -> {
+                answer.text(file);
+                answer.i32(content.length);
+            });
+            frames.send(answer);
+            for (byte[] content : files.values()) {
+                frames.sendBytes(content);
             }
         } catch (Ungradable why) {
-            limit.writeTo(out);
-            out.writeInt(UnpackProcess.REFUSED);
-            out.writeUTF(why.reason());
+            limit.writeTo(answer);
+            answer.bool(false);
+            answer.text(why.reason());
+            frames.send(answer);
         }
     }
 }

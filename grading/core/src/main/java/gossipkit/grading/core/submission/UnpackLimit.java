@@ -1,8 +1,8 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.Verdict;
-import java.io.DataInput;
-import java.io.DataOutput;
+import gossipkit.grading.remote.host.Decoder;
+import gossipkit.grading.remote.host.Encoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -78,17 +78,17 @@ final class UnpackLimit {
     }
 
     /** Writes how many files, bytes and characters are left, for another process. */
-    void writeTo(DataOutput out) throws IOException {
-        out.writeInt(files);
-        out.writeLong(bytes);
-        out.writeInt(nameChars);
+    void writeTo(Encoder out) {
+        out.i32(files);
+        out.i64(bytes);
+        out.i32(nameChars);
     }
 
     /** Takes over what {@link #writeTo} has written. */
-    void readFrom(DataInput in) throws IOException {
-        files = in.readInt();
-        bytes = in.readLong();
-        nameChars = in.readInt();
+    void readFrom(Decoder in) throws IOException {
+        files = in.i32();
+        bytes = in.i64();
+        nameChars = in.i32();
     }
 
     int bytesLeft() {

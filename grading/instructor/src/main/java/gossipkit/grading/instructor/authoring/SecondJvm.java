@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.authoring;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.process.Program;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ final class SecondJvm {
         try (TemporaryFolder out = TemporaryFolder.create("verify")) {
             List<String> all = new ArrayList<>(List.of(arguments));
             all.addAll(List.of("--out", out.path().toString()));
-            KitProcess.start(ELSEWHERE, all).getInputStream().readAllBytes();
+            new Program(KitProcess.command(ELSEWHERE, all)).showingErrors().run();
             Map<String, String> contents = new TreeMap<>();
             try (DirectoryStream<Path> files = Files.newDirectoryStream(out.path())) {
                 for (Path file : files) {

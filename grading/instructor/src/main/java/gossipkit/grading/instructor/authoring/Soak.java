@@ -4,6 +4,8 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.process.Program;
+import gossipkit.grading.core.process.WorkerPool;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
@@ -12,19 +14,17 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -108,52 +108,32 @@ public record Soak(Lab lab, Optional<String> variant) {
         int workers = Math.min(Runtime.getRuntime().availableProcessors(), seeds);
         AtomicInteger done = new AtomicInteger();
         Runnable oneMore = () -> progress.ended(done.incrementAndGet(), seeds);
-        ExecutorService readers = Executors.newFixedThreadPool(workers);
-        try {
-            List<Future<List<String>>> parts = new ArrayList<>();
-            for (int worker = 0; worker < workers; worker++) {
-                long from = first + (long) seeds * worker / workers;
-                long to = first + (long) seeds * (worker + 1) / workers;
-                parts.add(readers.submit(() -> part(from, Math.toIntExact(to - from), oneMore)));
-            }
-            return joined(parts);
-        } finally {
-            readers.shutdownNow();
-        }
+        SortedMap<Integer, List<String>> parts = new ConcurrentSkipListMap<>();
+        WorkerPool.inParallel(workers, IntStream.range(0, workers).boxed().toList(), worker -> {
+            long from = first + (long) seeds * worker / workers;
+            long to = first + (long) seeds * (worker + 1) / workers;
+            parts.put(worker, part(from, Math.toIntExact(to - from), oneMore));
+        });
+        return parts.values().stream().flatMap(List::stream).toList();
     }
 
-    private List<String> part(long first, int seeds, Runnable oneMore) throws IOException {
+    private List<String> part(long first, int seeds, Runnable oneMore) {
         List<String> command =
                 new ArrayList<>(List.of("soak", lab.id(), Long.toString(first), Integer.toString(seeds)));
         variant.ifPresent(name -> command.add("--variant=" + name));
-        Process worker = KitProcess.start(List.of(), command);
+        Program worker = new Program(KitProcess.command(List.of(), command)).showingErrors();
         List<String> lines = new ArrayList<>();
-        try (BufferedReader output = worker.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = output.readLine(); line != null; line = output.readLine()) {
+        try {
+            worker.relay(StandardCharsets.UTF_8, line -> {
                 lines.add(line);
                 oneMore.run();
-            }
-        } finally {
-            worker.destroy();
+            });
+        } catch (IOException e) {
+            throw new GraderFault("the soak crashed: " + e.getMessage(), e);
         }
         if (lines.size() != seeds) {
             throw new GraderFault("a worker graded " + lines.size() + " of " + seeds + " seeds and ended");
         }
         return lines;
-    }
-
-    private static List<String> joined(List<Future<List<String>>> parts) {
-        List<String> all = new ArrayList<>();
-        try {
-            for (Future<List<String>> part : parts) {
-                all.addAll(part.get());
-            }
-        } catch (ExecutionException e) {
-            throw new GraderFault("the soak crashed: " + e.getCause().getMessage(), e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new GraderFault("the soak was interrupted", e);
-        }
-        return all;
     }
 }

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.classroom.ClassReport;
@@ -54,7 +55,7 @@ public final class Batch {
      * @param listener told whenever a submission has its report
      * @param notices told what the user should know, such as why a kept grade cannot be used
      * @throws gossipkit.grading.core.base.UsageError if the results cannot be written
-     * @throws Graders.Stopped if this process is ending
+     * @throws StoppedException if this process is ending
      */
     public BatchResult run(Graders graders, Consumer<BatchProgress> listener, Consumer<String> notices) {
         Submissions submissions = course.submissions();

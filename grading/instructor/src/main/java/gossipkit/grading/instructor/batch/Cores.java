@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.process.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,11 +56,8 @@ record Cores(List<Integer> numbers) {
         try {
             List<String> probe =
                     Stream.concat(pin(0).stream(), Stream.of("true")).toList();
-            return new ProcessBuilder(probe).start().waitFor() == 0;
+            return new Program(probe).run().succeeded();
         } catch (IOException noTaskset) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             return false;
         }
     }

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.List;
 
@@ -19,21 +20,11 @@ public interface Graders {
         void notice(String text);
     }
 
-    /** The process is about to end, and the batch with it: what happens to workers now means nothing. */
-    final class Stopped extends RuntimeException {
-
-        private static final long serialVersionUID = 1L;
-
-        public Stopped() {
-            super("the batch was stopped");
-        }
-    }
-
     /**
      * Returns when each job has its answer.
      *
      * @param jobs each with another key
-     * @throws Stopped if this process is ending
+     * @throws StoppedException if this process is ending
      */
     void grade(List<Job> jobs, Answers answers);
 }

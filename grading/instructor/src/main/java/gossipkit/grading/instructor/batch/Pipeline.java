@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
@@ -64,7 +65,7 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
      * Returns when each submission has its report.
      *
      * @return how many jobs the graders got
-     * @throws Graders.Stopped if this process is ending
+     * @throws StoppedException if this process is ending
      */
     public int run(JobKind kind, List<Submission> submissions, Graders graders) {
         progress = new BatchProgress(0, submissions.size(), 0, 0);

@@ -33,7 +33,7 @@ public final class QueueWorker implements AutoCloseable {
 
     private final GradeTable grades;
     private final Retry retry;
-    private final WorkerPool pool;
+    private final LocalGraders pool;
     private final String name = new SchedulerName.Hostname().getName() + ":"
             + ProcessHandle.current().pid();
     private final Consumer<JobResult> listener;
@@ -50,7 +50,7 @@ public final class QueueWorker implements AutoCloseable {
      */
     public QueueWorker(
             GradeQueue queue,
-            WorkerPool pool,
+            LocalGraders pool,
             Optional<Seed> hidden,
             Consumer<JobResult> listener,
             Consumer<String> notices) {

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.process.StoppedException;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.time.Duration;
@@ -38,7 +39,7 @@ public final class Retry {
      * Returns when the work is done.
      *
      * @throws GraderFault if the server stays away for too long, or refuses the work
-     * @throws Graders.Stopped if this thread is interrupted
+     * @throws StoppedException if this thread is interrupted
      */
     public void run(Work work) {
         if (attempt(work)) {
@@ -75,7 +76,7 @@ public final class Retry {
 
     private void requireOutage(SQLException failure) {
         if (Thread.currentThread().isInterrupted()) {
-            throw new Graders.Stopped();
+            throw new StoppedException();
         }
         boolean outage = failure instanceof SQLTransientException
                 || OUTAGE.matcher(String.valueOf(failure.getSQLState())).matches();
@@ -90,7 +91,7 @@ public final class Retry {
             TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Graders.Stopped();
+            throw new StoppedException();
         }
     }
 }

@@ -13,6 +13,7 @@ import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.instructor.batch.Batch;
 import gossipkit.grading.instructor.batch.BatchOrder;
@@ -21,11 +22,11 @@ import gossipkit.grading.instructor.batch.Course;
 import gossipkit.grading.instructor.batch.GradeQueue;
 import gossipkit.grading.instructor.batch.Graders;
 import gossipkit.grading.instructor.batch.Job;
+import gossipkit.grading.instructor.batch.LocalGraders;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueuedGraders;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.batch.Unpacked;
-import gossipkit.grading.instructor.batch.WorkerPool;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
 import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.SubmittedLab;
@@ -159,7 +160,7 @@ final class BatchCommand implements Callable<Integer> {
             }
             int count = workers.count();
             return batch.applyAsInt((jobs, answers) -> gradeHere(jobs, answers, count));
-        } catch (Graders.Stopped signalled) {
+        } catch (StoppedException signalled) {
             return ExitStatus.FAULT.code();
         }
     }
@@ -202,7 +203,7 @@ final class BatchCommand implements Callable<Integer> {
     }
 
     private void gradeHere(List<Job> jobs, Graders.Answers answers, int count) {
-        try (WorkerPool pool = new WorkerPool(this::worker, count, WorkerPool.LIMIT, this::tellOfInterruption)) {
+        try (LocalGraders pool = new LocalGraders(this::worker, count, LocalGraders.LIMIT, this::tellOfInterruption)) {
             pool.grade(jobs, answers);
         }
     }

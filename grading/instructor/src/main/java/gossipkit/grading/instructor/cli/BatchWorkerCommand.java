@@ -7,17 +7,14 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.process.WorkerPipe;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.instructor.batch.BatchWorker;
 import gossipkit.grading.instructor.exam.TestsWorker;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,11 +70,8 @@ final class BatchWorkerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        BatchWorker.clearUpAtExit(temporary);
-        PrintStream answers = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
-        // Whatever else prints does not get between the answers.
-        System.setOut(System.err);
-        worker().serve(System.in, answers);
+        WorkerPipe pipe = new WorkerPipe(temporary);
+        worker().serve(pipe);
         return ExitStatus.OK.code();
     }
 

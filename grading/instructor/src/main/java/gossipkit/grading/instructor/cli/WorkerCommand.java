@@ -8,9 +8,9 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.instructor.batch.GradeQueue;
+import gossipkit.grading.instructor.batch.LocalGraders;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueueWorker;
-import gossipkit.grading.instructor.batch.WorkerPool;
 import gossipkit.grading.instructor.compat.EarlierQueue;
 import java.io.PrintWriter;
 import java.util.Optional;
@@ -64,10 +64,10 @@ final class WorkerCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         try (GradeQueue open = GradeQueue.open(address, workers.count() + CONNECTIONS_BESIDE);
                 ProgressLine progress = new ProgressLine(err, "graded");
-                WorkerPool pool = new WorkerPool(
+                LocalGraders pool = new LocalGraders(
                         folder -> BatchWorkerCommand.commandLine(folder, "process", unsafe),
                         workers.count(),
-                        WorkerPool.LIMIT,
+                        LocalGraders.LIMIT,
                         () -> tellOfEnd(graded.get()));
                 QueueWorker worker = new QueueWorker(
                         open,

@@ -2,13 +2,13 @@ package gossipkit.grading.instructor.compat;
 
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.submission.KitFolder;
-import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         List<String> arguments = List.of("-q", "test", "-Pbench", "-Dtest=" + benchmark());
         String newWay = "mvn " + String.join(" ", arguments);
         if (!Files.isDirectory(kit.root().resolve("grading/src/test"))) {
@@ -83,22 +83,17 @@ public final class BenchCommand implements Callable<Integer> {
         return batch ? "BatchBenchmark" : "GradeBenchmark";
     }
 
-    private int run(List<String> arguments) throws InterruptedException {
+    private int run(List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(maven, "-B"));
         command.addAll(arguments);
         PrintWriter out = spec.commandLine().getOut();
         try {
-            Process process = new ProcessBuilder(command)
-                    .directory(kit.root().toFile())
-                    .redirectErrorStream(true)
-                    .start();
-            ShutdownHook stop = new ShutdownHook(process::destroy);
-            try (stop;
-                    BufferedReader lines = process.inputReader()) {
-                lines.lines().forEach(out::println);
-                out.flush();
-                return process.waitFor();
-            }
+            int status = new Program(command)
+                    .in(kit.root())
+                    .mergingErrors()
+                    .relay(Charset.forName(System.getProperty("native.encoding")), out::println);
+            out.flush();
+            return status;
         } catch (IOException e) {
             throw new UsageError("bench cannot run " + maven + ": install Maven 3.8 or newer", e);
         }

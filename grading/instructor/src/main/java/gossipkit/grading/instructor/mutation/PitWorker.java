@@ -1,28 +1,22 @@
 package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.process.WorkerPipe;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
-import java.io.BufferedReader;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A process of {@link PitWorkers}. It reads a job from each line of its input, and answers with lines of JSON. */
+/** A process of {@link PitWorkers}. */
 final class PitWorker {
 
-    private final PrintStream out =
-            new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+    private final WorkerPipe pipe;
     private final Subjects subjects = new Subjects();
 
     /** A correct class to mutate, from the mutant with that number on. */
@@ -31,16 +25,13 @@ final class PitWorker {
     /** The last answer to a job has results or a problem. The others say only that one more mutant is done. */
     record Answer(Optional<PitRun.Stretch> results, Optional<String> problem) {}
 
-    private PitWorker() {}
+    private PitWorker(WorkerPipe pipe) {
+        this.pipe = pipe;
+    }
 
-    public static void main(String[] arguments) throws IOException {
-        PitWorker worker = new PitWorker();
-        BufferedReader jobs = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line = jobs.readLine(); line != null; line = jobs.readLine()) {
-            worker.send(worker.answer(WireText.read(line, Job.class)));
-        }
-        // The thread of a mutant that hangs would keep the process alive.
-        System.exit(0);
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        WorkerPipe pipe = new WorkerPipe(Path.of(arguments[0]));
+        pipe.serve(Job.class, new PitWorker(pipe)::answer);
     }
 
     private Answer answer(Job job) {
@@ -50,20 +41,12 @@ final class PitWorker {
                     .run(
                             CheckCatalogue.of(lab),
                             job.first(),
-                            (done, total) -> send(new Answer(Optional.empty(), Optional.empty())));
+                            (done, total) -> pipe.send(new Answer(Optional.empty(), Optional.empty())));
             return new Answer(Optional.of(results), Optional.empty());
         } catch (Ungradable why) {
             return new Answer(Optional.empty(), Optional.of(why.reason()));
         } catch (GraderFault fault) {
             return new Answer(Optional.empty(), Optional.of(fault.getMessage()));
-        }
-    }
-
-    private void send(Answer answer) {
-        out.println(WireText.of(answer));
-        if (out.checkError()) {
-            // The kit has been killed, so nobody waits for the rest.
-            System.exit(1);
         }
     }
 }

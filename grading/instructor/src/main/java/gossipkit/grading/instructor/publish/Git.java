@@ -2,8 +2,9 @@ package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.SearchPath;
+import gossipkit.grading.core.process.Program;
+import gossipkit.grading.core.process.Program.Result;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,14 +25,6 @@ record Git(Path folder, Map<String, String> variables) {
 
     private static final String NAME = "Gossip Kit";
     private static final String DATE = "2026-01-01T00:00:00Z";
-
-    /** The exit status of a command, and all that it printed. */
-    record Result(int status, String output) {
-
-        boolean succeeded() {
-            return status == 0;
-        }
-    }
 
     Git(Path folder) {
         this(folder, Map.of());
@@ -76,21 +69,14 @@ record Git(Path folder, Map<String, String> variables) {
     Result attempt(String... arguments) {
         List<String> command = new ArrayList<>(List.of("git", "-c", "init.defaultBranch=main"));
         command.addAll(List.of(arguments));
-        ProcessBuilder git =
-                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        Program git = new Program(command).in(folder).mergingErrors();
         // Whoever hands out may have settings of git's, and may be in another repository.
         git.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
         git.environment().putAll(environment());
         try {
-            Process process = git.start();
-            process.getOutputStream().close();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return new Result(process.waitFor(), output.strip());
+            return git.run();
         } catch (IOException e) {
             throw new GraderFault("cannot run git: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new GraderFault("interrupted while git was running", e);
         }
     }
 

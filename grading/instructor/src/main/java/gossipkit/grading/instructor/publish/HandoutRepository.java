@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.process.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +142,7 @@ public final class HandoutRepository {
 
     private void merge(String commit) {
         String message = "Merge Gossip Kit " + KitVersion.text();
-        Git.Result merge = git.attempt("merge", "--ff", "--no-overwrite-ignore", "--quiet", "-m", message, commit);
+        Program.Result merge = git.attempt("merge", "--ff", "--no-overwrite-ignore", "--quiet", "-m", message, commit);
         if (merge.succeeded()) {
             return;
         }
@@ -163,7 +164,7 @@ public final class HandoutRepository {
         if (!Files.exists(folder.resolve(".git"))) {
             throw refusal("it is not a git repository. Name the folder that kit handout wrote, or a clone of it");
         }
-        Git.Result head = git.attempt("rev-parse", "--verify", "HEAD");
+        Program.Result head = git.attempt("rev-parse", "--verify", "HEAD");
         if (!head.succeeded()) {
             throw refusal("git finds no commit in it: " + head.output());
         }

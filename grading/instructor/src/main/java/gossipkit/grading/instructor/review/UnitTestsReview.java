@@ -4,9 +4,9 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.TemporaryFolder;
-import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
@@ -120,18 +120,16 @@ final class UnitTestsReview {
     /** Runs the tests in the folder that Maven would run them in. */
     private void run(Path classes) throws IOException {
         Path results = work.resolve("results.txt");
-        Path log = work.resolve("log.txt");
         List<String> command = ThisJava.command();
         command.addAll(List.of("-ea", "-Djqwik.database=", "-D" + Subject.PROPERTY + "=gossipkit.solution.*"));
         command.addAll(List.of("-cp", classes + File.pathSeparator + classPath(), UnitTestProcess.class.getName()));
         command.addAll(List.of(classes.toString(), lab.id(), results.toString()));
-        Process process = new ProcessBuilder(command)
-                .directory(kit.rootOf(lab).resolve("solution").toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        if (process.onExit().join().exitValue() != 0 || Files.notExists(results)) {
-            throw new IOException(TextFile.read(log).lines().findFirst().orElse("their process ended early"));
+        Program.Result run = new Program(command)
+                .in(kit.rootOf(lab).resolve("solution"))
+                .mergingErrors()
+                .run();
+        if (!run.succeeded() || Files.notExists(results)) {
+            throw new IOException(run.output().lines().findFirst().orElse("their process ended early"));
         }
         for (String line : Files.readAllLines(results)) {
             if (line.equals(UnitTestProcess.PASSED)) {

@@ -99,13 +99,13 @@ class BatchTest {
         assertThat(FakeBatch.run(
                                 new BatchOrder(Swim.LAB, submissions, out, Seed.of(2), "process", 1, false, false),
                                 desk,
-                                WorkerPool.LIMIT)
+                                LocalGraders.LIMIT)
                         .gradedNow())
                 .isOne();
         assertThat(FakeBatch.run(
                                 new BatchOrder(Swim.LAB, submissions, out, Seed.of(1), "none", 1, false, false),
                                 desk,
-                                WorkerPool.LIMIT)
+                                LocalGraders.LIMIT)
                         .gradedNow())
                 .isOne();
         assertThat(run().gradedNow()).isZero();
@@ -287,7 +287,7 @@ class BatchTest {
     }
 
     private BatchResult run() {
-        return FakeBatch.run(FakeBatch.order(submissions, out), desk, WorkerPool.LIMIT);
+        return FakeBatch.run(FakeBatch.order(submissions, out), desk, LocalGraders.LIMIT);
     }
 
     private void handIn(String name, String text) throws IOException {

@@ -6,6 +6,8 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.process.StoppedException;
+import gossipkit.grading.core.process.WorkerPipe;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
@@ -17,7 +19,10 @@ import gossipkit.grading.instructor.classroom.KnownMistakes;
 import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.Roster;
 import gossipkit.grading.instructor.classroom.Schemes;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +49,7 @@ public final class FakeBatch {
     public static void main(String[] arguments) throws Exception {
         if (arguments[0].equals("worker")) {
             Path desk = Path.of(arguments[2]);
-            BatchWorker.clearUpAtExit(Path.of(arguments[1]));
+            WorkerPipe pipe = new WorkerPipe(Path.of(arguments[1]));
             new BatchWorker(
                             sources -> load(sources, desk),
                             Isolation.NONE,
@@ -55,14 +60,14 @@ public final class FakeBatch {
                                             "tests",
                                             "the tests were " + request.files().values()),
                                     Isolation.NONE))
-                    .serve(System.in, System.out);
+                    .serve(pipe);
         }
         try {
             Path desk = Path.of(arguments[3]);
             run(
                     order(Path.of(arguments[1]), Path.of(arguments[2])),
-                    graders(desk, WorkerPool.LIMIT, () -> System.out.println("interrupted")));
-        } catch (Graders.Stopped signalled) {
+                    graders(desk, LocalGraders.LIMIT, () -> System.out.println("interrupted")));
+        } catch (StoppedException signalled) {
             // The signal decides with which status this ends.
         }
     }
@@ -78,7 +83,7 @@ public final class FakeBatch {
 
     private static Graders graders(Path desk, Duration limit, Runnable interrupted) {
         return (jobs, answers) -> {
-            try (WorkerPool pool = new WorkerPool(temporary -> worker(temporary, desk), 1, limit, interrupted)) {
+            try (LocalGraders pool = new LocalGraders(temporary -> worker(temporary, desk), 1, limit, interrupted)) {
                 pool.grade(jobs, answers);
             }
         };
@@ -189,7 +194,8 @@ public final class FakeBatch {
                     new CountDownLatch(1).await();
                 }
             }
-            case "babble" -> System.out.println("100 points for this one!");
+            case "babble" ->
+                new PrintStream(new FileOutputStream(FileDescriptor.out), true).println("100 points for this one!");
             default -> {
                 // An ordinary one.
             }

@@ -13,8 +13,8 @@ final class FakeQueueWorker {
     public static void main(String[] arguments) throws InterruptedException {
         Path desk = Path.of(arguments[1]);
         try (GradeQueue queue = GradeQueue.open(new QueueAddress(arguments[0]), 4);
-                WorkerPool pool =
-                        new WorkerPool(folder -> FakeBatch.worker(folder, desk), 1, WorkerPool.LIMIT, () -> {});
+                LocalGraders pool =
+                        new LocalGraders(folder -> FakeBatch.worker(folder, desk), 1, LocalGraders.LIMIT, () -> {});
                 QueueWorker worker =
                         new QueueWorker(queue, pool, Optional.empty(), report -> {}, System.out::println)) {
             System.out.println("at work");

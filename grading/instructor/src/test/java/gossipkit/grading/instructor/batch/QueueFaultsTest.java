@@ -121,7 +121,7 @@ class QueueFaultsTest {
         int port = server.getPort();
 
         try (GradeQueue queue = open(owner);
-                WorkerPool pool = pool();
+                LocalGraders pool = pool();
                 Connection locking = lockReports()) {
             // The lock holds back the batch's question and then the worker, so the restart hits both. The batch comes
             // first, because the worker alone may wait with two connections.
@@ -209,7 +209,7 @@ class QueueFaultsTest {
     /** Lets a worker work until the batch is done. */
     private BatchResult finish(String url, CompletableFuture<BatchResult> batch) throws Exception {
         try (GradeQueue queue = open(url);
-                WorkerPool pool = pool()) {
+                LocalGraders pool = pool()) {
             QueueWorker worker = worker(queue, pool);
             try {
                 return batch.get(SECONDS_MAX, TimeUnit.SECONDS);
@@ -219,11 +219,11 @@ class QueueFaultsTest {
         }
     }
 
-    private WorkerPool pool() {
-        return new WorkerPool(temporary -> FakeBatch.worker(temporary, folder), 1, WorkerPool.LIMIT, () -> {});
+    private LocalGraders pool() {
+        return new LocalGraders(temporary -> FakeBatch.worker(temporary, folder), 1, LocalGraders.LIMIT, () -> {});
     }
 
-    private QueueWorker worker(GradeQueue queue, WorkerPool pool) {
+    private QueueWorker worker(GradeQueue queue, LocalGraders pool) {
         return new QueueWorker(queue, pool, Optional.empty(), report -> {}, notices::add);
     }
 

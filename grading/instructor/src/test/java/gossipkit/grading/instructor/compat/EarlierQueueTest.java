@@ -8,10 +8,10 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.instructor.batch.FakeBatch;
 import gossipkit.grading.instructor.batch.GradeQueue;
 import gossipkit.grading.instructor.batch.JobResult;
+import gossipkit.grading.instructor.batch.LocalGraders;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueueWorker;
 import gossipkit.grading.instructor.batch.QueuedGraders;
-import gossipkit.grading.instructor.batch.WorkerPool;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +55,8 @@ class EarlierQueueTest {
         Path desk = Files.createDirectory(folder.resolve("desk"));
         try (EmbeddedPostgres server = EmbeddedPostgres.start();
                 GradeQueue queue = GradeQueue.open(new QueueAddress(server.getJdbcUrl("postgres", "postgres")), 5);
-                WorkerPool pool = new WorkerPool(own -> FakeBatch.worker(own, desk), 1, WorkerPool.LIMIT, () -> {})) {
+                LocalGraders pool =
+                        new LocalGraders(own -> FakeBatch.worker(own, desk), 1, LocalGraders.LIMIT, () -> {})) {
             execute(queue, FIRST_GRADES);
             execute(queue, JOB.formatted("first", "{\"value\":1,\"hidden\":false}", ""));
             execute(queue, JOB.formatted("secret", "{\"value\":42,\"hidden\":true}", ""));
@@ -79,7 +80,7 @@ class EarlierQueueTest {
         }
     }
 
-    private void work(GradeQueue queue, WorkerPool pool, int jobs) throws InterruptedException {
+    private void work(GradeQueue queue, LocalGraders pool, int jobs) throws InterruptedException {
         BlockingQueue<JobResult> graded = new LinkedBlockingQueue<>();
         Optional<Seed> hidden = Optional.of(NumberSeed.of(42));
         QueueWorker worker = new QueueWorker(queue, pool, hidden, graded::add, notices::add);

@@ -67,6 +67,23 @@ public final class Frames implements Closeable {
         return new Decoder(bytes);
     }
 
+    /** Sends a file whose length a frame has told. It goes in chunks: the JDK copies whatever one call writes. */
+    public synchronized void sendBytes(byte[] bytes) throws IOException {
+        for (int start = 0; start < bytes.length; start += BUFFER_BYTES) {
+            out.write(bytes, start, Math.min(BUFFER_BYTES, bytes.length - start));
+        }
+        out.flush();
+    }
+
+    /** Receives what {@link #sendBytes} has sent. The length has no limit, so it must not come from a submission. */
+    public byte[] receiveBytes(int length) throws IOException {
+        byte[] bytes = new byte[length];
+        for (int start = 0; start < length; start += BUFFER_BYTES) {
+            in.readFully(bytes, start, Math.min(BUFFER_BYTES, length - start));
+        }
+        return bytes;
+    }
+
     @Override
     public void close() throws IOException {
         try (in) {

@@ -1,4 +1,4 @@
-package gossipkit.grading.core.sandbox;
+package gossipkit.grading.core.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -18,13 +18,13 @@ class ProcessorTimeTest {
             }
         });
         computing.start();
-        ProcessorTime before = ProcessorTime.ofThisProcess();
+        ProcessorTime before = new ProcFs().read(ProcessHandle.current());
         while (before.usedNanos() < 1_000_000_000) {
-            before = ProcessorTime.ofThisProcess();
+            before = new ProcFs().read(ProcessHandle.current());
         }
         computing.interrupt();
         computing.join();
-        ProcessorTime spent = ProcessorTime.ofThisProcess().minus(before);
+        ProcessorTime spent = new ProcFs().read(ProcessHandle.current()).minus(before);
         assertThat(spent.usedNanos()).isNotNegative();
         assertThat(spent.waitedNanos()).isNotNegative();
     }

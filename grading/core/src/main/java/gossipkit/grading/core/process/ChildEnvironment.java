@@ -1,4 +1,4 @@
-package gossipkit.grading.core.sandbox;
+package gossipkit.grading.core.process;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.OperatingSystem;
@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The environment of a process that compiles or runs a submission. It is almost empty, because secrets such as the
+ * The environment of a process that unpacks, compiles or runs a submission. It is almost empty, because secrets such as the
  * tokens of a build server can be read in /proc even where a sandbox clears them. But a JVM needs a locale to open a
  * path that is not ASCII.
  */
-final class ChildEnvironment {
+public final class ChildEnvironment {
 
     /** The locale, the time zone and the line ends of the machine must change nothing that a submission can see. */
-    static final List<String> JVM_FLAGS = List.of(
+    public static final List<String> JVM_FLAGS = List.of(
             "-Dfile.encoding=UTF-8",
             "-Duser.language=en",
             "-Duser.country=",
@@ -36,19 +36,19 @@ final class ChildEnvironment {
     private ChildEnvironment() {}
 
     /**
-     * A builder for the command, with this environment.
+     * The command, with this environment.
      *
      * @throws GraderFault if a JVM could not read the command
      */
-    static ProcessBuilder builder(List<String> command) {
+    static Program program(List<String> command) {
         if (OperatingSystem.WINDOWS.isCurrent()) {
             requireReadable(command, Charset.forName(System.getProperty("sun.jnu.encoding")));
         }
-        ProcessBuilder builder = new ProcessBuilder(command);
-        Map<String, String> environment = builder.environment();
+        Program program = new Program(command);
+        Map<String, String> environment = program.environment();
         environment.keySet().retainAll(INHERITED);
         environment.put(CHARACTER_TYPE, locale());
-        return builder;
+        return program;
     }
 
     /** On Windows, Java reads its arguments in the code page of the system. The user's name may have other letters. */
@@ -63,12 +63,12 @@ final class ChildEnvironment {
     }
 
     /** The options by which bubblewrap clears the environment, but keeps the locale. */
-    static List<String> bubblewrapOptions() {
+    public static List<String> bubblewrapOptions() {
         return List.of("--clearenv", "--setenv", CHARACTER_TYPE, locale());
     }
 
     /** The data of the locale C.UTF-8, if this process reads paths as UTF-8. A sandbox can show this one small file. */
-    static Optional<Path> localeFile() {
+    public static Optional<Path> localeFile() {
         if (!StandardCharsets.UTF_8.name().equals(System.getProperty("sun.jnu.encoding"))) {
             return Optional.empty();
         }

@@ -1,4 +1,4 @@
-package gossipkit.grading.core.sandbox;
+package gossipkit.grading.core.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -60,6 +60,10 @@ class WatchdogTest {
         return (int) (end * (LIMIT.toNanos() / 4.0) / nanos);
     }
 
+    private static Watchdog watch(Process process, Duration limit, Duration life) {
+        return new Watchdog(process, limit, life, new ProcFs(), System::nanoTime);
+    }
+
     private static boolean ended(Process process) throws InterruptedException {
         return process.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
     }
@@ -67,7 +71,7 @@ class WatchdogTest {
     @Test
     void whoeverComputesForEverIsKilled() throws IOException, InterruptedException {
         Process process = shell(ENDLESS);
-        try (Watchdog watchdog = new Watchdog(process, LIMIT, LONG)) {
+        try (Watchdog watchdog = watch(process, LIMIT, LONG)) {
             watchdog.exchangeBegins();
             assertThat(ended(process)).isTrue();
             assertThat(watchdog.hasBitten()).isTrue();
@@ -77,7 +81,7 @@ class WatchdogTest {
     @Test
     void whoeverOnlyWaitsIsKilledLater() throws IOException, InterruptedException {
         Process process = shell("exec sleep 1000");
-        try (Watchdog watchdog = new Watchdog(process, LIMIT, LONG)) {
+        try (Watchdog watchdog = watch(process, LIMIT, LONG)) {
             watchdog.exchangeBegins();
             assertThat(ended(process)).isTrue();
             assertThat(watchdog.hasBitten()).isTrue();
@@ -87,10 +91,10 @@ class WatchdogTest {
     @Test
     void aProcessThatIsStoppedFromOutsideIsNotBlamed() throws IOException, InterruptedException {
         Process process = shell("kill -STOP $$");
-        while (!ProcessorTime.of(process.toHandle()).isStopped()) {
+        while (!new ProcFs().read(process.toHandle()).isStopped()) {
             Thread.onSpinWait();
         }
-        try (Watchdog watchdog = new Watchdog(process, LIMIT, LONG, () -> System.nanoTime() * 10)) {
+        try (Watchdog watchdog = new Watchdog(process, LIMIT, LONG, new ProcFs(), () -> System.nanoTime() * 10)) {
             watchdog.exchangeBegins();
             assertThat(ended(process)).isTrue();
             assertThat(watchdog.verdict()).isEqualTo(Watchdog.Verdict.STALLED);
@@ -100,7 +104,7 @@ class WatchdogTest {
     @Test
     void whatItHasStartedIsKilledToo() throws IOException, InterruptedException {
         Process process = shell("sleep 1000 & wait");
-        try (Watchdog watchdog = new Watchdog(process, LIMIT, LONG)) {
+        try (Watchdog watchdog = watch(process, LIMIT, LONG)) {
             watchdog.exchangeBegins();
             assertThat(process.getInputStream().readAllBytes()).isEmpty();
             assertThat(watchdog.hasBitten()).isTrue();
@@ -114,7 +118,7 @@ class WatchdogTest {
             shell(ENDLESS);
         }
         Process slow = shell(counting(end));
-        try (Watchdog watchdog = new Watchdog(slow, LIMIT, LONG)) {
+        try (Watchdog watchdog = watch(slow, LIMIT, LONG)) {
             long start = System.nanoTime();
             watchdog.exchangeBegins();
             assertThat(ended(slow)).isTrue();
@@ -127,7 +131,7 @@ class WatchdogTest {
     @Test
     void whoeverHasComputedTooMuchInAllIsKilledBetweenExchangesToo() throws IOException, InterruptedException {
         Process process = shell(ENDLESS);
-        try (Watchdog watchdog = new Watchdog(process, LONG, LIMIT)) {
+        try (Watchdog watchdog = watch(process, LONG, LIMIT)) {
             assertThat(ended(process)).isTrue();
             assertThat(watchdog.hasBitten()).isFalse();
             assertThat(watchdog.sawLifeSpent()).isTrue();
@@ -138,7 +142,7 @@ class WatchdogTest {
     void aSuspensionOfTheGraderKillsNobody() throws IOException {
         Process process = shell("read answer");
         SuspendedTime time = new SuspendedTime();
-        try (Watchdog watchdog = new Watchdog(process, Duration.ofMinutes(1), LONG, time)) {
+        try (Watchdog watchdog = new Watchdog(process, Duration.ofMinutes(1), LONG, new ProcFs(), time)) {
             watchdog.exchangeBegins();
             CompletableFuture.anyOf(time.resumed(), process.onExit()).join();
             assertThat(watchdog.hasBitten()).isFalse();
@@ -149,7 +153,7 @@ class WatchdogTest {
     void whoeverAnswersLives() throws IOException, InterruptedException {
         int end = endWithinLimit();
         Process process = shell(counting(end));
-        try (Watchdog watchdog = new Watchdog(process, LIMIT, LONG)) {
+        try (Watchdog watchdog = watch(process, LIMIT, LONG)) {
             watchdog.exchangeBegins();
             watchdog.exchangeEnds();
             assertThat(ended(process)).isTrue();

@@ -1,4 +1,4 @@
-package gossipkit.grading.core.sandbox;
+package gossipkit.grading.core.process;
 
 import gossipkit.grading.core.base.GraderFault;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package gossipkit.grading.core.sandbox;
+package gossipkit.grading.core.process;
 
 import gossipkit.grading.core.base.AwakeClock;
 import java.time.Duration;
@@ -38,6 +38,7 @@ final class Watchdog implements AutoCloseable {
     private static final long IDLE = 0;
 
     private final Process process;
+    private final CpuTimeSource source;
     private final long limitNanos;
     private final AwakeClock clock;
     private volatile long lifeNanos;
@@ -54,11 +55,8 @@ final class Watchdog implements AutoCloseable {
      * @param limit what the process may compute for one exchange
      * @param life what it may compute in all
      */
-    Watchdog(Process process, Duration limit, Duration life) {
-        this(process, limit, life, System::nanoTime);
-    }
-
-    Watchdog(Process process, Duration limit, Duration life, LongSupplier nanoTime) {
+    Watchdog(Process process, Duration limit, Duration life, CpuTimeSource source, LongSupplier nanoTime) {
+        this.source = source;
         this.process = process;
         this.clock = new AwakeClock(nanoTime, limit.dividedBy(2));
         this.lifeNanos = life.toNanos();
@@ -68,11 +66,15 @@ final class Watchdog implements AutoCloseable {
         thread.start();
     }
 
-    /** What the process has computed so far does not count. */
-    synchronized void beginLife(Duration life) {
+    /** What the process has computed so far does not count. Returns the part of it that nobody has taken yet. */
+    synchronized long beginLife(Duration life) {
         look();
-        told = computed;
         lifeNanos = computed + life.toNanos();
+        return takeComputedNanos();
+    }
+
+    private synchronized void checkLife() {
+        lifeSpent = computed > lifeNanos;
     }
 
     void exchangeBegins() {
@@ -127,15 +129,21 @@ final class Watchdog implements AutoCloseable {
                 watchedSince = clock.nanos();
             } else if (start != IDLE && start == watched && now - looked > LOOK_NANOS) {
                 looked = now;
-                Verdict found = judge(now - watchedSince, times(), before);
-                verdict = start == since ? found : Verdict.PATIENT;
+                ProcessorTime times = times();
+                if (before.usedNanos() == 0 && times.usedNanos() > 0) {
+                    // The first reading has failed, so the difference would include all earlier exchanges.
+                    watched = IDLE;
+                } else {
+                    Verdict found = judge(now - watchedSince, times, before);
+                    verdict = start == since ? found : Verdict.PATIENT;
+                }
             } else if (now - looked > LOOK_AT_LIFE_NANOS) {
                 looked = now;
                 look();
             }
-            lifeSpent = computed > lifeNanos;
+            checkLife();
             if (hasBitten() || lifeSpent) {
-                bite();
+                ProcessTree.kill(process);
                 return;
             }
             pause();
@@ -158,19 +166,14 @@ final class Watchdog implements AutoCloseable {
     }
 
     private ProcessorTime times() {
-        return look().withWaitOf(ProcessorTime.ofThisProcess());
+        return look().plus(source.waitOfGrader());
     }
 
     /** A dead process tells nothing any more. */
     private synchronized ProcessorTime look() {
-        ProcessorTime times = ProcessorTime.of(process.toHandle());
+        ProcessorTime times = source.read(process.toHandle());
         computed = Math.max(computed, times.usedNanos());
         return times;
-    }
-
-    /** What it has started dies too: whoever holds the other end of the pipe keeps it open. */
-    private void bite() {
-        ChildProcess.family(process).forEach(ProcessHandle::destroyForcibly);
     }
 
     private void pause() {

@@ -1,4 +1,4 @@
-package gossipkit.grading.core.sandbox;
+package gossipkit.grading.core.process;
 
 import gossipkit.grading.core.base.GraderFault;
 import java.io.IOException;
@@ -17,10 +17,10 @@ import java.util.stream.IntStream;
  * A user id that one process of a submission has for itself on this machine. All that this process starts has it too,
  * also when its parent has ended: so all of it can be found and killed.
  */
-final class OwnUser implements AutoCloseable {
+public final class OwnUser implements AutoCloseable {
 
-    /** Stands for the number in the command line of a {@link Box}. */
-    static final String ID = "{own user}";
+    /** Stands for the number in the command line of a sandbox. */
+    public static final String ID = "{own user}";
 
     /** Systems give these numbers to nobody, and containers with 65,536 users have them too. */
     static final int FIRST = 60_706;
@@ -122,7 +122,7 @@ final class OwnUser implements AutoCloseable {
     }
 
     /** That command with the number in it. */
-    List<String> in(List<String> command) {
+    public List<String> in(List<String> command) {
         return command.stream()
                 .map(word -> word.equals(ID) ? Integer.toString(id) : word)
                 .toList();

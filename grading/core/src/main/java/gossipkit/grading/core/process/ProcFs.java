@@ -1,0 +1,88 @@
+package gossipkit.grading.core.process;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads /proc on Linux, which also tells how long each thread has waited for a core. */
+public final class ProcFs implements CpuTimeSource {
+
+    static final boolean TELLS_OF_THREADS = Files.exists(Path.of("/proc/self/schedstat"));
+
+    /** Includes the descendants, because the JVM in a sandbox is one of them. */
+    @Override
+    public ProcessorTime read(ProcessHandle process) {
+        return childrenOf(process).stream().map(this::read).reduce(readAlone(process), ProcessorTime::plus);
+    }
+
+    @Override
+    public ProcessorTime waitOfGrader() {
+        return readAlone(ProcessHandle.current()).onlyWait();
+    }
+
+    private static ProcessorTime readAlone(ProcessHandle process) {
+        Map<Long, ProcessorTime.Times> threads = new HashMap<>();
+        for (Path thread : threadsOf(process)) {
+            timesOf(thread)
+                    .ifPresent(times ->
+                            threads.put(Long.valueOf(thread.getFileName().toString()), times));
+        }
+        char state = stateOf(process).orElse('?');
+        return new ProcessorTime(threads, state == 'T' || state == 't');
+    }
+
+    private static Optional<ProcessorTime.Times> timesOf(Path thread) {
+        try {
+            String[] times = Files.readString(thread.resolve("schedstat")).split(" ");
+            return Optional.of(new ProcessorTime.Times(Long.parseLong(times[0]), Long.parseLong(times[1])));
+        } catch (IOException | NumberFormatException | IndexOutOfBoundsException endedOrNotTold) {
+            return Optional.empty();
+        }
+    }
+
+    /** Java reads about all processes of the machine to find them. Most kernels list them with each thread. */
+    private static List<ProcessHandle> childrenOf(ProcessHandle process) {
+        List<ProcessHandle> children = new ArrayList<>();
+        try {
+            for (Path thread : threadsOf(process)) {
+                Stream.of(Files.readString(thread.resolve("children")).split("\\s+"))
+                        .filter(pid -> !pid.isEmpty())
+                        .forEach(pid -> ProcessHandle.of(Long.parseLong(pid)).ifPresent(children::add));
+            }
+            return children;
+        } catch (IOException endedOrNotTold) {
+            return process.children().toList();
+        }
+    }
+
+    /** The letter that {@code ps} shows for it; empty if it has ended, or the system does not tell. */
+    static Optional<Character> stateOf(ProcessHandle process) {
+        try {
+            String line = Files.readString(folderOf(process).resolve("stat"), StandardCharsets.ISO_8859_1);
+            return Optional.of(line.charAt(line.lastIndexOf(") ") + 2));
+        } catch (IOException | IndexOutOfBoundsException endedOrNotTold) {
+            return Optional.empty();
+        }
+    }
+
+    private static Path folderOf(ProcessHandle process) {
+        return Path.of("/proc", Long.toString(process.pid()));
+    }
+
+    /** The folder of each thread of a process; none if it has ended, or this is not Linux. */
+    public static List<Path> threadsOf(ProcessHandle process) {
+        try (Stream<Path> threads = Files.list(folderOf(process).resolve("task"))) {
+            return threads.toList();
+        } catch (IOException | UncheckedIOException endedOrNotTold) {
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package gossipkit.grading.core.process;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** A process with all its descendants. They die together: any of them could keep the pipe open. */
+final class ProcessTree {
+
+    private static final long NANOS_TO_DIE = TimeUnit.SECONDS.toNanos(10);
+    private static final int POLL_MILLIS = 2;
+
+    private ProcessTree() {}
+
+    /** The root comes first, so that a kill gives it no time to replace a child. */
+    static List<ProcessHandle> of(Process root) {
+        return Stream.concat(Stream.of(root.toHandle()), root.descendants()).toList();
+    }
+
+    /** Waits until all are dead, because their memory and files may be needed again. */
+    static void kill(Process root) {
+        List<ProcessHandle> all = of(root);
+        all.forEach(ProcessHandle::destroyForcibly);
+        try {
+            root.waitFor(NANOS_TO_DIE, TimeUnit.NANOSECONDS);
+            long start = System.nanoTime();
+            while (all.stream().anyMatch(ProcessTree::isRunning) && System.nanoTime() - start < NANOS_TO_DIE) {
+                Thread.sleep(POLL_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The JDK counts a zombie as alive, and in a container nobody may ever reap it. */
+    private static boolean isRunning(ProcessHandle process) {
+        return ProcFs.stateOf(process).map(state -> state != 'Z').orElseGet(process::isAlive);
+    }
+}

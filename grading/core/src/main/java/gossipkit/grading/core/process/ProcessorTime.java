@@ -1,0 +1,67 @@
+package gossipkit.grading.core.process;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * One reading of a {@link CpuTimeSource}.
+ *
+ * @param threads kept apart by their ids, because a thread takes its times with it when it ends
+ * @param isStopped whether a signal or a debugger has stopped one of the processes
+ */
+public record ProcessorTime(Map<Long, Times> threads, boolean isStopped) {
+
+    static final ProcessorTime UNKNOWN = new ProcessorTime(Map.of(), false);
+
+    /** Where the system does not tell: a process with a twentieth of a core computes. A waiting JVM uses far less. */
+    private static final int ASSUMED_WAIT = 19;
+
+    /**
+     * Those of a thread.
+     *
+     * @param used for how many nanoseconds it ran
+     * @param waited for how many it was ready to run and others had the processor
+     */
+    record Times(long used, long waited) {
+
+        static final Times NONE = new Times(0, 0);
+
+        Times minus(Times earlier) {
+            return new Times(used - earlier.used, waited - earlier.waited);
+        }
+    }
+
+    /** Assumes a wait: without it, a process that gets little of a loaded machine would look idle. */
+    static ProcessorTime ofWholeProcess(long usedNanos, boolean stopped) {
+        return new ProcessorTime(Map.of(0L, new Times(usedNanos, ASSUMED_WAIT * usedNanos)), stopped);
+    }
+
+    /** What the threads that there are now have done since then. */
+    ProcessorTime minus(ProcessorTime earlier) {
+        Map<Long, Times> since = new HashMap<>(threads);
+        since.replaceAll((thread, times) -> times.minus(earlier.threads.getOrDefault(thread, Times.NONE)));
+        return new ProcessorTime(since, isStopped);
+    }
+
+    ProcessorTime plus(ProcessorTime other) {
+        Map<Long, Times> both = new HashMap<>(threads);
+        both.putAll(other.threads);
+        return new ProcessorTime(both, isStopped || other.isStopped);
+    }
+
+    ProcessorTime onlyWait() {
+        Map<Long, Times> waits = new HashMap<>(threads);
+        waits.replaceAll((thread, times) -> new Times(0, times.waited));
+        return new ProcessorTime(waits, false);
+    }
+
+    /** For how long they ran. */
+    long usedNanos() {
+        return threads.values().stream().mapToLong(Times::used).sum();
+    }
+
+    /** For how long they were ready to run and others had the processor. */
+    long waitedNanos() {
+        return threads.values().stream().mapToLong(Times::waited).sum();
+    }
+}

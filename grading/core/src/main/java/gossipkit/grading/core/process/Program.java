@@ -1,0 +1,94 @@
+package gossipkit.grading.core.process;
+
+import gossipkit.grading.core.base.ShutdownHook;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** A command to start. By default it inherits the environment, and its standard error is discarded. */
+public final class Program {
+
+    private final ProcessBuilder builder;
+
+    /** The exit code of a program, and its output without the space around it. */
+    public record Result(int status, String output) {
+
+        public boolean succeeded() {
+            return status == 0;
+        }
+    }
+
+    public Program(List<String> command) {
+        builder = new ProcessBuilder(command).redirectError(Redirect.DISCARD);
+    }
+
+    /** Sets its working folder. */
+    public Program in(Path folder) {
+        builder.directory(folder.toFile());
+        return this;
+    }
+
+    /** Sends its standard error to that of this process. */
+    public Program showingErrors() {
+        builder.redirectError(Redirect.INHERIT);
+        return this;
+    }
+
+    /** Makes its standard error a part of its output. */
+    public Program mergingErrors() {
+        builder.redirectErrorStream(true);
+        return this;
+    }
+
+    /** Its variables, which the caller may change. */
+    public Map<String, String> environment() {
+        return builder.environment();
+    }
+
+    Process start() throws IOException {
+        return builder.start();
+    }
+
+    /** Runs it to its end without input, and reads its output as UTF-8. */
+    public Result run() throws IOException {
+        Process process = start();
+        try (InputStream output = process.getInputStream()) {
+            process.getOutputStream().close();
+            String text = new String(output.readAllBytes(), StandardCharsets.UTF_8);
+            return new Result(exitCodeOf(process), text.strip());
+        }
+    }
+
+    /** Passes on each line of a long run as it comes, and returns the exit code. Ctrl-C kills the program too. */
+    public int relay(Charset charset, Consumer<String> lines) throws IOException {
+        Process process = start();
+        ShutdownHook hook = new ShutdownHook(() -> ProcessTree.kill(process));
+        try (hook;
+                BufferedReader output = process.inputReader(charset)) {
+            process.getOutputStream().close();
+            for (String line = output.readLine(); line != null; line = output.readLine()) {
+                lines.accept(line);
+            }
+            return exitCodeOf(process);
+        } finally {
+            ProcessTree.kill(process);
+        }
+    }
+
+    private static int exitCodeOf(Process process) throws InterruptedIOException {
+        try {
+            return process.waitFor();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+}

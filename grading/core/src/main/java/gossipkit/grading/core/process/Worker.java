@@ -1,0 +1,83 @@
+package gossipkit.grading.core.process;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.remote.host.Frames;
+import java.io.EOFException;
+import java.io.IOException;
+
+/** A trusted process of a {@link WorkerPool}. Each frame to and from its {@link WorkerPipe} holds a record as JSON. */
+public final class Worker {
+
+    private final Process process;
+    private final TemporaryFolder folder;
+    private final Frames frames;
+    private boolean ready;
+    private volatile boolean killed;
+
+    /** The worker is of no more use. The message says what it did, such as "ended with status 9". */
+    public static final class Died extends Exception {
+
+        private static final long serialVersionUID = 1L;
+
+        public Died(String message) {
+            super(message);
+        }
+    }
+
+    /** @param folder for its temporary files; goes when the worker does */
+    Worker(Program program, TemporaryFolder folder) {
+        this.folder = folder;
+        try {
+            process = program.start();
+        } catch (IOException e) {
+            folder.close();
+            throw new GraderFault("a worker cannot be started: " + e.getMessage(), e);
+        }
+        frames = new Frames(process.getInputStream(), process.getOutputStream(), WorkerPipe.FRAME_BYTES_MAX);
+    }
+
+    /** Sends a request, once the worker has started. */
+    public void send(Record request) throws Died {
+        try {
+            while (!ready) {
+                ready = process.getInputStream().read() <= WorkerPipe.READY;
+            }
+            frames.send(WorkerPipe.encode(request));
+        } catch (IOException brokenPipe) {
+            throw ended();
+        }
+    }
+
+    /** Waits for its next answer. */
+    public <T> T receive(Class<T> type) throws Died {
+        try {
+            return WorkerPipe.decode(frames.receive(), type);
+        } catch (EOFException closed) {
+            throw ended();
+        } catch (IOException unreadable) {
+            kill();
+            throw new Died("said something that is no report");
+        }
+    }
+
+    private Died ended() {
+        kill();
+        return new Died(process.isAlive() ? "does not answer" : "ended with status " + process.exitValue());
+    }
+
+    /** Kills it and all that it has started. Any thread may call this, and the pool replaces the worker. */
+    public void kill() {
+        killed = true;
+        ProcessTree.kill(process);
+    }
+
+    boolean wasKilled() {
+        return killed;
+    }
+
+    void close() {
+        kill();
+        folder.close();
+    }
+}

@@ -1,0 +1,123 @@
+package gossipkit.grading.core.process;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.ShutdownHook;
+import gossipkit.grading.core.base.TemporaryFolder;
+import java.nio.file.Path;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * Worker processes, each started when it is first needed, and replaced when it dies. Whatever ends this process, also
+ * Ctrl-C, ends them with all that they started and wrote.
+ */
+public final class WorkerPool implements AutoCloseable {
+
+    private final BiFunction<Integer, Path, Program> programs;
+    private final Deque<Integer> free;
+    private final Map<Integer, Worker> workers = new HashMap<>();
+    private final ShutdownHook shutdownHook;
+    private boolean closed;
+
+    /** What one thread does with a worker that it has to itself. */
+    @FunctionalInterface
+    public interface Task<T> {
+        T run(Worker worker) throws Worker.Died;
+    }
+
+    /**
+     * @param programs the worker with that number, which keeps its temporary files in that folder
+     * @param size how many workers there are at most
+     * @param interrupted told if this process ends before the pool is closed, once all workers are gone
+     */
+    public WorkerPool(BiFunction<Integer, Path, Program> programs, int size, Runnable interrupted) {
+        this.programs = programs;
+        this.free = new ConcurrentLinkedDeque<>(IntStream.range(0, size).boxed().toList());
+        this.shutdownHook = new ShutdownHook(() -> {
+            killAll();
+            interrupted.run();
+        });
+    }
+
+    /** Starts the jobs in their order on so many threads, and waits for all. The first failure is thrown at once. */
+    public static <J> void inParallel(int threadCount, List<J> jobs, Consumer<J> action) {
+        ExecutorService threads = Executors.newFixedThreadPool(threadCount);
+        CompletionService<J> done = new ExecutorCompletionService<>(threads);
+        try {
+            jobs.forEach(job -> done.submit(() -> action.accept(job), job));
+            for (int left = jobs.size(); left > 0; left--) {
+                done.take().get();
+            }
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException known
+                    ? known
+                    : new GraderFault("a job crashed: " + e.getCause(), e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new GraderFault("interrupted while waiting for the workers", e);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /**
+     * Lends a worker to the task. No more threads may call this at the same time than the pool's size.
+     *
+     * @throws StoppedException if the pool is closed
+     */
+    public <T> T withWorker(Task<T> task) throws Worker.Died {
+        int number = free.pop();
+        try {
+            return task.run(worker(number));
+        } finally {
+            release(number);
+        }
+    }
+
+    private synchronized Worker worker(int number) {
+        requireOpen();
+        return workers.computeIfAbsent(number, this::start);
+    }
+
+    private Worker start(int number) {
+        TemporaryFolder folder = TemporaryFolder.createForAll("worker");
+        return new Worker(programs.apply(number, folder.path()), folder);
+    }
+
+    private synchronized void release(int number) {
+        free.push(number);
+        requireOpen();
+        if (workers.containsKey(number) && workers.get(number).wasKilled()) {
+            workers.remove(number).close();
+        }
+    }
+
+    private void requireOpen() {
+        if (closed) {
+            throw new StoppedException();
+        }
+    }
+
+    private synchronized void killAll() {
+        closed = true;
+        workers.values().forEach(Worker::close);
+        workers.clear();
+    }
+
+    @Override
+    public void close() {
+        killAll();
+        shutdownHook.close();
+    }
+}

@@ -1,0 +1,100 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.process.Program;
+import gossipkit.grading.core.process.Worker;
+import gossipkit.grading.core.process.WorkerPool;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Grades on this machine, in a pool of {@link BatchWorker}s. */
+public final class LocalGraders implements Graders, AutoCloseable {
+
+    /** A submission's own limits end every grade within minutes of computing; on a loaded machine that may be long. */
+    public static final Duration LIMIT = Duration.ofHours(1);
+
+    private static final int ATTEMPTS = 2;
+
+    private final Cores cores = Cores.ofMachine();
+    private final int size;
+    private final Duration limit;
+    private final WorkerPool pool;
+
+    /**
+     * @param command the command line of a worker that uses that folder for its temporary files
+     * @param limit what one submission may take by the clock before its worker counts as stuck
+     * @param interrupted told if this process ends early, once all workers are gone
+     */
+    public LocalGraders(Function<Path, List<String>> command, int size, Duration limit, Runnable interrupted) {
+        this.size = size;
+        this.limit = limit;
+        this.pool = new WorkerPool((number, folder) -> pinned(number, command.apply(folder)), size, interrupted);
+    }
+
+    private Program pinned(int number, List<String> command) {
+        Program worker = new Program(
+                Stream.concat(cores.pin(number).stream(), command.stream()).toList());
+        return Boolean.getBoolean(Grader.DEBUG_PROPERTY) ? worker.showingErrors() : worker;
+    }
+
+    /** How many threads may call {@link #grade(GradeRequest, Seed)} at the same time. */
+    int size() {
+        return size;
+    }
+
+    @Override
+    public void grade(List<Job> jobs, Graders.Answers answers) {
+        WorkerPool.inParallel(size, jobs, job -> {
+            try {
+                answers.graded(job, grade(job.request(), job.seed()));
+            } catch (Ungradable why) {
+                answers.ungradable(job, why);
+            }
+        });
+    }
+
+    /** @throws Ungradable if two workers died of the submission */
+    JobResult grade(GradeRequest request, Seed seed) throws Ungradable {
+        String fault = "";
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            try {
+                return pool.withWorker(worker -> ask(worker, request, seed));
+            } catch (Worker.Died e) {
+                fault = "the grading process " + e.getMessage();
+            }
+        }
+        throw new Ungradable(Verdict.GRADER_ERROR, BatchWorker.NAME, fault);
+    }
+
+    private JobResult ask(Worker worker, GradeRequest request, Seed seed) throws Worker.Died {
+        long start = System.nanoTime();
+        CompletableFuture<Void> alarm = new CompletableFuture<>();
+        alarm.completeOnTimeout(null, limit.toNanos(), TimeUnit.NANOSECONDS).thenRun(worker::kill);
+        try {
+            worker.send(new BatchWorker.SeededRequest(request, seed));
+            if (request.mutants().isPresent()) {
+                return worker.receive(TestsGrade.class);
+            }
+            GradeReport report = worker.receive(GradeReport.class);
+            return new TimedReport(report, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
+        } catch (Worker.Died e) {
+            throw alarm.isDone() ? new Worker.Died("did not finish within " + limit.toSeconds() + " s") : e;
+        } finally {
+            alarm.cancel(false);
+        }
+    }
+
+    @Override
+    public void close() {
+        pool.close();
+    }
+}
