@@ -205,4 +205,18 @@ class ModuleRulesTest {
                     .allSatisfy(file -> assertThat(file).content().startsWith("/**"));
         }
     }
+
+    /** The two beside {@code Program} have no pipe to read: one prints on the terminal, and one is asked over HTTP. */
+    @ArchTest
+    static void onlyThreeClassesStartProcesses(JavaClasses kit) {
+        assertThat(kit.stream().filter(ModuleRulesTest::startsProcesses).map(JavaClass::getSimpleName))
+                .containsExactlyInAnyOrder("Program", "ClassArchives", "MemberProcess");
+    }
+
+    private static boolean startsProcesses(JavaClass type) {
+        return type.getDirectDependenciesFromSelf().stream()
+                        .anyMatch(used -> used.getTargetClass().getName().startsWith(ProcessBuilder.class.getName()))
+                || type.getMethodCallsFromSelf().stream()
+                        .anyMatch(call -> call.getTarget().getFullName().startsWith("java.lang.Runtime.exec("));
+    }
 }

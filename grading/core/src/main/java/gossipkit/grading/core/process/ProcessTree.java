@@ -14,7 +14,11 @@ final class ProcessTree {
 
     /** The root comes first, so that a kill gives it no time to replace a child. */
     static List<ProcessHandle> of(Process root) {
-        return Stream.concat(Stream.of(root.toHandle()), root.descendants()).toList();
+        // The JDK finds descendants by the id alone, which another process may have by now.
+        boolean idIsOwn =
+                ProcessHandle.of(root.pid()).map(root.toHandle()::equals).orElse(true);
+        return Stream.concat(Stream.of(root.toHandle()), idIsOwn ? root.descendants() : Stream.empty())
+                .toList();
     }
 
     /** Waits until all are dead, because their memory and files may be needed again. */

@@ -75,8 +75,8 @@ public record GradeReport(
     }
 
     /** The failures to show to the learner. */
-    public Diagnosis diagnosis() {
-        return new Diagnosis(this);
+    public GradeDiagnosis diagnosis() {
+        return new GradeDiagnosis(this);
     }
 
     /** The same, had the subject run elsewhere. */

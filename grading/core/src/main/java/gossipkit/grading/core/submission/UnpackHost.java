@@ -12,7 +12,7 @@ final class UnpackHost {
 
     private UnpackHost() {}
 
-    /** Answers one request after another. */
+    /** Answers one request after another, until the end of its input throws. */
     public static void main(String[] arguments) throws IOException {
         Frames frames = Frames.ofStandardStreams();
         while (true) {

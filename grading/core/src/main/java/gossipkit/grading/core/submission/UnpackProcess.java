@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.process.ChildProcess;
@@ -48,7 +49,7 @@ final class UnpackProcess {
      * @param name the subject's name
      * @param path where the archive is in the subject; empty if it is the subject
      * @throws Ungradable also if it needs too much time or memory
-     * @throws IOException if the process was ended by somebody else
+     * @throws IOException if the process cannot be started, or was ended by somebody else
      */
     static SortedMap<String, byte[]> unpack(String name, String path, byte[] archive, UnpackLimit limit)
             throws IOException, Ungradable {
@@ -105,10 +106,14 @@ final class UnpackProcess {
         return files;
     }
 
-    private ChildProcess take() {
+    private ChildProcess take() throws IOException {
         ChildProcess host = idle.getAndSet(null);
         boolean usable = host != null && host.isAlive() && !host.wasTooCostly();
-        return usable ? host : new ChildProcess(command(), AMPLE, AMPLE, cpuTime);
+        try {
+            return usable ? host : new ChildProcess(command(), AMPLE, AMPLE, cpuTime);
+        } catch (GraderFault cannotStart) {
+            throw new IOException(cannotStart);
+        }
     }
 
     private void keep(ChildProcess host) {

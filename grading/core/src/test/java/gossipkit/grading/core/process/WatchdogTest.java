@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -158,6 +159,21 @@ class WatchdogTest {
             watchdog.exchangeEnds();
             assertThat(ended(process)).isTrue();
             assertThat(watchdog.hasBitten()).isFalse();
+        }
+    }
+
+    @Test
+    void aFailedReadingDoesNotChargeAnExchangeWithEarlierWork() throws IOException, InterruptedException {
+        Process process = shell("read answer");
+        AtomicInteger readings = new AtomicInteger();
+        CpuTimeSource failsOnce = any -> readings.getAndIncrement() == 0
+                ? ProcessorTime.UNKNOWN
+                : ProcessorTime.ofWholeProcess(10 * LIMIT.toNanos(), false);
+        try (Watchdog watchdog = new Watchdog(process, LIMIT, LONG, failsOnce, System::nanoTime)) {
+            watchdog.exchangeBegins();
+
+            assertThat(ended(process)).isTrue();
+            assertThat(watchdog.verdict()).isEqualTo(Watchdog.Verdict.IDLE);
         }
     }
 }

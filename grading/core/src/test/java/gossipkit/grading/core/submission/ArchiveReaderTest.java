@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.process.ImitatedSystem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,8 +21,11 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ArchiveReaderTest {
@@ -214,5 +218,18 @@ class ArchiveReaderTest {
 
         assertThat(SubjectFinder.at(folder.resolve("a.zip")).files()).containsValue(GATE);
         assertThat(reason("a.zip", Archives.zip(Map.of("inner.zip", nested)))).contains("nested too deep");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @EnabledOnOs(OS.LINUX)
+    void theTimeForUnpackingIsLimitedOnOtherSystemsToo(ImitatedSystem system) throws Exception {
+        UnpackLimit limit = new UnpackLimit("kim");
+        limit.spendTime(limit.timeLeft().minusMillis(500));
+        byte[] slow = Archives.tarWithGlobalFields(60_000, 10_000);
+
+        assertThatThrownBy(() -> new UnpackProcess(system.cpuTime()).limited("kim", "a.tar", slow, limit))
+                .isInstanceOf(Ungradable.class)
+                .hasMessageStartingWith("kim takes too long to unpack");
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The failures of a grade that a learner is shown, and their order. It has no effect on the points or the pass. */
-public record Diagnosis(GradeReport report) {
+public record GradeDiagnosis(GradeReport report) {
 
     /** The failures of code that was written and has run, the one to read first at the beginning. */
     public List<CheckReport> mistakes() {
