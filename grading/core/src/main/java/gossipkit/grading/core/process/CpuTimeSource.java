@@ -8,8 +8,10 @@ import java.time.Duration;
 public interface CpuTimeSource {
 
     /** Enough on Windows. On macOS the JDK tells the CPU time of the current process only. */
-    CpuTimeSource JDK = process -> ProcessorTime.ofWholeProcess(
-            process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos(), false);
+    CpuTimeSource JDK = process -> process.info()
+            .totalCpuDuration()
+            .map(used -> ProcessorTime.ofWholeProcess(process.pid(), used.toNanos(), false, Duration.ZERO))
+            .orElse(ProcessorTime.UNKNOWN);
 
     /** The best source here. Any Unix whose JDK tells nothing falls back on {@code ps}. */
     static CpuTimeSource ofSystem() {
@@ -19,8 +21,13 @@ public interface CpuTimeSource {
         return OperatingSystem.WINDOWS.isCurrent() ? JDK : JDK.orElse(new Ps());
     }
 
-    /** The times so far; zero if the process has ended, or the system does not tell. */
+    /** The times so far; none if the process has ended, or the system does not tell. */
     ProcessorTime read(ProcessHandle process);
+
+    /** The times of a process and its descendants: in a sandbox, the JVM is one of them. */
+    default ProcessorTime readTree(ProcessHandle root) {
+        return ProcFs.childrenOf(root).stream().map(this::readTree).reduce(read(root), ProcessorTime::plus);
+    }
 
     /** How long this process has waited for a core. Meanwhile its child may be idle through no fault of its own. */
     default ProcessorTime waitOfGrader() {
@@ -31,7 +38,7 @@ public interface CpuTimeSource {
     default CpuTimeSource orElse(CpuTimeSource other) {
         return process -> {
             ProcessorTime time = read(process);
-            return time.usedNanos() > 0 || !process.isAlive() ? time : other.read(process);
+            return time.threads().isEmpty() && process.isAlive() ? other.read(process) : time;
         };
     }
 }

@@ -17,18 +17,13 @@ public final class ProcFs implements CpuTimeSource {
 
     static final boolean TELLS_OF_THREADS = Files.exists(Path.of("/proc/self/schedstat"));
 
-    /** Includes the descendants, because the JVM in a sandbox is one of them. */
-    @Override
-    public ProcessorTime read(ProcessHandle process) {
-        return childrenOf(process).stream().map(this::read).reduce(readAlone(process), ProcessorTime::plus);
-    }
-
     @Override
     public ProcessorTime waitOfGrader() {
-        return readAlone(ProcessHandle.current()).onlyWait();
+        return read(ProcessHandle.current()).onlyWait();
     }
 
-    private static ProcessorTime readAlone(ProcessHandle process) {
+    @Override
+    public ProcessorTime read(ProcessHandle process) {
         Map<Long, ProcessorTime.Times> threads = new HashMap<>();
         for (Path thread : threadsOf(process)) {
             timesOf(thread)
@@ -36,7 +31,7 @@ public final class ProcFs implements CpuTimeSource {
                             threads.put(Long.valueOf(thread.getFileName().toString()), times));
         }
         char state = stateOf(process).orElse('?');
-        return new ProcessorTime(threads, state == 'T' || state == 't');
+        return new ProcessorTime(threads, state == 'T' || state == 't', 0);
     }
 
     private static Optional<ProcessorTime.Times> timesOf(Path thread) {
@@ -49,7 +44,10 @@ public final class ProcFs implements CpuTimeSource {
     }
 
     /** Java reads about all processes of the machine to find them. Most kernels list them with each thread. */
-    private static List<ProcessHandle> childrenOf(ProcessHandle process) {
+    static List<ProcessHandle> childrenOf(ProcessHandle process) {
+        if (!TELLS_OF_THREADS) {
+            return process.children().toList();
+        }
         List<ProcessHandle> children = new ArrayList<>();
         try {
             for (Path thread : threadsOf(process)) {

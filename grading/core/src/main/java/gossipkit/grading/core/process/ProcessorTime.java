@@ -1,5 +1,6 @@
 package gossipkit.grading.core.process;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -8,10 +9,11 @@ import java.util.Map;
  *
  * @param threads kept apart by their ids, because a thread takes its times with it when it ends
  * @param isStopped whether a signal or a debugger has stopped one of the processes
+ * @param blindNanos for how long a process may compute on a loaded machine before a reading shows it
  */
-public record ProcessorTime(Map<Long, Times> threads, boolean isStopped) {
+public record ProcessorTime(Map<Long, Times> threads, boolean isStopped, long blindNanos) {
 
-    static final ProcessorTime UNKNOWN = new ProcessorTime(Map.of(), false);
+    static final ProcessorTime UNKNOWN = new ProcessorTime(Map.of(), false, 0);
 
     /** Where the system does not tell: a process with a twentieth of a core computes. A waiting JVM uses far less. */
     private static final int ASSUMED_WAIT = 19;
@@ -32,27 +34,30 @@ public record ProcessorTime(Map<Long, Times> threads, boolean isStopped) {
     }
 
     /** Assumes a wait: without it, a process that gets little of a loaded machine would look idle. */
-    static ProcessorTime ofWholeProcess(long usedNanos, boolean stopped) {
-        return new ProcessorTime(Map.of(0L, new Times(usedNanos, ASSUMED_WAIT * usedNanos)), stopped);
+    static ProcessorTime ofWholeProcess(long pid, long usedNanos, boolean stopped, Duration resolution) {
+        return new ProcessorTime(
+                Map.of(pid, new Times(usedNanos, ASSUMED_WAIT * usedNanos)),
+                stopped,
+                (1 + ASSUMED_WAIT) * resolution.toNanos());
     }
 
     /** What the threads that there are now have done since then. */
     ProcessorTime minus(ProcessorTime earlier) {
         Map<Long, Times> since = new HashMap<>(threads);
         since.replaceAll((thread, times) -> times.minus(earlier.threads.getOrDefault(thread, Times.NONE)));
-        return new ProcessorTime(since, isStopped);
+        return new ProcessorTime(since, isStopped, blindNanos);
     }
 
     ProcessorTime plus(ProcessorTime other) {
         Map<Long, Times> both = new HashMap<>(threads);
         both.putAll(other.threads);
-        return new ProcessorTime(both, isStopped || other.isStopped);
+        return new ProcessorTime(both, isStopped || other.isStopped, Math.max(blindNanos, other.blindNanos));
     }
 
     ProcessorTime onlyWait() {
         Map<Long, Times> waits = new HashMap<>(threads);
         waits.replaceAll((thread, times) -> new Times(0, times.waited));
-        return new ProcessorTime(waits, false);
+        return new ProcessorTime(waits, false, 0);
     }
 
     /** For how long they ran. */

@@ -18,13 +18,13 @@ final class Ps implements CpuTimeSource {
         // One option for each column: all that follows an equals sign may count as the heading.
         List<String> command = List.of("ps", "-o", "state=", "-o", "time=", "-p", Long.toString(process.pid()));
         try {
-            return parse(ChildEnvironment.program(command).run().output());
+            return parse(process.pid(), ChildEnvironment.program(command).run().output());
         } catch (IOException cannotStart) {
             return ProcessorTime.UNKNOWN;
         }
     }
 
-    static ProcessorTime parse(String output) {
+    static ProcessorTime parse(long pid, String output) {
         Matcher line = LINE.matcher(output.strip());
         if (!line.matches()) {
             return ProcessorTime.UNKNOWN;
@@ -32,6 +32,8 @@ final class Ps implements CpuTimeSource {
         boolean stopped = line.group().startsWith("T");
         // The zeros stand for days and hours that are left out.
         Duration used = Duration.parse(line.replaceFirst("P0$2DT0$3H$4M$5S"));
-        return ProcessorTime.ofWholeProcess(used.toNanos(), stopped);
+        boolean wholeSeconds = output.strip().matches(".*:\\d+");
+        return ProcessorTime.ofWholeProcess(
+                pid, used.toNanos(), stopped, wholeSeconds ? Duration.ofSeconds(1) : Duration.ZERO);
     }
 }

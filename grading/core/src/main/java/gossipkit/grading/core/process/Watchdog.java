@@ -159,7 +159,7 @@ final class Watchdog implements AutoCloseable {
         if (spent.usedNanos() > limitNanos) {
             return Verdict.COMPUTED;
         }
-        if (unexplained - stoppedNanos > IDLE_FACTOR * limitNanos) {
+        if (unexplained - stoppedNanos - now.blindNanos() > IDLE_FACTOR * limitNanos) {
             return Verdict.IDLE;
         }
         return elapsed > PROLONGED_MAX * limitNanos ? Verdict.STALLED : Verdict.PATIENT;
@@ -171,7 +171,7 @@ final class Watchdog implements AutoCloseable {
 
     /** A dead process tells nothing any more. */
     private synchronized ProcessorTime look() {
-        ProcessorTime times = source.read(process.toHandle());
+        ProcessorTime times = source.readTree(process.toHandle());
         computed = Math.max(computed, times.usedNanos());
         return times;
     }

@@ -11,7 +11,9 @@ public enum ImitatedSystem {
     static final CpuTimeSource SILENT = process -> ProcessorTime.UNKNOWN;
 
     public CpuTimeSource cpuTime() {
-        return this == WINDOWS ? CpuTimeSource.JDK : SILENT.orElse(process -> Ps.parse(lineOfMacOs(process)));
+        return this == WINDOWS
+                ? CpuTimeSource.JDK
+                : SILENT.orElse(process -> Ps.parse(process.pid(), lineOfMacOs(process)));
     }
 
     private static String lineOfMacOs(ProcessHandle process) {

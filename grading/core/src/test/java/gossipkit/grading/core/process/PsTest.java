@@ -29,7 +29,7 @@ class PsTest {
                 "ps: no such option|0|false"
             })
     void readsTheFormatsOfMacOsAndOfPosix(String line, long millis, boolean stopped) {
-        ProcessorTime time = Ps.parse(line);
+        ProcessorTime time = Ps.parse(1, line);
 
         assertThat(Duration.ofNanos(time.usedNanos())).hasMillis(millis);
         assertThat(time.isStopped()).isEqualTo(stopped);
@@ -37,9 +37,9 @@ class PsTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void thePsOfThisSystemLimitsAProcessOfWhichTheJdkTellsNothing() {
+    void thePsOfThisSystemLimitsADescendantOfWhichTheJdkTellsNothing() {
         Programs.require("ps");
-        List<String> endless = List.of("sh", "-c", "ulimit -t 20; while :; do :; done");
+        List<String> endless = List.of("sh", "-c", "ulimit -t 20; while :; do :; done & wait");
         CpuTimeSource source = ImitatedSystem.SILENT.orElse(new Ps());
 
         try (ChildProcess child = new ChildProcess(endless, Duration.ofDays(1), Duration.ofMillis(100), source)) {

@@ -168,12 +168,25 @@ class WatchdogTest {
         AtomicInteger readings = new AtomicInteger();
         CpuTimeSource failsOnce = any -> readings.getAndIncrement() == 0
                 ? ProcessorTime.UNKNOWN
-                : ProcessorTime.ofWholeProcess(10 * LIMIT.toNanos(), false);
+                : ProcessorTime.ofWholeProcess(1, 10 * LIMIT.toNanos(), false, Duration.ZERO);
         try (Watchdog watchdog = new Watchdog(process, LIMIT, LONG, failsOnce, System::nanoTime)) {
             watchdog.exchangeBegins();
 
             assertThat(ended(process)).isTrue();
             assertThat(watchdog.verdict()).isEqualTo(Watchdog.Verdict.IDLE);
+        }
+    }
+
+    @Test
+    void aProcessIsNotIdleWhileWholeSecondsMayHideItsWork() throws IOException, InterruptedException {
+        Process process = shell("read answer");
+        AtomicInteger readings = new AtomicInteger();
+        CpuTimeSource coarse = any -> Ps.parse(1, readings.incrementAndGet() < 8 ? "S 00:00:01" : "S 00:00:02");
+        try (Watchdog watchdog = new Watchdog(process, LIMIT, LONG, coarse, System::nanoTime)) {
+            watchdog.exchangeBegins();
+
+            assertThat(ended(process)).isTrue();
+            assertThat(watchdog.verdict()).isEqualTo(Watchdog.Verdict.COMPUTED);
         }
     }
 }

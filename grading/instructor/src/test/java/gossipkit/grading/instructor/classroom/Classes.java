@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.classroom;
 
-import gossipkit.grading.cluster.memberlist.Packet.Entry;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.diagram.Diagram;
