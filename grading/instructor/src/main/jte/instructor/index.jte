@@ -6,7 +6,7 @@
 !{var first = page.reports().get(0);}
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
-<p class="eyebrow">Gossip Kit ${first.matrix().reference().kit()} · instructor's report · ${first.seedText()}</p>
+<p class="eyebrow">Gossip Kit ${first.matrix().reference().header().kit()} · instructor's report · ${first.seedText()}</p>
 <h1>How good the checks are</h1>
 @template.piece.course()
 </header>

@@ -7,7 +7,7 @@
 
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
-<p class="eyebrow">Gossip Kit ${reference.kit()} · instructor's report · ${report.seedText()} · fingerprint ${Fingerprint.of(report.lab())} · <a href="${page.index()}">all labs</a></p>
+<p class="eyebrow">Gossip Kit ${reference.header().kit()} · instructor's report · ${report.seedText()} · fingerprint ${Fingerprint.of(report.lab())} · <a href="${page.index()}">all labs</a></p>
 <h1>How good the checks are: ${report.lab().id()}</h1>
 @template.piece.course()
 <p class="soft">${report.lab().title()}</p>

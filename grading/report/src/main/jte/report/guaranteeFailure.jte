@@ -7,7 +7,7 @@
 @if(check.message().isPresent())
 <p class="quoted">${check.message().get().found()}</p>
 @endif
-@if(page.report().leadingGuarantee().filter(check::equals).isPresent())
+@if(page.report().diagnosis().leadingGuarantee().filter(check::equals).isPresent())
 @template.piece.hints(hints = check.hints(page.hintSteps()))
 @endif
 @if(check.replayCommand(page.subject()).isPresent())

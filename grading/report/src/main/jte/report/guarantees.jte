@@ -9,7 +9,7 @@
 <p class="soft">All must hold for a pass${GuaranteesText.scope(page.report().lab())}.</p>
 @for(var guarantee : GuaranteeReport.of(page.report()))
 <p>@template.piece.badge(text = GuaranteesText.word(guarantee), tone = page.tone(guarantee)) <strong>${guarantee.sentence()}</strong><span class="soft">${GuaranteesText.remark(guarantee)}</span></p>
-@if(page.report().guaranteeFailures().contains(guarantee.check()))
+@if(page.report().diagnosis().guaranteeFailures().contains(guarantee.check()))
 @template.report.guaranteeFailure(page = page, check = guarantee.check())
 @endif
 @for(var run : guarantee.brokenLater())

@@ -6,7 +6,7 @@
 
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
-<p class="eyebrow">Gossip Kit ${page.report().kit()} · ${page.report().seedText()}</p>
+<p class="eyebrow">Gossip Kit ${page.report().header().kit()} · ${page.report().header().seedText()}</p>
 <h1><span class="quoted">${page.report().subject()}</span></h1>
 @template.piece.course(terms = page.report().lab().terms())
 </header>
@@ -23,18 +23,18 @@
 @endif
 <div class="answer">
 @template.report.score(page = page)
-@if(page.report().leadingGuarantee().isPresent())
+@if(page.report().diagnosis().leadingGuarantee().isPresent())
 @template.report.guarantees(page = page)
 @endif
-@if(page.report().firstFailure().isPresent())
-@template.report.first(group = page.report().firstFailure().get())
+@if(page.report().diagnosis().firstFailure().isPresent())
+@template.report.first(group = page.report().diagnosis().firstFailure().get())
 @endif
 @if(!page.todos().isEmpty())
 @template.report.todos(todos = page.todos(), next = page.next())
 @endif
 </div>
 @if(page.isGraded())
-@if(!page.report().guarantees().isEmpty() && page.report().leadingGuarantee().isEmpty())
+@if(!page.report().guarantees().isEmpty() && page.report().diagnosis().leadingGuarantee().isEmpty())
 @template.report.guarantees(page = page)
 @endif
 <section class="card" aria-labelledby="items">
@@ -51,15 +51,15 @@
 @if(files.isPresent())
 @template.report.files(files = files.get())
 @endif
-@if(!page.report().printedElsewhere().isBlank())
+@if(!page.report().diagnosis().printedElsewhere().isBlank())
 <section class="card stack" aria-labelledby="printed">
 <h2 id="printed">Your program printed</h2>
-<pre class="wrapped quoted">${page.report().printedElsewhere()}</pre>
+<pre class="wrapped quoted">${page.report().diagnosis().printedElsewhere()}</pre>
 </section>
 @endif
 </main>
 <footer class="page-foot">
-<p>Isolation: ${page.report().isolation().mode()} - ${page.report().isolation().note()}</p>
+<p>Isolation: ${page.report().header().isolation().mode()} - ${page.report().header().isolation().note()}</p>
 <p>Fingerprint of the checks: ${Fingerprint.of(page.report().lab())}</p>
 @if(page.furtherHints().isPresent())
 <p>${page.furtherHints().get()}</p>

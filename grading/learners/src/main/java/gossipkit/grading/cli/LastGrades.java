@@ -124,7 +124,13 @@ record LastGrades(Path file) {
                 Stream.concat(report.allItems().stream().map(ItemReport::item), ofGuarantees)
                         .map(Item::id)
                         .toList(),
-                tokensOf(Stream.of(report.withUnmetGuarantees(report.mistakes()).stream(), withLaterTasks, ofBonus)
+                tokensOf(Stream.of(
+                                report
+                                        .diagnosis()
+                                        .withUnmetGuarantees(report.diagnosis().mistakes())
+                                        .stream(),
+                                withLaterTasks,
+                                ofBonus)
                         .flatMap(checks -> checks)),
                 tokensOf(report.allFailures().stream().filter(CheckReport::isUnwritten)));
     }

@@ -62,7 +62,8 @@ record Grades(Optional<GradeReport> newest, Set<Item> fresh, Optional<GradeRepor
                 .flatMap(items -> FailureGroup.of(items).stream())
                 .map(FailureGroup::first)
                 .toList();
-        return newest.map(report -> report.withUnmetGuarantees(ofItems)).orElse(ofItems);
+        return newest.map(report -> report.diagnosis().withUnmetGuarantees(ofItems))
+                .orElse(ofItems);
     }
 
     /** The item that a check belongs to. */

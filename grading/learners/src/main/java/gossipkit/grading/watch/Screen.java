@@ -203,7 +203,7 @@ record Screen(String subject, Paint paint) {
                                 .map(report -> OpenTodos.text(report.lab(), grades.items(), paint))
                                 .orElse("")
                         + PrintedText.of(grades.newest()
-                                .map(GradeReport::printedElsewhere)
+                                .map(report -> report.diagnosis().printedElsewhere())
                                 .orElse("")));
         return text.lines().toList();
     }

@@ -81,8 +81,8 @@ public final class WatchedSubject implements AutoCloseable {
 
     /** Whether something hung, and goes on in this process. */
     static boolean leavesThreads(GradeReport report) {
-        return report.isolation().equals(Isolation.NONE)
-                && report.withUnmetGuarantees(report.failures()).stream()
+        return report.header().isolation().equals(Isolation.NONE)
+                && report.diagnosis().withUnmetGuarantees(report.failures()).stream()
                         .anyMatch(check -> check.outcome() == Outcome.TIMED_OUT);
     }
 

@@ -53,7 +53,7 @@ class LowWindowTest {
     @Test
     void theSuspectLinesComeWithTheSecondHint() throws Ungradable {
         GradeReport report = grade("mutant:no-indirect-probe", "indirect_probe");
-        String best = report.suspects().lines().get(0).toString();
+        String best = report.diagnosis().suspects().lines().get(0).toString();
         Standing first = Reports.graded(report);
         Standing second = first.after(new Event.Pressed(Key.HINT));
         Screen screen = new Screen("exercise", Paint.PLAIN);

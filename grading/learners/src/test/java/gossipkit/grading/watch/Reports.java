@@ -6,6 +6,7 @@ import gossipkit.grading.core.fixtures.Messages;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
@@ -74,7 +75,11 @@ final class Reports {
 
     private static GradeReport report(Verdict verdict, Optional<String> reason, List<ItemReport> items) {
         return new GradeReport(
-                "1.0.0", Swim.LAB, "exercise", OptionalLong.of(1), Isolation.NONE, verdict, reason, items, "");
+                new GradeHeader("1.0.0", Swim.LAB, "exercise", OptionalLong.of(1), Isolation.NONE),
+                verdict,
+                reason,
+                items,
+                "");
     }
 
     /** What is known after all items were graded, of which these fail. */

@@ -89,16 +89,7 @@ class BonusGradeTest {
 
     /** The bytes of report.json, as if nobody had looked at the bonus. */
     private static String baseOf(GradeReport report) {
-        return JsonReport.of(new GradeReport(
-                report.kit(),
-                report.lab(),
-                report.subject(),
-                report.seed(),
-                report.isolation(),
-                report.verdict(),
-                report.reason(),
-                report.items(),
-                ""));
+        return JsonReport.of(new GradeReport(report.header(), report.verdict(), report.reason(), report.items(), ""));
     }
 
     @Test

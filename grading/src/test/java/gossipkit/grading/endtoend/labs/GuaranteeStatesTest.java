@@ -79,7 +79,7 @@ class GuaranteeStatesTest {
         GradeReport report = gradeWith("living.put(write, value);", "throw new IllegalStateException();");
 
         assertThat(GuaranteeReport.of(report)).map(GuaranteeReport::state).containsOnly(State.NOT_SHOWN);
-        assertThat(report.guaranteeFailures()).hasSize(1);
+        assertThat(report.diagnosis().guaranteeFailures()).hasSize(1);
         assertThat(report.works()).isFalse();
         assertThat(text(report)).doesNotContain("BROKEN", "breaks");
     }

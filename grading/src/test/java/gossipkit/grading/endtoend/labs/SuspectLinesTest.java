@@ -59,12 +59,13 @@ class SuspectLinesTest {
 
     @Test
     void theWrongLineIsAmongThem() {
-        assertThat(report.suspects().lines()).contains(wrongLine).hasSizeLessThanOrEqualTo(5);
+        assertThat(report.diagnosis().suspects().lines()).contains(wrongLine).hasSizeLessThanOrEqualTo(5);
     }
 
     @Test
     void theyAreGroupedUnderTheirMethods() {
-        assertThat(report.suspects().byMethod().get("Events.covers()")).contains(wrongLine);
+        assertThat(report.diagnosis().suspects().byMethod().get("Events.covers()"))
+                .contains(wrongLine);
         assertThat(ReportFiles.of(report, "versions", 2).get("report.txt"))
                 .containsOnlyOnce("in Events.covers()")
                 .containsSubsequence("in Events.covers()", wrongLine.toString());
@@ -80,7 +81,10 @@ class SuspectLinesTest {
     @Test
     void theyAreTheSameAtHomeAndInTheSandbox() throws Ungradable {
         try (BothIsolations both = new BothIsolations()) {
-            assertThat(both.grade(slip, Optional.of("merge")).suspects().lines())
+            assertThat(both.grade(slip, Optional.of("merge"))
+                            .diagnosis()
+                            .suspects()
+                            .lines())
                     .isNotEmpty();
         }
     }
@@ -107,9 +111,10 @@ class SuspectLinesTest {
 
     @Test
     void theCodeOfAMutantIsNotShown() throws Ungradable {
-        Suspects suspects = grade(SUBJECTS.load(slip.named("mutant:two"))).suspects();
+        Suspects suspects =
+                grade(SUBJECTS.load(slip.named("mutant:two"))).diagnosis().suspects();
 
-        assertThat(suspects.lines()).isEqualTo(report.suspects().lines());
+        assertThat(suspects.lines()).isEqualTo(report.diagnosis().suspects().lines());
         assertThat(suspects.source()).isEmpty();
     }
 
@@ -125,7 +130,9 @@ class SuspectLinesTest {
         GradeReport without = grade(new CheckCatalogue(LAB, shown, List.of()));
 
         assertThat(with.failures()).anyMatch(check -> check.hidden());
-        assertThat(with.suspects()).isEqualTo(without.suspects()).isNotEqualTo(Suspects.NONE);
+        assertThat(with.diagnosis().suspects())
+                .isEqualTo(without.diagnosis().suspects())
+                .isNotEqualTo(Suspects.NONE);
     }
 
     @Test
@@ -143,19 +150,22 @@ class SuspectLinesTest {
                 List.of(SUBJECTS.reference(LAB).sources(), SUBJECTS.starter(LAB).sources())) {
             GradeReport graded = grade(withoutCopy(sources, new IllegalStateException("a copy was loaded")));
 
-            assertThat(graded.suspects()).isEqualTo(Suspects.NONE);
+            assertThat(graded.diagnosis().suspects()).isEqualTo(Suspects.NONE);
         }
     }
 
     @Test
     void aKeptGradeKeepsThemAndAnOlderOneHasNone() throws Exception {
         String kept = WireText.of(report);
-        String older = kept.replace(",\"suspects\":" + WireText.of(report.suspects()), "")
+        String older = kept.replace(
+                        ",\"suspects\":" + WireText.of(report.diagnosis().suspects()), "")
                 .replace(",\"suspects\":" + WireText.of(Suspects.NONE), "");
 
-        assertThat(WireText.read(kept, GradeReport.class).suspects()).isEqualTo(report.suspects());
+        assertThat(WireText.read(kept, GradeReport.class).diagnosis().suspects())
+                .isEqualTo(report.diagnosis().suspects());
         assertThat(older).doesNotContain("\"suspects\"");
-        assertThat(WireText.read(older, GradeReport.class).suspects()).isEqualTo(Suspects.NONE);
+        assertThat(WireText.read(older, GradeReport.class).diagnosis().suspects())
+                .isEqualTo(Suspects.NONE);
     }
 
     private static LoadedSubject withoutCopy(SubjectSources sources, RuntimeException thrown) throws Ungradable {

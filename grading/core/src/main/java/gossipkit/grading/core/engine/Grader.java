@@ -10,6 +10,7 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
@@ -225,11 +226,7 @@ public final class Grader {
             String subject, Isolation isolation, long seed, Optional<Item> item, Verdict verdict, String reason) {
         List<CheckResult> notRun = checks(item).stream().map(Grader::notRun).toList();
         return new GradeReport(
-                version,
-                catalogue.lab(),
-                subject,
-                OptionalLong.of(seed),
-                isolation,
+                new GradeHeader(version, catalogue.lab(), subject, OptionalLong.of(seed), isolation),
                 verdict,
                 Optional.of(reason),
                 Rubric.items(catalogue.lab(), notRun, item),
@@ -243,16 +240,14 @@ public final class Grader {
     private GradeReport graded(
             LoadedSubject subject, long seed, List<ItemReport> items, String printed, BonusRun.Result bonus) {
         return new GradeReport(
-                version,
-                catalogue.lab(),
-                subject.name(),
-                OptionalLong.of(seed),
-                subject.isolation(),
+                new GradeHeader(version, catalogue.lab(), subject.name(), OptionalLong.of(seed), subject.isolation()),
                 Verdict.GRADED,
                 Optional.empty(),
                 items,
+                List.of(),
                 bonus.checks().isEmpty() ? List.of() : Rubric.bonus(catalogue.lab(), bonus.checks()),
                 bonus.problem(),
-                printed + bonus.printed());
+                printed + bonus.printed(),
+                Optional.empty());
     }
 }

@@ -178,19 +178,11 @@ public record CheckReport(
     /** The same in the words of that lab's card, which may have changed since the check ran. */
     public CheckReport toldBy(Lab lab) {
         Optional<Message> anew = message.map(told -> Message.of(lab, id, told.failure()));
-        return new CheckReport(
-                id,
-                essential,
-                hidden,
-                rules,
-                outcome,
-                broken,
+        return explainedBy(
                 anew,
                 lab.terms().allowed(hints),
                 replay,
                 diagram,
-                alone,
-                history,
                 lab.terms().allowsHint(Suspects.FROM_HINT) ? suspects : Suspects.NONE);
     }
 
@@ -248,62 +240,28 @@ public record CheckReport(
 
     /** The same without what holds the seed. */
     public CheckReport withoutSeed() {
-        return new CheckReport(
-                id,
-                essential,
-                hidden,
-                rules,
-                outcome,
-                broken,
-                message,
-                hints,
-                Optional.empty(),
-                diagram.map(Diagram::withoutSeed),
-                alone,
-                history,
-                suspects);
+        return explainedBy(message, hints, Optional.empty(), diagram.map(Diagram::withoutSeed), suspects);
     }
 
     /** The same with the name of the check in place of its token, for a command that is short enough to type. */
     public CheckReport replayedByName() {
-        return new CheckReport(
-                id,
-                essential,
-                hidden,
-                rules,
-                outcome,
-                broken,
-                message,
-                hints,
-                replay.map(token -> id),
-                diagram,
-                alone,
-                history,
-                suspects);
+        return explainedBy(message, hints, replay.map(token -> id), diagram, suspects);
     }
 
     /** The same without the drawing of the run, for where there is no room for it. */
     public CheckReport withoutDiagram() {
-        return new CheckReport(
-                id,
-                essential,
-                hidden,
-                rules,
-                outcome,
-                broken,
-                message,
-                hints,
-                replay,
-                Optional.empty(),
-                alone,
-                history,
-                suspects);
+        return explainedBy(message, hints, replay, Optional.empty(), suspects);
     }
 
     /** The same with those suspects. */
     public CheckReport withSuspects(Suspects found) {
+        return explainedBy(message, hints, replay, diagram, found);
+    }
+
+    private CheckReport explainedBy(
+            Optional<Message> text, List<String> help, Optional<String> token, Optional<Diagram> run, Suspects lines) {
         return new CheckReport(
-                id, essential, hidden, rules, outcome, broken, message, hints, replay, diagram, alone, history, found);
+                id, essential, hidden, rules, outcome, broken, text, help, token, run, alone, history, lines);
     }
 
     /** In words: what follows the item in its id. */

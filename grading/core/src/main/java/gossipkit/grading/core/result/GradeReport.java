@@ -1,5 +1,6 @@
 package gossipkit.grading.core.result;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Isolation;
@@ -10,18 +11,13 @@ import gossipkit.grading.core.lab.Part;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
  * What became of a subject. The same subject, seed and kit give an equal report. All text in it is safe to print.
  *
- * @param kit the kit's version
- * @param lab what was graded
- * @param subject the subject's name
- * @param seed what all randomness came from; empty if that is not told
- * @param isolation where the subject ran
+ * @param header what was graded; cached grades have its fields at their top level
  * @param verdict whether there is a grade
  * @param reason why not, or what is special about this grade
  * @param items the items that were asked for, in the rubric's order: those of the exercise itself, or one of any kind
@@ -32,11 +28,7 @@ import java.util.stream.Stream;
  * @param files which of the subject's files were graded; empty if none was found, or it is the kit's own
  */
 public record GradeReport(
-        String kit,
-        Lab lab,
-        String subject,
-        OptionalLong seed,
-        Isolation isolation,
+        @JsonUnwrapped GradeHeader header,
         Verdict verdict,
         Optional<String> reason,
         List<ItemReport> items,
@@ -57,52 +49,14 @@ public record GradeReport(
 
     private static final int PERCENT = 100;
 
-    /** One without guarantees and without a bonus. */
+    /** One without guarantees, bonus and files. */
     public GradeReport(
-            String kit,
-            Lab lab,
-            String subject,
-            OptionalLong seed,
-            Isolation isolation,
-            Verdict verdict,
-            Optional<String> reason,
-            List<ItemReport> items,
-            String printed) {
-        this(kit, lab, subject, seed, isolation, verdict, reason, items, List.of(), Optional.empty(), printed);
-    }
-
-    /** One without guarantees, that says nothing about files. */
-    public GradeReport(
-            String kit,
-            Lab lab,
-            String subject,
-            OptionalLong seed,
-            Isolation isolation,
-            Verdict verdict,
-            Optional<String> reason,
-            List<ItemReport> items,
-            List<ItemReport> bonusItems,
-            Optional<String> bonusProblem,
-            String printed) {
-        this(
-                kit,
-                lab,
-                subject,
-                seed,
-                isolation,
-                verdict,
-                reason,
-                items,
-                List.of(),
-                bonusItems,
-                bonusProblem,
-                printed,
-                Optional.empty());
+            GradeHeader header, Verdict verdict, Optional<String> reason, List<ItemReport> items, String printed) {
+        this(header, verdict, reason, items, List.of(), List.of(), Optional.empty(), printed, Optional.empty());
     }
 
     /** Makes the text safe to print. */
     public GradeReport {
-        subject = Harmless.line(subject, Harmless.CHARS_MAX);
         reason = reason.map(Harmless::block);
         bonusProblem = bonusProblem.map(Harmless::block);
         printed = Harmless.block(printed);
@@ -110,99 +64,50 @@ public record GradeReport(
         guarantees = guarantees == null ? List.of() : guarantees;
     }
 
-    /** The seed in words. */
-    public String seedText() {
-        return seed.isPresent() ? "seed " + seed.getAsLong() : "hidden seed";
+    /** The lab that was graded. */
+    public Lab lab() {
+        return header.lab();
+    }
+
+    /** The subject's name. */
+    public String subject() {
+        return header.subject();
+    }
+
+    /** The failures to show to the learner. */
+    public Diagnosis diagnosis() {
+        return new Diagnosis(this);
     }
 
     /** The same, had the subject run elsewhere. */
     public GradeReport withIsolation(Isolation another) {
-        return new GradeReport(
-                kit,
-                lab,
-                subject,
-                seed,
-                another,
-                verdict,
-                reason,
-                items,
-                guarantees,
-                bonusItems,
-                bonusProblem,
-                printed,
-                files);
+        return with(new GradeHeader(header.kit(), lab(), subject(), header.seed(), another));
+    }
+
+    /** The same of a subject with that name. */
+    public GradeReport withSubject(String name) {
+        return with(new GradeHeader(header.kit(), lab(), name, header.seed(), header.isolation()));
+    }
+
+    GradeReport with(GradeHeader another) {
+        return new GradeReport(another, verdict, reason, items, guarantees, bonusItems, bonusProblem, printed, files);
     }
 
     /** The same with other items, and what the subject printed while they were graded. */
     public GradeReport with(List<ItemReport> others, String printedThen) {
         return new GradeReport(
-                kit,
-                lab,
-                subject,
-                seed,
-                isolation,
-                verdict,
-                reason,
-                others,
-                guarantees,
-                bonusItems,
-                bonusProblem,
-                printedThen,
-                files);
+                header, verdict, reason, others, guarantees, bonusItems, bonusProblem, printedThen, files);
     }
 
     /** The same with other items. */
     public GradeReport with(List<ItemReport> others, List<ItemReport> othersOfBonus) {
         return new GradeReport(
-                kit,
-                lab,
-                subject,
-                seed,
-                isolation,
-                verdict,
-                reason,
-                others,
-                guarantees,
-                othersOfBonus,
-                bonusProblem,
-                printed,
-                files);
+                header, verdict, reason, others, guarantees, othersOfBonus, bonusProblem, printed, files);
     }
 
     /** The same with other results of the guarantees. */
     public GradeReport withGuarantees(List<CheckReport> others) {
-        return new GradeReport(
-                kit,
-                lab,
-                subject,
-                seed,
-                isolation,
-                verdict,
-                reason,
-                items,
-                others,
-                bonusItems,
-                bonusProblem,
-                printed,
-                files);
-    }
-
-    /** The same of a subject with that name. */
-    public GradeReport withSubject(String name) {
-        return new GradeReport(
-                kit,
-                lab,
-                name,
-                seed,
-                isolation,
-                verdict,
-                reason,
-                items,
-                guarantees,
-                bonusItems,
-                bonusProblem,
-                printed,
-                files);
+        return new GradeReport(header, verdict, reason, items, others, bonusItems, bonusProblem, printed, files);
     }
 
     /** The same of a subject with those files. They are no part of a grade: identical sources share one. */
@@ -210,11 +115,7 @@ public record GradeReport(
         UnaryOperator<String> explained =
                 errors -> chosen.map(found -> found.explain(errors)).orElse(errors);
         return new GradeReport(
-                kit,
-                lab,
-                subject,
-                seed,
-                isolation,
+                header,
                 verdict,
                 reason.map(explained),
                 items,
@@ -245,49 +146,6 @@ public record GradeReport(
         return ItemReport.failures(items);
     }
 
-    /** The failures of code that was written and has run, the one to read first at the beginning. */
-    public List<CheckReport> mistakes() {
-        return FailureGroup.checksOf(FailureGroup.of(items)).stream()
-                .filter(check -> check.outcome() != Outcome.NOT_RUN)
-                .toList();
-    }
-
-    /** Those failures, and the guarantees that written code does not meet, in the order in which to read them. */
-    public List<CheckReport> withUnmetGuarantees(List<CheckReport> failures) {
-        Stream<CheckReport> unmet = guaranteeFailures().stream();
-        return (leadingGuarantee().isPresent()
-                        ? Stream.concat(unmet, failures.stream())
-                        : Stream.concat(failures.stream(), unmet))
-                .toList();
-    }
-
-    /** The failure to read first, with those of the same cause; one of the bonus only if there is no other. */
-    public Optional<FailureGroup> firstFailure() {
-        return failureGroups().stream().findFirst();
-    }
-
-    /** The lines that may cause the first failure of a public check. */
-    public Suspects suspects() {
-        return allFailures().stream()
-                .map(CheckReport::suspects)
-                .filter(found -> !found.lines().isEmpty())
-                .findFirst()
-                .orElse(Suspects.NONE);
-    }
-
-    /** The failures of code that is written, by cause; those of the bonus last. None if there is no grade. */
-    public List<FailureGroup> failureGroups() {
-        return Stream.of(items, bonusItems)
-                .filter(part -> verdict == Verdict.GRADED)
-                .flatMap(part -> FailureGroup.of(part).stream())
-                .toList();
-    }
-
-    /** What the subject printed in all runs; nothing if the first failure shows what it printed in its own. */
-    public String printedElsewhere() {
-        return firstFailure().filter(group -> group.first().showsPrinted()).isPresent() ? "" : printed;
-    }
-
     /** The checks that did not pass, with those of the bonus. */
     public List<CheckReport> allFailures() {
         return ItemReport.failures(allItems());
@@ -306,7 +164,7 @@ public record GradeReport(
     /** The checks of guarantees that decide the pass: all but those with a later task. */
     public List<CheckReport> decidingGuarantees() {
         return guarantees.stream()
-                .filter(check -> lab.laterTask(check.id()).isEmpty())
+                .filter(check -> lab().laterTask(check.id()).isEmpty())
                 .toList();
     }
 
@@ -318,37 +176,16 @@ public record GradeReport(
                 .toList();
     }
 
-    /** The unmet guarantees to tell of: the broken ones, and one whose run was stopped, since one bug stops many. */
-    public List<CheckReport> guaranteeFailures() {
-        return Stream.concat(
-                        unmetGuarantees().stream().filter(CheckReport::breaksGuarantee),
-                        unmetGuarantees().stream()
-                                .filter(check -> !check.breaksGuarantee() && !check.isUnwritten())
-                                .limit(1))
-                .toList();
-    }
-
-    /**
-     * The guarantee that is the failure to read first. None is beside a classic mistake, which tells the cause, nor
-     * while the learner is on the way to the pass mark, task by task.
-     */
-    public Optional<CheckReport> leadingGuarantee() {
-        return unmetGuarantees().stream()
-                .findFirst()
-                .filter(first ->
-                        classicMistakes().isEmpty() && (hasEnoughPoints() || !ItemReport.anyIsNotBegun(items)));
-    }
-
     /** Whether it was graded and reached the pass mark. */
     public boolean hasEnoughPoints() {
         return verdict == Verdict.GRADED
-                && score().tenths() * PERCENT >= Points.of(maxScore()).tenths() * lab.passMark();
+                && score().tenths() * PERCENT >= Points.of(maxScore()).tenths() * lab().passMark();
     }
 
     /** Those whose symptoms the checks of this report have seen. */
     public List<ClassicMistake> classicMistakes() {
         List<CheckReport> failures = failures();
-        return lab.classicMistakes().stream()
+        return lab().classicMistakes().stream()
                 .filter(mistake -> failures.stream().anyMatch(check -> check.shows(mistake)))
                 .toList();
     }
@@ -360,7 +197,7 @@ public record GradeReport(
 
     /** What the bonus is worth; 0 if the lab has none. */
     public int bonusMax() {
-        return lab.bonus().map(Part::points).orElse(0);
+        return lab().bonus().map(Part::points).orElse(0);
     }
 
     /** What the bonus items earned, whichever were graded. */

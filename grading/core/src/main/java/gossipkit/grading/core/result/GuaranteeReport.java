@@ -52,7 +52,7 @@ public record GuaranteeReport(
                         .filter(run -> run.id().equals(guarantee.checkWith(task)))
                         .map(run -> new LaterRun(task, run)))
                 .toList();
-        Optional<String> brokenRule = report.mistakes().stream()
+        Optional<String> brokenRule = report.diagnosis().mistakes().stream()
                 .flatMap(failed -> failed.message().map(Message::failure).stream())
                 .filter(failure -> Stream.concat(failure.rule().stream(), failure.clause().stream())
                         .anyMatch(guarantee.dependsOn()::contains))

@@ -6,7 +6,6 @@ import gossipkit.grading.core.lab.Item;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -23,22 +22,14 @@ public record LearnersView(boolean hiddenChecks, boolean seed) {
 
     /** The report with nothing in it that its readers are not to see. */
     public GradeReport of(GradeReport report) {
-        return new GradeReport(
-                report.kit(),
-                report.lab(),
-                report.subject(),
-                seed ? report.seed() : OptionalLong.empty(),
-                report.isolation(),
-                report.verdict(),
-                report.reason(),
-                report.items().stream().map(this::of).toList(),
-                report.guarantees().stream()
-                        .map(check -> seed ? check : check.withoutSeed())
-                        .toList(),
-                report.bonusItems().stream().map(this::of).toList(),
-                report.bonusProblem(),
-                report.printed(),
-                report.files());
+        List<CheckReport> guarantees = report.guarantees().stream()
+                .map(check -> seed ? check : check.withoutSeed())
+                .toList();
+        return report.with(seed ? report.header() : report.header().withoutSeed())
+                .with(
+                        report.items().stream().map(this::of).toList(),
+                        report.bonusItems().stream().map(this::of).toList())
+                .withGuarantees(guarantees);
     }
 
     private ItemReport of(ItemReport item) {

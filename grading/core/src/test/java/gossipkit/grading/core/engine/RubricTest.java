@@ -12,6 +12,7 @@ import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
@@ -135,7 +136,11 @@ class RubricTest {
 
     private static GradeReport report(List<ItemReport> items) {
         return new GradeReport(
-                "1", Swim.LAB, "x", OptionalLong.of(1), Isolation.NONE, Verdict.GRADED, Optional.empty(), items, "");
+                new GradeHeader("1", Swim.LAB, "x", OptionalLong.of(1), Isolation.NONE),
+                Verdict.GRADED,
+                Optional.empty(),
+                items,
+                "");
     }
 
     private static List<CheckResult> all(String checks) {
@@ -186,11 +191,7 @@ class RubricTest {
                 .map(CheckReport::of)
                 .toList();
         GradeReport kept = new GradeReport(
-                "1",
-                Swim.LAB,
-                "alice",
-                OptionalLong.of(1),
-                Isolation.NONE,
+                new GradeHeader("1", Swim.LAB, "alice", OptionalLong.of(1), Isolation.NONE),
                 Verdict.GRADED,
                 Optional.empty(),
                 List.of(new ItemReport(before, Points.of(before.points()), passed)),

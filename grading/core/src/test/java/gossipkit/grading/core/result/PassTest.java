@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.engine.Rubric;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -11,6 +12,7 @@ import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Guarantee;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +42,7 @@ class PassTest {
         assertThat(report.score()).hasToString("100.0");
         assertThat(report.passed()).isFalse();
         assertThat(report.isPerfect()).isFalse();
-        assertThat(report.leadingGuarantee()).map(CheckReport::id).contains(GUARANTEE);
+        assertThat(report.diagnosis().leadingGuarantee()).map(CheckReport::id).contains(GUARANTEE);
     }
 
     @ParameterizedTest
@@ -95,7 +97,7 @@ class PassTest {
                         failed("fanout_limit.marks", "G3", Outcome.FAILED, TOO_FEW.asSymptom()))
                 .withGuarantees(List.of(guarantee(Outcome.FAILED)));
 
-        assertThat(report.withUnmetGuarantees(report.mistakes()))
+        assertThat(report.diagnosis().withUnmetGuarantees(report.diagnosis().mistakes()))
                 .map(CheckReport::id)
                 .containsExactly("fanout_limit.marks", "bootstrap.one", "bootstrap.two", GUARANTEE);
     }
@@ -107,7 +109,9 @@ class PassTest {
                 CheckResult.of(check("ping_ack.answers", Swim.item("ping_ack"), true, "P3"), Outcome.FAILED, noAck),
                 failed("fanout_limit.marks", "G3", Outcome.FAILED, TOO_FEW.asSymptom()));
 
-        assertThat(report.mistakes()).map(CheckReport::id).containsExactly("ping_ack.answers", "fanout_limit.marks");
+        assertThat(report.diagnosis().mistakes())
+                .map(CheckReport::id)
+                .containsExactly("ping_ack.answers", "fanout_limit.marks");
     }
 
     @Test
@@ -129,7 +133,11 @@ class PassTest {
 
     private static GradeReport report(Lab lab, List<ItemReport> items) {
         return new GradeReport(
-                "1", lab, "x", OptionalLong.of(1), Isolation.NONE, Verdict.GRADED, Optional.empty(), items, "");
+                new GradeHeader("1", lab, "x", OptionalLong.of(1), Isolation.NONE),
+                Verdict.GRADED,
+                Optional.empty(),
+                items,
+                "");
     }
 
     private static CheckResult failed(String id, String rule, Outcome outcome, Failure failure) {
@@ -172,5 +180,13 @@ class PassTest {
                 Set.of(),
                 Map.of(),
                 Map.of());
+    }
+
+    @Test
+    void aCachedGradeHasTheFieldsOfItsHeaderFirstAndAtItsTopLevel() throws IOException {
+        String line = WireText.of(report());
+
+        assertThat(line).startsWith("{\"kit\":\"1\",\"lab\":").doesNotContain("header");
+        assertThat(WireText.of(WireText.read(line, GradeReport.class))).isEqualTo(line);
     }
 }

@@ -60,15 +60,6 @@ final class Agreement {
     static Stream<GradeReport> ungraded(GradeReport report) {
         return Arrays.stream(Verdict.values())
                 .filter(verdict -> verdict != Verdict.GRADED)
-                .map(verdict -> new GradeReport(
-                        report.kit(),
-                        report.lab(),
-                        report.subject(),
-                        report.seed(),
-                        report.isolation(),
-                        verdict,
-                        Optional.of("a reason"),
-                        report.items(),
-                        ""));
+                .map(verdict -> new GradeReport(report.header(), verdict, Optional.of("a reason"), report.items(), ""));
     }
 }

@@ -52,7 +52,8 @@ public record Soak(Lab lab, Optional<String> variant) {
         for (long seed = first; seed < first + seeds; seed++) {
             GradeReport report = grader.grade(subject, seed, Optional.empty());
             Optional<String> flaw = passes(report) ? nearLimit(subject.budget()) : Optional.of(told(report));
-            lines.accept(flaw.map(text -> report.seedText() + ": " + text).orElse(PASSED));
+            lines.accept(
+                    flaw.map(text -> report.header().seedText() + ": " + text).orElse(PASSED));
         }
     }
 

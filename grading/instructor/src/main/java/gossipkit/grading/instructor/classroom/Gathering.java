@@ -55,7 +55,7 @@ public final class Gathering {
     /** Adds a submission with the report that its entry was made of. */
     public synchronized void add(Entry entry, GradeReport report) {
         entries.add(entry);
-        for (CheckReport failure : report.mistakes()) {
+        for (CheckReport failure : report.diagnosis().mistakes()) {
             SharedMistake.keysOf(failure).forEach(key -> mistakes.merge(key, Example.of(failure), SMALLER));
             failure.classicMistake()
                     .ifPresent(name -> mistakes.merge(name, Example.ofClassicMistake(failure), SMALLER));

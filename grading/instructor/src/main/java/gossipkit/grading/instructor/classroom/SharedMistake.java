@@ -28,7 +28,7 @@ public record SharedMistake(String id, String check, String message, List<String
 
     /** What a submission may share with others, starting with the best description of its first failure. */
     static List<String> keysOf(GradeReport report) {
-        return report.mistakes().stream()
+        return report.diagnosis().mistakes().stream()
                 .flatMap(failure -> Stream.concat(failure.classicMistake().stream(), keysOf(failure)))
                 .distinct()
                 .toList();

@@ -22,7 +22,7 @@ public final class InstructorMarkdown {
         GradeReport reference = report.matrix().reference();
         return "# How good the checks are: " + report.lab() + "\n\n"
                 + MarkdownText.course(Labs.settings().terms())
-                + "Gossip Kit " + reference.kit() + ", " + report.seedText() + ", fingerprint "
+                + "Gossip Kit " + reference.header().kit() + ", " + report.seedText() + ", fingerprint "
                 + Fingerprint.of(report.lab())
                 + ". The reference has " + reference.score() + " of " + Points.of(reference.maxScore())
                 + " points, bonus " + reference.bonus() + " of " + reference.bonusMax() + ".\n\n"

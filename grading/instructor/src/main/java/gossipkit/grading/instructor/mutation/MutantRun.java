@@ -169,7 +169,7 @@ public final class MutantRun {
     }
 
     MutantFailures failures(GradeReport report, LoadedSubject mutant) {
-        List<Place> suspects = report.suspects().lines();
+        List<Place> suspects = report.diagnosis().suspects().lines();
         boolean lineFound = !suspects.isEmpty()
                 && !Collections.disjoint(
                         suspects,
@@ -177,7 +177,8 @@ public final class MutantRun {
                                 sources(subjects.reference(grader.lab())).files(),
                                 mutant.origin().orElseThrow()));
         return MutantFailures.of(
-                report.allFailures(), report.firstFailure().map(group -> FirstFailure.of(group, lineFound)));
+                report.allFailures(),
+                report.diagnosis().firstFailure().map(group -> FirstFailure.of(group, lineFound)));
     }
 
     private GradeReport report(LoadedSubject subject, long one) {

@@ -33,7 +33,7 @@ public final class SchemaJson {
         root.putObject("thresholds").put("high", HIGH).put("low", LOW);
         root.putObject("framework")
                 .put("name", "Gossip Kit")
-                .put("version", report.matrix().reference().kit());
+                .put("version", report.matrix().reference().header().kit());
         ObjectNode files = root.putObject("files");
         report.sources().forEach((name, text) -> addReferenceFile(files, name, text));
         report.pit().variants().forEach(variant -> addVariant(files, variant));

@@ -42,7 +42,7 @@ record Snapshot(
                 .mutants()
                 .forEach(result -> fates.put(result.mutant().id(), new Fate(result.status(), result.killedBy())));
         return new Snapshot(
-                report.matrix().reference().kit(),
+                report.matrix().reference().header().kit(),
                 report.matrix().seed(),
                 report.matrix().seeds(),
                 report.matrix().checks().stream().map(check -> check.check()).toList(),

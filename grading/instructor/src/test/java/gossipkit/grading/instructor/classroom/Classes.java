@@ -8,6 +8,7 @@ import gossipkit.grading.core.fixtures.Messages;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
@@ -184,6 +185,10 @@ final class Classes {
 
     private static GradeReport report(Verdict verdict, Optional<String> reason, List<ItemReport> items) {
         return new GradeReport(
-                "1.0.0", Swim.LAB, "submission", OptionalLong.of(7), Isolation.NONE, verdict, reason, items, "");
+                new GradeHeader("1.0.0", Swim.LAB, "submission", OptionalLong.of(7), Isolation.NONE),
+                verdict,
+                reason,
+                items,
+                "");
     }
 }

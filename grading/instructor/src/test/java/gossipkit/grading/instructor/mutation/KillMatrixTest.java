@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -27,11 +28,7 @@ class KillMatrixTest {
             1,
             1,
             new GradeReport(
-                    "1.0.0",
-                    Swim.LAB,
-                    "solution",
-                    OptionalLong.of(1),
-                    Isolation.NONE,
+                    new GradeHeader("1.0.0", Swim.LAB, "solution", OptionalLong.of(1), Isolation.NONE),
                     Verdict.GRADED,
                     Optional.empty(),
                     List.of(),

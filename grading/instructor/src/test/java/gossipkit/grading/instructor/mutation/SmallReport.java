@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
@@ -119,11 +120,7 @@ final class SmallReport {
                 Points.of(10),
                 List.of(check(ANSWERS, Swim.rule("P3")), check(SILENCE, Swim.rule("P2"))));
         return new GradeReport(
-                "1.0.0",
-                Swim.LAB,
-                "solution",
-                OptionalLong.of(1),
-                Isolation.NONE,
+                new GradeHeader("1.0.0", Swim.LAB, "solution", OptionalLong.of(1), Isolation.NONE),
                 Verdict.GRADED,
                 Optional.empty(),
                 List.of(item),

@@ -110,7 +110,7 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, List
     }
 
     private List<ItemView> views(List<ItemReport> items) {
-        Optional<ItemReport> first = report.firstFailure().map(FailureGroup::item);
+        Optional<ItemReport> first = report.diagnosis().firstFailure().map(FailureGroup::item);
         return items.stream()
                 .map(item -> new ItemView(item, this, first.equals(Optional.of(item))))
                 .toList();

@@ -35,7 +35,9 @@ final class ClassroomReport {
     static String of(GradeReport report, String subject, int hintSteps) {
         ItemText texts = new ItemText(subject, hintSteps);
         String command = KitCommand.IN_FILES.line("grade", subject)
-                + (report.seed().isPresent() ? " --seed " + report.seed().getAsLong() : "");
+                + (report.header().seed().isPresent()
+                        ? " --seed " + report.header().seed().getAsLong()
+                        : "");
         String json = write(report, texts, command, MESSAGE_CHARS);
         // JSON is ASCII here, and needs up to six bytes for a character.
         for (int chars = MESSAGE_CHARS / 2; json.length() > BYTES_MAX && chars > 1; chars /= 2) {

@@ -79,11 +79,11 @@ final class JunitReport {
     }
 
     private void writeProperties() {
-        writeProperty("kit", report.kit());
+        writeProperty("kit", report.header().kit());
         writeProperty("fingerprint", Fingerprint.of(report.lab()));
         writeProperty("subject", report.subject());
         report.lab().terms().forEachField(this::writeProperty);
-        report.seed().ifPresent(seed -> writeProperty("seed", seed));
+        report.header().seed().ifPresent(seed -> writeProperty("seed", seed));
         writeProperty("verdict", report.verdict());
         writeProperty("score", report.score());
         writeProperty("maxScore", report.maxScore());

@@ -82,7 +82,7 @@ final class MarkdownReport {
     private void writeFailures() {
         int taken = text.toString().getBytes(StandardCharsets.UTF_8).length;
         Room room = new Room(BYTES_MAX - NOTE_BYTES_MAX - taken);
-        List<CheckReport> checks = FailureGroup.checksOf(report.failureGroups());
+        List<CheckReport> checks = FailureGroup.checksOf(report.diagnosis().failureGroups());
         if (!checks.isEmpty()) {
             write("\n## First failure\n\n" + fenced(failures.full(checks.get(0))), room);
         }

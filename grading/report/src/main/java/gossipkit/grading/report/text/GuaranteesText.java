@@ -103,7 +103,7 @@ public final class GuaranteesText {
         for (GuaranteeReport guarantee : GuaranteeReport.of(report)) {
             CheckReport check = guarantee.check();
             lines.add(head(guarantee));
-            if (report.guaranteeFailures().contains(check)) {
+            if (report.diagnosis().guaranteeFailures().contains(check)) {
                 lines.addAll(found(check));
                 lines.addAll(showsHints(report, check) ? failures.advice(check) : failures.replay(check));
             }
@@ -135,7 +135,7 @@ public final class GuaranteesText {
 
     /** A guarantee breaks for many reasons. So a reader who gets one hint gets that of the broken rule, if there is one. */
     private boolean showsHints(GradeReport report, CheckReport guarantee) {
-        return report.leadingGuarantee().filter(guarantee::equals).isPresent()
-                && (report.mistakes().isEmpty() || failures.showsSeveralHints());
+        return report.diagnosis().leadingGuarantee().filter(guarantee::equals).isPresent()
+                && (report.diagnosis().mistakes().isEmpty() || failures.showsSeveralHints());
     }
 }

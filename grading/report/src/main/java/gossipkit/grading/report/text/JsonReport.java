@@ -30,26 +30,27 @@ public final class JsonReport {
     public static ObjectNode tree(GradeReport report) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("schema", GradeReport.SCHEMA);
-        root.put("kit", report.kit());
+        root.put("kit", report.header().kit());
         root.put("fingerprint", Fingerprint.of(report.lab()));
         root.put("subject", report.subject());
         root.put("exercise", report.lab().id());
         report.lab().terms().forEachField(root::put);
-        root.set("seed", JsonText.seed(report.seed()));
-        root.put("isolation", report.isolation().mode());
-        putIfPresent(root, "box", report.isolation().box());
+        root.set("seed", JsonText.seed(report.header().seed()));
+        root.put("isolation", report.header().isolation().mode());
+        putIfPresent(root, "box", report.header().isolation().box());
         root.put("verdict", report.verdict().name());
         putIfPresent(root, "reason", report.reason().or(() -> Result.cause(report)));
         putScore(root, report);
         putGuarantees(root, report);
         putItems(root, report.items());
         ArrayNode suspects = root.putArray("suspects");
-        report.suspects()
+        report.diagnosis()
+                .suspects()
                 .lines()
                 .forEach(place -> suspects.addObject()
                         .put("file", place.file())
                         .put("line", place.line())
-                        .put("method", report.suspects().methodOf(place)));
+                        .put("method", report.diagnosis().suspects().methodOf(place)));
         report.files().ifPresent(files -> putFiles(root.putObject("files"), files));
         return root;
     }

@@ -58,7 +58,8 @@ public final class Result {
     public static Optional<String> obstacle(GradeReport report) {
         return mistakes(report)
                 .map(mistakes -> "it makes " + mistakes)
-                .or(() -> report.leadingGuarantee()
+                .or(() -> report.diagnosis()
+                        .leadingGuarantee()
                         .map(check -> (check.breaksGuarantee()
                                         ? "it breaks "
                                         : isCrash(check) ? "it crashes in the run for " : "it has not shown ")
@@ -68,7 +69,8 @@ public final class Result {
     /** The same as a noun: {@code a classic mistake: no indirect probe (A)}. */
     public static Optional<String> cause(GradeReport report) {
         return mistakes(report)
-                .or(() -> report.leadingGuarantee()
+                .or(() -> report.diagnosis()
+                        .leadingGuarantee()
                         .map(check -> (check.breaksGuarantee()
                                         ? "breaking "
                                         : isCrash(check) ? "a crash in the run for " : "not showing ")

@@ -59,7 +59,7 @@ public final class TextReport {
         if (report.verdict() == Verdict.GRADED) {
             line("");
             text.append(new ItemTable(paint).lines(report.items()));
-            boolean guaranteesFirst = report.leadingGuarantee().isPresent()
+            boolean guaranteesFirst = report.diagnosis().leadingGuarantee().isPresent()
                     || report.unmetGuarantees().isEmpty();
             if (guaranteesFirst) {
                 guarantees(report);
@@ -77,8 +77,8 @@ public final class TextReport {
         if (report.verdict() == Verdict.GRADED) {
             line(report.passed() ? paint.good(Result.of(report)) : paint.bad(Result.of(report)));
         }
-        line(paint.strong("Gossip Kit " + report.kit()) + "  " + withLab(report.subject(), report.lab()) + ", "
-                + report.seedText());
+        line(paint.strong("Gossip Kit " + report.header().kit()) + "  " + withLab(report.subject(), report.lab()) + ", "
+                + report.header().seedText());
         report.lab().terms().heading().ifPresent(this::line);
         text.append(files(report));
     }
@@ -102,7 +102,7 @@ public final class TextReport {
             line("");
             line(paint.bad(NotGraded.text(report)));
         }
-        text.append(PrintedText.of(report.printedElsewhere()));
+        text.append(PrintedText.of(report.diagnosis().printedElsewhere()));
         end(report);
         return text.toString();
     }
@@ -154,9 +154,9 @@ public final class TextReport {
     private void end(GradeReport report) {
         line("");
         // Code that comes with the kit, or is the learner's own, runs inside the grader as a matter of course.
-        if (!report.isolation().equals(Isolation.NONE) || !SubjectFinder.isOfKit(report.subject())) {
-            line(paint.weak("  isolation: " + report.isolation().mode() + " - "
-                    + report.isolation().note()));
+        if (!report.header().isolation().equals(Isolation.NONE) || !SubjectFinder.isOfKit(report.subject())) {
+            line(paint.weak("  isolation: " + report.header().isolation().mode() + " - "
+                    + report.header().isolation().note()));
         }
         line(paint.weak("  fingerprint of the checks: " + Fingerprint.of(report.lab())));
         if (report.verdict() == Verdict.GRADED
@@ -168,7 +168,7 @@ public final class TextReport {
                 .flatMap(items -> FailureGroup.of(items).stream().limit(1))
                 .map(FailureGroup::first)
                 .toList();
-        failures.furtherHints(Stream.concat(inFull.stream(), report.leadingGuarantee().stream())
+        failures.furtherHints(Stream.concat(inFull.stream(), report.diagnosis().leadingGuarantee().stream())
                         .toList())
                 .ifPresent(this::line);
         report.bonusProblem()

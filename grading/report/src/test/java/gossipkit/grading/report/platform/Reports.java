@@ -8,6 +8,7 @@ import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
@@ -116,17 +117,15 @@ public final class Reports {
     /** That one, with those items of the bonus, or the reason why there are none. */
     public static GradeReport withBonus(GradeReport base, List<ItemReport> bonusItems, Optional<String> problem) {
         return new GradeReport(
-                base.kit(),
-                base.lab(),
-                base.subject(),
-                base.seed(),
-                base.isolation(),
+                base.header(),
                 base.verdict(),
                 base.reason(),
                 base.items(),
+                List.of(),
                 bonusItems,
                 problem,
-                base.printed());
+                base.printed(),
+                Optional.empty());
     }
 
     /** One that passed. */
@@ -162,11 +161,7 @@ public final class Reports {
 
     private static GradeReport report(Verdict verdict, String saying, ItemReport... items) {
         return new GradeReport(
-                "1.0.0",
-                Swim.LAB,
-                "exercise",
-                OptionalLong.of(7),
-                Isolation.NONE,
+                new GradeHeader("1.0.0", Swim.LAB, "exercise", OptionalLong.of(7), Isolation.NONE),
                 verdict,
                 Optional.of(saying),
                 List.of(items),

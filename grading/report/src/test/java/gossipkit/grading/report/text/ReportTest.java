@@ -12,6 +12,7 @@ import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.fixtures.Messages;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
@@ -234,11 +235,7 @@ class ReportTest {
 
     private static GradeReport report(ItemReport... items) {
         return new GradeReport(
-                "1.0.0",
-                Swim.LAB,
-                "exercise",
-                OptionalLong.of(1),
-                Isolation.NONE,
+                new GradeHeader("1.0.0", Swim.LAB, "exercise", OptionalLong.of(1), Isolation.NONE),
                 Verdict.GRADED,
                 Optional.empty(),
                 List.of(items),
@@ -295,11 +292,7 @@ class ReportTest {
 
     private static GradeReport report() {
         return new GradeReport(
-                "1.0.0",
-                Swim.LAB,
-                "exercise",
-                OptionalLong.of(1),
-                Isolation.NONE,
+                new GradeHeader("1.0.0", Swim.LAB, "exercise", OptionalLong.of(1), Isolation.NONE),
                 Verdict.GRADED,
                 Optional.empty(),
                 List.of(

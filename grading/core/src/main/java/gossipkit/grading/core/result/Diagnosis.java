@@ -1,0 +1,74 @@
+package gossipkit.grading.core.result;
+
+import gossipkit.grading.core.base.Verdict;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The failures of a grade that a learner is shown, and their order. It has no effect on the points or the pass. */
+public record Diagnosis(GradeReport report) {
+
+    /** The failures of code that was written and has run, the one to read first at the beginning. */
+    public List<CheckReport> mistakes() {
+        return FailureGroup.checksOf(FailureGroup.of(report.items())).stream()
+                .filter(check -> check.outcome() != Outcome.NOT_RUN)
+                .toList();
+    }
+
+    /** Those failures, and the guarantees that written code does not meet, in the order in which to read them. */
+    public List<CheckReport> withUnmetGuarantees(List<CheckReport> failures) {
+        Stream<CheckReport> unmet = guaranteeFailures().stream();
+        return (leadingGuarantee().isPresent()
+                        ? Stream.concat(unmet, failures.stream())
+                        : Stream.concat(failures.stream(), unmet))
+                .toList();
+    }
+
+    /** The failure to read first, with those of the same cause; one of the bonus only if there is no other. */
+    public Optional<FailureGroup> firstFailure() {
+        return failureGroups().stream().findFirst();
+    }
+
+    /** The lines that may cause the first failure of a public check. */
+    public Suspects suspects() {
+        return report.allFailures().stream()
+                .map(CheckReport::suspects)
+                .filter(found -> !found.lines().isEmpty())
+                .findFirst()
+                .orElse(Suspects.NONE);
+    }
+
+    /** The failures of code that is written, by cause; those of the bonus last. None if there is no grade. */
+    public List<FailureGroup> failureGroups() {
+        return Stream.of(report.items(), report.bonusItems())
+                .filter(part -> report.verdict() == Verdict.GRADED)
+                .flatMap(part -> FailureGroup.of(part).stream())
+                .toList();
+    }
+
+    /** What the subject printed in all runs; nothing if the first failure shows what it printed in its own. */
+    public String printedElsewhere() {
+        return firstFailure().filter(group -> group.first().showsPrinted()).isPresent() ? "" : report.printed();
+    }
+
+    /** The unmet guarantees to tell of: the broken ones, and one whose run was stopped, since one bug stops many. */
+    public List<CheckReport> guaranteeFailures() {
+        return Stream.concat(
+                        report.unmetGuarantees().stream().filter(CheckReport::breaksGuarantee),
+                        report.unmetGuarantees().stream()
+                                .filter(check -> !check.breaksGuarantee() && !check.isUnwritten())
+                                .limit(1))
+                .toList();
+    }
+
+    /**
+     * The guarantee that is the failure to read first. None is beside a classic mistake, which tells the cause, nor
+     * while the learner is on the way to the pass mark, task by task.
+     */
+    public Optional<CheckReport> leadingGuarantee() {
+        return report.unmetGuarantees().stream()
+                .findFirst()
+                .filter(first -> report.classicMistakes().isEmpty()
+                        && (report.hasEnoughPoints() || !ItemReport.anyIsNotBegun(report.items())));
+    }
+}
