@@ -78,7 +78,7 @@ final class GradeCommand implements Callable<Integer> {
     private boolean allFailures;
 
     @Option(
-            names = "--item",
+            names = {"--task", "--item"},
             paramLabel = "ID",
             description = "Grade only this task, such as ${bundle:task}. Without SUBJECT, the task tells the lab.")
     private String itemId;
@@ -138,7 +138,7 @@ final class GradeCommand implements Callable<Integer> {
         LabChoice.requireSet(lab, id);
         return lab.item(id).orElseThrow(() -> {
             String elsewhere = LabChoice.withItem(id).stream()
-                    .map(other -> ". For the lab " + other + ", run: " + KitCommand.of("grade", other, "--item", id))
+                    .map(other -> ". For the lab " + other + ", run: " + KitCommand.of("grade", other, "--task", id))
                     .findFirst()
                     .orElse(" (lab " + lab + ")");
             return new UsageError("no such task: " + id + "; choose from "

@@ -28,16 +28,16 @@ class LabChoiceTest {
     void anItemACheckAndATokenTellTheirLab() {
         assertThat(folder.run("replay " + new Token(CHECK, 1, "[]")).ending(1)).contains("RumourProtocol.java");
         assertThat(folder.run("replay " + CHECK).ending(1)).contains("RumourProtocol.java");
-        assertThat(folder.run("grade --item hear").ending(1)).contains("  rumour, seed 1");
+        assertThat(folder.run("grade --task hear").ending(1)).contains("  rumour, seed 1");
     }
 
     @Test
     void anItemOfSeveralLabsMeansTheBegunOne() throws IOException {
-        KitRun untouched = folder.run("grade --item merge");
+        KitRun untouched = folder.run("grade --task merge");
         assertThat(untouched.err()).contains("the labs versions, sets", " each have a task merge. Using versions;");
 
         folder.edit(Labs.of("sets"), "TODO 1: merge", "TODO 1: soon");
-        KitRun begun = folder.run("grade --item merge");
+        KitRun begun = folder.run("grade --task merge");
         assertThat(begun.out()).contains("  sets, seed 1");
         assertThat(begun.err()).isEmpty();
     }
@@ -53,7 +53,7 @@ class LabChoiceTest {
 
     @Test
     void anItemOfAnotherLabGetsThatLabsCommand() {
-        assertThat(folder.run("grade sets --item hear").ending(2)).contains("grading/kit grade rumour --item hear");
+        assertThat(folder.run("grade sets --task hear").ending(2)).contains("grading/kit grade rumour --item hear");
         assertThat(folder.run("replay " + CHECK + " sets").ending(2)).contains("replay " + CHECK + " rumour");
     }
 

@@ -158,7 +158,7 @@ class GuideTest {
         assertThat(run("grading/kit grade rumour"))
                 .startsWith("passed: 100.0 of 100")
                 .endsWith(" exercise/rumour/DEBRIEF.md\n");
-        assertThat(run("grading/kit grade rumour --item hear")).doesNotContain("DEBRIEF.md");
+        assertThat(run("grading/kit grade rumour --task hear")).doesNotContain("DEBRIEF.md");
     }
 
     private void typeAllEdits(Lab lab) throws IOException {

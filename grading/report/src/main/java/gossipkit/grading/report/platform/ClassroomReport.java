@@ -67,7 +67,7 @@ final class ClassroomReport {
             String id = item.item().id();
             String name = id + ": " + item.points() + " of " + item.item().points();
             String message = item.isFull() ? "" : texts.inFull(item, messageChars);
-            tests.add(test(name, status(item.isFull()), message, command + " --item " + id)
+            tests.add(test(name, status(item.isFull()), message, command + " --task " + id)
                     .<ObjectNode>set("score", DecimalNode.valueOf(scores.get(tests.size()))));
         }
         return JsonText.of(root);
