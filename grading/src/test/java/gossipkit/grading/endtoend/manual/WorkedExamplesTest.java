@@ -27,7 +27,7 @@ class WorkedExamplesTest {
     /** One in 720 is the least probable choice in an example. */
     private static final int SEEDS_MAX = 20_000;
 
-    private static final Pattern TASKS = Pattern.compile("(?ms)^## 5\\. .*?(?=^## 6\\. )");
+    private static final Pattern TASKS = Pattern.compile("(?ms)^## 2\\. .*?(?=^## 3\\. )");
 
     private static LoadedSubject reference;
 

@@ -76,7 +76,9 @@ final class InstructionsReview {
             requireNumbers(PASS_MARK, "the pass mark", lab.passMark());
             return flaws;
         }
-        requireLines(RULE, part.rules(), rule -> "- <a id=\"%s\"></a>**%s**".formatted(anchor(rule.id()), rule.id()));
+        // A page may state each rule below the task that needs it.
+        requireLinesInAnyOrder(
+                RULE, part.rules(), rule -> "- <a id=\"%s\"></a>**%s**".formatted(anchor(rule.id()), rule.id()));
         requireLines(HEADING, part.items(), InstructionsReview::heading);
         requireLines(ROW, part.items(), InstructionsReview::row);
         part.items().forEach(item -> reviewTask(item, checks.map(all -> rulesOf(item, all))));
@@ -107,13 +109,19 @@ final class InstructionsReview {
         List<String> expected = ofCard.stream().map(line).toList();
         List<MatchResult> found = page.matches(kind);
         List<String> texts = found.stream().map(MatchResult::group).toList();
-        Deque<String> missing = new ArrayDeque<>(expected);
-        missing.removeAll(texts);
-        if (missing.isEmpty() && texts.size() == expected.size() && !texts.equals(expected)) {
+        if (texts.containsAll(expected) && texts.size() == expected.size() && !texts.equals(expected)) {
             int first = Arrays.mismatch(texts.toArray(), expected.toArray());
             flaws.add(page.flawAt(
                     found.get(first).start(), "in the order of lab.yaml, this is next: " + expected.get(first)));
         }
+        requireLinesInAnyOrder(kind, ofCard, line);
+    }
+
+    private <T> void requireLinesInAnyOrder(Pattern kind, List<T> ofCard, Function<T, String> line) {
+        List<String> expected = ofCard.stream().map(line).toList();
+        List<MatchResult> found = page.matches(kind);
+        Deque<String> missing = new ArrayDeque<>(expected);
+        found.forEach(one -> missing.remove(one.group()));
         Set<String> seen = new HashSet<>();
         for (MatchResult one : found) {
             if (!expected.contains(one.group())) {
