@@ -12,10 +12,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "doctor",
         description = "Show what this machine has for the kit, and how to get what is missing.",
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
             "0:nothing that this kit needs is missing",
-            "1:something is",
+            "1:something is missing",
             "2:wrong usage",
             "4:the kit itself failed"
         })

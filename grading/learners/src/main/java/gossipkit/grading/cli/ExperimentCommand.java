@@ -25,11 +25,10 @@ import picocli.CommandLine.Spec;
 /** {@code kit experiment}. */
 @Command(
         name = "experiment",
-        description = "Run an experiment from a lab's DEBRIEF.md on your finished class.",
-        exitCodeListHeading = "Exit status:%n",
+        description = "Run an experiment from a lab's DEBRIEF.md on your finished code.",
         exitCodeList = {
             "0:the experiment is complete",
-            "1:the class crashed or hung",
+            "1:the submission crashed or hung",
             "2:wrong usage",
             "3:the subject cannot be loaded",
             "4:the grader itself failed"
@@ -110,7 +109,7 @@ final class ExperimentCommand implements Callable<Integer> {
     private ExitStatus showFailure(Subject subject, Failure failure) {
         PrintWriter err = spec.commandLine().getErr();
         err.println("kit: the experiment ended early: " + failure.found());
-        err.println("It needs a finished class. To see what is missing, run: " + KitCommand.of("grade", subject.lab()));
+        err.println("It needs a finished code. To see what is missing, run: " + KitCommand.of("grade", subject.lab()));
         return ExitStatus.BELOW;
     }
 }

@@ -39,14 +39,13 @@ import picocli.CommandLine.Spec;
 /** {@code kit grade}. */
 @Command(
         name = "grade",
-        description = "Grade your class, or another implementation: points and failures of each task.",
-        exitCodeListHeading = "Exit status:%n",
+        description = "Grade a submission: show the points and failures of each task, and what to do next.",
         exitCodeList = {
-            "0:passed",
-            "1:not passed: too few points, or a classic mistake",
+            "0:passed; with --task, the pass mark applies to its points, even if it is not done",
+            "1:not passed: too few points, a classic mistake, or a guarantee that is not met",
             "2:wrong usage",
             "3:cannot be graded: score 0 or no score, with the reason",
-            "4:the grader itself failed"
+            "4:the grader or the machine failed, so there is no score"
         })
 final class GradeCommand implements Callable<Integer> {
 
@@ -58,8 +57,11 @@ final class GradeCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "SUBJECT",
             arity = "0..1",
-            description =
-                    "A lab, exercise (the default), ${bundle:subjects}or the path of a folder, zip or .java file.")
+            description = {
+                "A lab, exercise (the default), ${bundle:subjects}or the path of a folder, archive or .java file.",
+                "A lab means your code in that lab; exercise means the lab ${bundle:firstLab}.",
+                "A path runs in the sandbox. The name of its Java class selects the lab."
+            })
     private Optional<String> argument = Optional.empty();
 
     @Mixin
@@ -74,13 +76,18 @@ final class GradeCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print only report.json.")
     private boolean json;
 
-    @Option(names = "--all-failures", description = "Show a failure in full for each broken rule, not only the first.")
+    @Option(
+            names = "--all-failures",
+            description = "Show all tasks and guarantees, and a failure in full for each broken rule.")
     private boolean allFailures;
 
     @Option(
             names = {"--task", "--item"},
             paramLabel = "ID",
-            description = "Grade only this task, such as ${bundle:task}. Without SUBJECT, the task tells the lab.")
+            description = {
+                "Grade only this task, such as ${bundle:task}, and no guarantees. It is done when all its checks pass.",
+                "Without SUBJECT, the task selects the lab."
+            })
     private String itemId;
 
     @Mixin

@@ -36,7 +36,7 @@ public final class HiddenSeedOption {
             paramLabel = "FILE",
             defaultValue = "${sys:gossipkit.hiddenSeed}",
             description =
-                    "Grade with a secret seed, which no report shows. kit hidden-seed makes such a file; it has at"
+                    "Grade with a hidden seed, which no report shows. kit hidden-seed makes such a file; it has at"
                             + " least " + CHARS_MIN + " characters. Or put them into the environment variable "
                             + VARIABLE
                             + ".")

@@ -24,6 +24,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
@@ -35,7 +36,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "kit",
         description = "Grades what you write for the labs of this course.",
-        footer = "kit COMMAND -h explains a command.",
+        commandListHeading = "",
+        footer = "%nkit COMMAND -h explains a command, its options and its exit codes.",
         versionProvider = Kit.Version.class,
         synopsisSubcommandLabel = "COMMAND")
 public final class Kit implements Runnable {
@@ -118,8 +120,9 @@ public final class Kit implements Runnable {
             @Override
             protected Object[][] getContents() {
                 return new Object[][] {
-                    {"subjects", folder.isLearners() ? "" : "solution, mutant:ID, "},
+                    {"subjects", folder.isLearners() ? "" : "solution or solution:LAB (the reference), mutant:ID, "},
                     {"lab", "Name of the lab, as kit labs lists it."},
+                    {"firstLab", Labs.flagship().id()},
                     {"task", Labs.flagship().items().get(0).id()}
                 };
             }
@@ -155,7 +158,12 @@ public final class Kit implements Runnable {
 
     private static CommandLine with(List<Object> commands) {
         CommandLine kit = new CommandLine(new Kit());
+        kit.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList());
         commands.forEach(kit::addSubcommand);
+        kit.getSubcommands().values().stream()
+                .map(command -> command.getCommandSpec().usageMessage())
+                .filter(usage -> !usage.exitCodeList().isEmpty())
+                .forEach(usage -> usage.exitCodeListHeading("Exit codes:%n"));
         Optional.ofNullable(kit.getSubcommands().get("simulate")).ifPresent(SimulateCommand::addKeys);
         return kit.registerConverter(Path.class, Kit::path)
                 .setCaseInsensitiveEnumValuesAllowed(true)

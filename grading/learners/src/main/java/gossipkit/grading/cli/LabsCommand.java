@@ -16,7 +16,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "labs",
         description = "List the labs of this kit, with your last score in each.",
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {"0:done", "2:wrong usage", "4:the grader itself failed"})
 final class LabsCommand implements Callable<Integer> {
 

@@ -36,14 +36,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "node",
         description = {
-            "Let your GossipProtocol join a real cluster of Serf, Consul's kind or Alertmanager. Ctrl-C leaves it.",
+            "Let your GossipProtocol join a real cluster of Serf, memberlist or Alertmanager. Ctrl-C leaves it.",
             "While it runs, you can type: " + TypedCommands.LIST + "."
         },
         sortOptions = false,
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
             "0:it has left the cluster",
-            "1:your class crashed or hung",
+            "1:your code crashed or hung",
             "2:wrong usage",
             "3:the subject cannot be loaded",
             "4:the grader itself failed",
@@ -60,7 +59,7 @@ final class NodeCommand implements Callable<Integer> {
             paramLabel = "SUBJECT",
             arity = "0..1",
             defaultValue = "exercise",
-            description = "Whose class: ${bundle:subjects}exercise (the default).")
+            description = "The code to run: ${bundle:subjects}exercise (the default).")
     private String argument;
 
     @Option(names = "--name", paramLabel = "NAME", description = "Its name in the cluster (default: this computer's).")
@@ -80,7 +79,7 @@ final class NodeCommand implements Callable<Integer> {
             description = "A member of the cluster. Repeatable. Without it, this node waits for others to join it.")
     private List<String> join = List.of();
 
-    @Option(names = "--tag", paramLabel = "KEY=VALUE", description = "What it says about itself. Repeatable.")
+    @Option(names = "--tag", paramLabel = "KEY=VALUE", description = "Metadata of this node. Repeatable.")
     private Map<String, String> tags = new TreeMap<>();
 
     @Option(
@@ -92,18 +91,21 @@ final class NodeCommand implements Callable<Integer> {
     @Mixin
     private final AdmissionOptions admission = new AdmissionOptions();
 
-    @Option(names = "--trace", paramLabel = "FILE", description = "At the end, write an HTML page that plays it all.")
+    @Option(
+            names = "--trace",
+            paramLabel = "FILE",
+            description = "At the end, write an HTML page that replays the run.")
     private Path traceFile;
 
     @Option(
             names = "--cluster",
             paramLabel = "N",
-            description = "Instead, start so many members on this computer, each in a process of its own.")
+            description = "Instead, start N members on this computer, each in a process of its own.")
     private Integer clusterSize;
 
     @Option(
             names = "--chaos",
-            description = "With --cluster: crash members, break links, and look whether the others notice and agree.")
+            description = "With --cluster: crash members, break links, and check whether the others notice and agree.")
     private boolean chaos;
 
     @Option(names = "--open", description = "Allow addresses that other computers can reach.")

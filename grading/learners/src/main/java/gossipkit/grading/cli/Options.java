@@ -90,7 +90,10 @@ public final class Options {
 
         private static final long USUAL = 1;
 
-        @Option(names = "--seed", paramLabel = "N", description = "Random seed (default 1).")
+        @Option(
+                names = "--seed",
+                paramLabel = "N",
+                description = "Random seed (default 1). The same seed gives the same result.")
         private Long seed;
 
         public boolean isGiven() {

@@ -24,7 +24,6 @@ import picocli.CommandLine.Spec;
             "Grade your answers to a lab's QUIZ.md, and explain them.",
             "In a longer quiz, your instructor keeps the answers after the fifth question."
         },
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
             "0:passed; if this kit lacks some answers: you have answered all questions",
             "1:not passed; if this kit lacks some answers: some questions are open",

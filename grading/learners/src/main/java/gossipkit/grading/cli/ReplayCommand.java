@@ -38,8 +38,7 @@ import picocli.CommandLine.Spec;
 /** {@code kit replay}. */
 @Command(
         name = "replay",
-        description = "Repeat a run of a check, and draw it.",
-        exitCodeListHeading = "Exit status:%n",
+        description = "Repeat a run of a check, and print its sequence diagram.",
         exitCodeList = {
             "0:it breaks no rule",
             "1:it fails",
@@ -71,7 +70,7 @@ final class ReplayCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "SUBJECT",
-            description = "As for kit grade (default: your class of the check's lab; for last, what was graded).")
+            description = "As for kit grade (default: your code in the check's lab; for last, what was graded).")
     private Optional<String> argument = Optional.empty();
 
     @Option(names = "--html", paramLabel = "FILE", description = "Also write an HTML page of the run, step by step.")

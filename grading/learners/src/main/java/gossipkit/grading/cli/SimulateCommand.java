@@ -40,7 +40,6 @@ import picocli.CommandLine.Spec;
         name = "simulate",
         description = "Simulate a cluster, with faults that you choose, and show what happens.",
         sortOptions = false,
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
             "0:the run is complete",
             "1:a member crashed or hung",

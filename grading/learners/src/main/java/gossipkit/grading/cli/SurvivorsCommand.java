@@ -24,10 +24,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "survivors",
         description = {
-            "Show which changes to your class your own tests do not notice.",
-            "In a learners' kit, mvn -Pmutation verify makes these changes with PIT, and runs your tests on each."
+            "Show which changes to your code your own tests do not notice.",
+            "In a handout, mvn -Pmutation verify makes these changes with PIT, and runs your tests on each."
         },
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {"0:shown", "2:wrong usage, or PIT has no results for your sources", "4:the grader itself failed"
         })
 final class SurvivorsCommand implements Callable<Integer> {

@@ -17,10 +17,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "grade-tests",
         description = {
-            "Run your own tests on your own class, and name all that your instructor's kit would not grade.",
+            "Run your own tests on your own code, and list those that your instructor's kit would not grade.",
             "It gives no points."
         },
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
             "0:every test would be graded, and passes",
             "1:some test would not be graded, or does not pass",
@@ -38,7 +37,7 @@ final class TestsAtHomeCommand implements Callable<Integer> {
     @Parameters(paramLabel = "LAB", arity = "0..1", description = "Name of the lab, as kit labs lists it.")
     private String named;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Random seed of the tests and of your class (default 1).")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed of the tests and of your code (default 1).")
     private long seed = TestsAtHome.SEED;
 
     TestsAtHomeCommand(Equipment equipment) {

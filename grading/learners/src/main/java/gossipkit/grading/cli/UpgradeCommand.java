@@ -15,7 +15,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "upgrade",
         description = "Move and rewrite files that you wrote for an earlier release of the kit, and show each change.",
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {"0:done", "1:something is left to do by hand", "2:wrong usage", "4:the kit itself failed"})
 final class UpgradeCommand implements Callable<Integer> {
 

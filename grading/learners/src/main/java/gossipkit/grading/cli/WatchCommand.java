@@ -33,10 +33,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "watch",
         description = {
-            "Grade your class again after each save. The task of the failure on the screen comes first.",
+            "Grade your code again after each save. The task of the failure on the screen comes first.",
             "Without a terminal, it prints plain lines, reads no keys, and runs until you stop it."
         },
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
             "0:ended with the key q, or with Ctrl-C on a terminal",
             "2:wrong usage",
@@ -54,7 +53,7 @@ final class WatchCommand implements Callable<Integer> {
             paramLabel = "SUBJECT",
             arity = "0..1",
             defaultValue = "exercise",
-            description = "exercise (the default), or the path of a folder or .java file.")
+            description = "A lab, exercise (the default), or the path of a folder or .java file.")
     private String argument;
 
     @Mixin

@@ -55,7 +55,6 @@ import picocli.CommandLine.Spec;
             "Without --lab, the lab is the one that the submissions are for.",
             "If interrupted, the next run resumes."
         },
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
             "0:every submission has a grade, or a reason why it has none",
             "2:wrong usage",
@@ -77,12 +76,13 @@ final class BatchCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Folder for grades.csv, the class report and all reports (default: DIR" + OUT_SUFFIX + ").")
+            description = "Folder for grades.csv, the cohort report (class.html) and all reports (default: DIR"
+                    + OUT_SUFFIX + ").")
     private Path out;
 
     @Option(
             names = "--tests",
-            description = "Grade the learners' own tests instead of their classes, as kit grade-tests does."
+            description = "Grade the learners' own tests instead of their code, as kit grade-tests does."
                     + " The results go to DIR" + TESTS_OUT_SUFFIX + ".")
     private boolean tests;
 
@@ -110,10 +110,10 @@ final class BatchCommand implements Callable<Integer> {
     @Mixin
     private CourseOptions course;
 
-    @Option(names = "--anonymous", description = "Replace names with numbers in the class report.")
+    @Option(names = "--anonymous", description = "Replace names with numbers in the cohort report.")
     private boolean anonymous;
 
-    @Option(names = "--no-mutants", description = "Do not compare submissions with the known mutants.")
+    @Option(names = "--no-mutants", description = "Do not compare submissions with the mutants.")
     private boolean withoutMutants;
 
     @Option(

@@ -15,8 +15,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "compare",
         description = "Compare the results of two batches: whose grade has changed, and by which checks.",
-        exitCodeListHeading = "Exit status:%n",
-        exitCodeList = {"0:no grade has changed", "1:some have", "2:wrong usage"})
+        exitCodeList = {"0:no grade has changed", "1:some grades have changed", "2:wrong usage"})
 final class CompareCommand implements Callable<Integer> {
 
     @Spec

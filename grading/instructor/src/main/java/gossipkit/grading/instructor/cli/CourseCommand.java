@@ -25,7 +25,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "course",
         description = "Write or check the folder of your course: its points, deadlines, hidden checks and mutants.",
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {"0:done", "2:wrong usage, or a mistake in the course", "4:the grader itself failed"})
 final class CourseCommand implements Callable<Integer> {
 

@@ -39,7 +39,7 @@ final class CourseOptions {
     @Option(
             names = "--earlier",
             paramLabel = "DIR",
-            description = "Submissions of an earlier class, to look for similar sources. May be repeated.")
+            description = "Submissions of an earlier cohort, to look for similar sources. May be repeated.")
     private List<Path> earlier = new ArrayList<>();
 
     @Option(

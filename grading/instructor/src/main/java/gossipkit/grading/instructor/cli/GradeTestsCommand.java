@@ -36,8 +36,7 @@ import picocli.CommandLine.Spec;
 /** {@code kit grade-tests}. */
 @Command(
         name = "grade-tests",
-        description = "Grade tests that a learner wrote: how many known mistakes (mutants) do they find?",
-        exitCodeListHeading = "Exit status:%n",
+        description = "Grade tests that a learner wrote: how many mutants (deliberate bugs) do they find?",
         exitCodeList = {
             "0:at least one test scores",
             "1:no test scores",

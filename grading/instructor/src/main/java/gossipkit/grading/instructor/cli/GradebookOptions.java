@@ -34,7 +34,7 @@ final class GradebookOptions {
     @Option(
             names = "--roster",
             paramLabel = "FILE",
-            description = "The class, as CSV or .xlsx: Moodle's grading worksheet, the gradebook export of Canvas,"
+            description = "The students, as CSV or .xlsx: Moodle's grading worksheet, the gradebook export of Canvas,"
                     + " Blackboard or Brightspace, or a table with Name, ID or Email. Writes " + Gradebook.IMPORT
                     + ", and for Moodle the two files in moodle/ to upload there.")
     private Optional<Path> roster = Optional.empty();
@@ -45,7 +45,9 @@ final class GradebookOptions {
             description = "The roster's column for the marks. In an export, whole words of its name are enough.")
     private Optional<String> column = Optional.empty();
 
-    @Option(names = "--overwrite", description = "Also replace marks that the kit has not exported, but never EX.")
+    @Option(
+            names = "--overwrite",
+            description = "Also replace marks that the kit has not exported, but never EX (excused).")
     private boolean overwrite;
 
     @Option(
@@ -72,8 +74,8 @@ final class GradebookOptions {
     @Option(
             names = "--adjust",
             paramLabel = "FILE",
-            description = "What holds for single learners: a table with name, reason, and any of points, mark, days,"
-                    + " until, and the course's parts. Learners see the reason. Later runs use a kept copy.")
+            description = "Adjustments for single learners: a table with name, reason, and any of points, mark, days,"
+                    + " until, and the course's parts. Learners see the reason. Later runs use a saved copy.")
     private Optional<Path> adjust = Optional.empty();
 
     /**

@@ -40,7 +40,6 @@ import picocli.CommandLine.Spec;
             "It is a git repository with one commit. The same kit always gives the same commit.",
             "With --update, add a commit to an earlier handout, which learners get with git pull."
         },
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
             "0:written",
             "2:wrong usage, or it would reveal part of the solution",

@@ -16,7 +16,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code kit hidden-seed}. */
-@Command(name = "hidden-seed", description = "Make a new secret for --hidden-seed.")
+@Command(
+        name = "hidden-seed",
+        description = "Create a hidden seed, for grading with runs that learners cannot predict.")
 final class HiddenSeedCommand implements Runnable {
 
     private static final int BYTES = 16;

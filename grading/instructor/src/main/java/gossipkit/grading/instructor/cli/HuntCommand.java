@@ -42,10 +42,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "hunt",
         description = {
-            "Give each learner a class with another bug, to find, show by a test, and mend.",
+            "Give each learner code with a different bug to find, show with a test, and fix.",
             "With --mark, mark what they have handed in. A new hunt without --lab is about " + Labs.FLAGSHIP + "."
         },
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {"0:done", "2:wrong usage", "4:the grader itself failed"})
 final class HuntCommand implements Callable<Integer> {
 

@@ -34,7 +34,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "lab",
         description = "Add a lab: kit lab import NAME DIR takes your own exercise, kit lab new NAME writes a new one.",
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {"0:written", "2:wrong usage", "4:the grader itself failed"})
 final class LabCommand implements Callable<Integer> {
 
@@ -57,10 +56,11 @@ final class LabCommand implements Callable<Integer> {
             name = "import",
             description = {
                 "Make a lab of a reference solution and its JUnit or jqwik tests, and put it into the course that --course names.",
-                "Each test class becomes an item. See grading/docs/IMPORTING.md."
+                "Each test class becomes a task. See grading/docs/IMPORTING.md."
             })
     int importFrom(
-            @Parameters(index = "0", paramLabel = "NAME", description = "One word of small letters.") String name,
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lab: one word in lower case.")
+                    String name,
             @Parameters(index = "1", paramLabel = "DIR", description = "The folder with the Java files, in any layout.")
                     Path folder,
             @Option(
@@ -120,12 +120,12 @@ final class LabCommand implements Callable<Integer> {
     @Command(
             name = "new",
             description = {
-                "Write a small, complete lab: two items, a model with histories, a reference, a variant, two mutants,"
+                "Write a small, complete lab: two tasks, a model with histories, a reference, a variant, two mutants,"
                         + " instructions, a debrief and a quiz.",
                 "It passes kit verify. Then change one thing at a time: see grading/docs/WRITING-A-LAB.md."
             })
     int write(
-            @Parameters(paramLabel = "NAME", description = "One word of small letters.") String name,
+            @Parameters(paramLabel = "NAME", description = "Name of the lab: one word in lower case.") String name,
             @Option(
                             names = "--class",
                             paramLabel = "CLASS",

@@ -34,13 +34,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "mutants",
         description = {
-            "Run all checks on each known mistake (mutant).",
+            "Run all checks on each mutant: the reference with one deliberate bug.",
             "Or, with --new or --refresh, write mutants: see grading/docs/WRITING-MUTANTS.md."
         },
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
-            "0:each mutant is killed by the item that it declares, and the reference passes",
-            "1:a mutant survives that item, or the reference fails; with --refresh, a diff no longer fits",
+            "0:each mutant is killed by the task that it declares, and the reference passes",
+            "1:a mutant survives that task, or the reference fails; with --refresh, a diff no longer fits",
             "2:wrong usage",
             "4:the grader itself failed"
         })

@@ -21,8 +21,7 @@ import picocli.CommandLine.Spec;
             "Print the exercise card: JSON that describes one lab to a learning platform.",
             "kit verify --pack FILE checks that the card is true."
         },
-        exitCodeListHeading = "Exit status:%n",
-        exitCodeList = {"0:done", "2:wrong usage, or a learners' kit: it has no mutants", "4:the grader itself failed"})
+        exitCodeList = {"0:done", "2:wrong usage, or a handout: it has no mutants", "4:the grader itself failed"})
 final class PackCommand implements Callable<Integer> {
 
     private final Equipment equipment;

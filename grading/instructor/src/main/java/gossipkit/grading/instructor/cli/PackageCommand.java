@@ -21,7 +21,6 @@ import picocli.CommandLine.Spec;
         name = "package",
         description = "Write the files that a course platform needs to grade with this kit.",
         footer = "How to install them: see grading/docs/PLATFORMS.md.",
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {"0:written", "2:wrong usage", "4:the kit itself failed"})
 final class PackageCommand implements Callable<Integer> {
 

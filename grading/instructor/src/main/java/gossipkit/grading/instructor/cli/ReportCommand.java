@@ -32,7 +32,6 @@ import picocli.CommandLine.Spec;
             "Report how good the checks of each lab are: which check catches which mutant, what survives and why.",
             "A lab that has not changed is not graded or mutated again."
         },
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
             "0:written",
             "1:written, but a lab does not reach --min-score",

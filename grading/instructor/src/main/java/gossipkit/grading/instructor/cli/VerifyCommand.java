@@ -28,8 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "verify",
         description =
-                "Check the labs: the reference gets 100 points, each known mistake is caught, the instructions fit, and more.",
-        exitCodeListHeading = "Exit status:%n",
+                "Check the labs: the reference gets 100 points, each mutant is caught, the instructions fit, and more.",
         exitCodeList = {"0:everything is ok", "1:something is BROKEN", "2:wrong usage", "4:the grader itself failed"})
 final class VerifyCommand implements Callable<Integer> {
 

@@ -44,7 +44,6 @@ import picocli.CommandLine.Spec;
             "Make five questions on what a submission does, and where: does its author understand it?",
             "Prints them with the answers, for an oral exam."
         },
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
             "0:done; with --answers: all have passed",
             "1:with --answers: not all have passed",

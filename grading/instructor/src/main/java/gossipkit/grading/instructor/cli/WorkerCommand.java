@@ -31,7 +31,6 @@ import picocli.CommandLine.Spec;
             "All machines need the same version of the kit. A worker runs until you stop it.",
             "Another worker then grades what it has not finished."
         },
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {"2:wrong usage, or there is no such database", "130, 143:stopped"})
 final class WorkerCommand implements Callable<Integer> {
 

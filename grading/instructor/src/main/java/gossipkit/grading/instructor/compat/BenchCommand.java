@@ -24,7 +24,6 @@ import picocli.CommandLine.Spec;
         name = "bench",
         hidden = true,
         description = "Measure what a grade costs. Needs the kit's sources and Maven, and takes some minutes.",
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {"0:measured", "2:wrong usage", "4:it could not be measured"})
 public final class BenchCommand implements Callable<Integer> {
 
