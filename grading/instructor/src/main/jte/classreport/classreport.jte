@@ -6,7 +6,7 @@
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
 <p class="eyebrow">Gossip Kit ${page.report().setting().kit()} · ${page.report().setting().seedText()}</p>
-<h1>Class report: lab ${page.report().setting().lab().id()}</h1>
+<h1>Cohort report: lab ${page.report().setting().lab().id()}</h1>
 @template.piece.course(terms = page.report().setting().lab().terms())
 </header>
 <main class="stack">

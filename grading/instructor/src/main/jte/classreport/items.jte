@@ -3,7 +3,7 @@
 @param ClassPage page
 
 <section class="card stack" aria-labelledby="items">
-<h2 id="items">Items, the hardest first</h2>
+<h2 id="items">Tasks, the hardest first</h2>
 <p class="soft">Of the <span id="graded">${page.report().graded()}</span> submissions with a grade.</p>
 @if(!page.report().items().isEmpty())
 @template.classreport.standings(page = page, standings = page.report().items(), label = "Table of items")

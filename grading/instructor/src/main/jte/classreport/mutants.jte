@@ -4,7 +4,7 @@
 @param ClassPage page
 
 <section class="card stack" aria-labelledby="mutants">
-<h2 id="mutants">Known mistakes that fail the same checks</h2>
+<h2 id="mutants">Mutants that fail the same checks</h2>
 @if(page.report().withoutMutants().isPresent())
 <p class="soft">Not compared: ${page.report().withoutMutants().get()}.</p>
 @elseif(page.report().mutants().isEmpty())

@@ -8,7 +8,7 @@
 
 <div class="scroll" tabindex="0" role="group" aria-label="${label}">
 <table>
-<thead><tr><th scope="col">Item</th><th scope="col" class="wide">Success</th><th scope="col" class="right">Mean</th><th scope="col" class="right">All points</th><th scope="col" class="right">No points</th></tr></thead>
+<thead><tr><th scope="col">Task</th><th scope="col" class="wide">Success</th><th scope="col" class="right">Mean</th><th scope="col" class="right">All points</th><th scope="col" class="right">No points</th></tr></thead>
 <tbody>
 @for(var item : standings)
 <tr data-item="${item.item().id()}">

@@ -10,7 +10,7 @@
 @template.layout(page = all.page(), content = @`
 <header class="page-head">
 <p class="eyebrow">Gossip Kit ${KitVersion.text()} · lab ${all.order().lab().id()}</p>
-<h1>Class report: own tests</h1>
+<h1>Cohort report: own tests</h1>
 @template.piece.course(terms = all.order().lab().terms())
 </header>
 <main class="stack">

@@ -22,7 +22,7 @@
 `, content = @`
 <div class="stack">
 @if(check.essential())
-<p class="soft">Essential: if this fails, the item scores 0.</p>
+<p class="soft">Essential: the task scores 0 until this check passes.</p>
 @endif
 @template.piece.failure(check = check)
 @if(check.diagram().isPresent())
@@ -30,7 +30,7 @@
 @endif
 @template.piece.hints(hints = check.hints(page.hintSteps()))
 @if(check.suspects().areShownWith(page.hintSteps()))
-@template.report.diagnosis().suspects(view = new SuspectsView(check.suspects()))
+@template.report.suspects(view = new SuspectsView(check.suspects()))
 @endif
 @if(check.replayCommand(page.subject()).isPresent())
 <div><p class="eyebrow">Run it again</p>

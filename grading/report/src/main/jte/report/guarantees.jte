@@ -7,9 +7,11 @@
 <section class="card stack first" aria-labelledby="guarantees">
 <h2 id="guarantees">Guarantees</h2>
 <p class="soft">All must hold for a pass${GuaranteesText.scope(page.report().lab())}.</p>
-@for(var guarantee : GuaranteeReport.of(page.report()))
+!{var guarantees = GuaranteeReport.of(page.report());}
+!{var failed = page.report().diagnosis().guaranteeFailures();}
+@for(var guarantee : guarantees)
 <p>@template.piece.badge(text = GuaranteesText.word(guarantee), tone = page.tone(guarantee)) <strong>${guarantee.sentence()}</strong><span class="soft">${GuaranteesText.remark(guarantee)}</span></p>
-@if(page.report().diagnosis().guaranteeFailures().contains(guarantee.check()))
+@if(failed.contains(guarantee.check()))
 @template.report.guaranteeFailure(page = page, check = guarantee.check())
 @endif
 @for(var run : guarantee.brokenLater())
@@ -17,7 +19,7 @@
 @template.report.guaranteeFailure(page = page, check = run.check())
 @endfor
 @endfor
-@if(GuaranteesText.legend(page.report()).isPresent())
-<p class="soft">${GuaranteesText.legend(page.report()).get()}.</p>
+@if(GuaranteesText.legend(guarantees).isPresent())
+<p class="soft">${GuaranteesText.legend(guarantees).get()}.</p>
 @endif
 </section>

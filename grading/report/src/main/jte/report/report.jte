@@ -38,7 +38,7 @@
 @template.report.guarantees(page = page)
 @endif
 <section class="card" aria-labelledby="items">
-<h2 id="items">Items</h2>
+<h2 id="items">Tasks</h2>
 <ol class="items">
 @for(var item : page.items())
 <li>@template.report.item(view = item)</li>

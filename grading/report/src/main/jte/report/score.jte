@@ -8,14 +8,11 @@
 <div class="scale" style="--mark: ${page.report().lab().passMark()}%">
 @template.piece.bar(part = page.report().score().tenths(), whole = page.tenthsMax(), tone = page.tone())
 </div>
-<p class="row">@template.piece.badge(text = page.result(), tone = page.tone())<span class="soft">pass mark ${page.passMark()}</span></p>
+<p class="row">@template.piece.badge(text = page.result(), tone = page.tone())<span class="soft">${page.scope()}</span></p>
 @if(page.mistake().isPresent())
 <p class="bad"><strong>${page.mistake().get()}</strong></p>
 @endif
 <p class="soft">${page.checks()}</p>
-@if(page.report().items().size() == 1)
-<p class="soft">only the item ${page.report().items().get(0).item().id()} was graded</p>
-@endif
 @else
 <h2 class="bad">${page.result()}</h2>
 @if(page.apology().isPresent())

@@ -8,7 +8,7 @@
 @for(var line : lines)
 !{int rank = view.rank(line.place());}
 @if(rank > 0)
-<div class="line suspect" id="suspect-${rank}"><span>${line.place().line()}</span><code><mark>${line.text()}</mark></code><b>suspect ${rank}</b></div>
+<div class="line suspect" id="suspect-${rank}"><span>${line.place().line()}</span><code><mark>${line.text()}</mark></code><b>guess ${rank}</b></div>
 @else
 <div class="line"><span>${line.place().line()}</span><code>${line.text()}</code></div>
 @endif

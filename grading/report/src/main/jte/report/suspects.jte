@@ -3,7 +3,7 @@
 
 @param SuspectsView view
 
-<div class="suspects"><p class="eyebrow">Suspect lines</p>
+<div class="suspects"><p class="eyebrow">Suspicious lines</p>
 <p>${SuspectsText.GUESS}</p>
 <ol class="hints">
 @for(var method : view.suspects().byMethod().entrySet())

@@ -35,7 +35,7 @@ public final class LoneTrace {
         String seed = "seed " + Subject.seed() + (stream == 0 ? "" : ", random stream " + stream);
         this.member = member;
         this.peers = peers;
-        this.trace = new Trace(member + " alone, " + seed + ", " + settings);
+        this.trace = new Trace(member + " with scripted peers, " + seed + ", " + settings);
         Subject.began(new TracedRun(trace, words).withAlone(member));
     }
 

@@ -1,6 +1,8 @@
 package gossipkit.tests.story;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A run, told event by event.
@@ -24,6 +26,18 @@ public record Story(
     /** A run in which each member is the class under test. */
     public Story(String header, String unit, List<Event> events, long earlier, long end, Prelude prelude) {
         this(header, unit, events, earlier, end, prelude, false);
+    }
+
+    /** This run with a note that it was aborted, if it ends in a call that has no result. */
+    public Story aborted() {
+        Event last = events.isEmpty() ? null : events.get(events.size() - 1);
+        Optional<String> called =
+                last instanceof Event.Called call && call.routine() ? Optional.of(call.member()) : Optional.empty();
+        List<Event> noted = new ArrayList<>(events);
+        if (called.isPresent() || last instanceof Event.Arrived) {
+            noted.add(new Event.Noted(last.at(), called, "the run is aborted here", false));
+        }
+        return new Story(header, unit, noted, earlier, end, prelude, alone);
     }
 
     /**

@@ -22,7 +22,7 @@ record Debrief(Lab lab) {
     String pointer(KitFolder kit, GradeReport report) {
         boolean finished = report.passed() && report.score().equals(Points.of(report.maxScore()));
         return finished && Files.exists(kit.root().resolve(page()))
-                ? "\n  All points. Next: experiments with your class, and a quiz, in " + page() + "\n"
+                ? "\n  All points. Next: experiments with your code, and a quiz, in " + page() + "\n"
                 : "";
     }
 

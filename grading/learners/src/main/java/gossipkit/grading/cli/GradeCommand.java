@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,6 +51,7 @@ import picocli.CommandLine.Spec;
 final class GradeCommand implements Callable<Integer> {
 
     private final Equipment equipment;
+    private Predicate<Item> hasTodo = task -> false;
 
     @Spec
     private CommandSpec spec;
@@ -76,16 +78,14 @@ final class GradeCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print only report.json.")
     private boolean json;
 
-    @Option(
-            names = "--all-failures",
-            description = "Show all tasks and guarantees, and a failure in full for each broken rule.")
+    @Option(names = "--all-failures", description = "Show each guarantee, and a failure in full for each broken rule.")
     private boolean allFailures;
 
     @Option(
             names = {"--task", "--item"},
             paramLabel = "ID",
             description = {
-                "Grade only this task, such as ${bundle:task}, and no guarantees. It is done when all its checks pass.",
+                "Grade only this task, such as ${bundle:firstTask}, and no guarantees. It is done when all its checks pass.",
                 "Without SUBJECT, the task selects the lab."
             })
     private String itemId;
@@ -130,8 +130,9 @@ final class GradeCommand implements Callable<Integer> {
         folder.ifPresent(
                 files -> ReportFiles.of(report, subject.atHome(), hintSteps).forEach(files::write));
         show(json ? report : local, subject, hintSteps);
-        if (subject instanceof Subject.Starter && item.isEmpty() && !json) {
-            spec.commandLine().getOut().print(new Debrief(lab).pointer(equipment.kit(), report));
+        if (subject instanceof Subject.Starter && !json) {
+            spec.commandLine().getOut().print(new Starters(equipment.kit()).pointer(report));
+            spec.commandLine().getOut().print(item.isEmpty() ? new Debrief(lab).pointer(equipment.kit(), report) : "");
             spec.commandLine().getOut().flush();
         }
         if (argument.isEmpty() && item.isEmpty() && !json) {
@@ -163,6 +164,7 @@ final class GradeCommand implements Callable<Integer> {
         Optional<FileSelection> files = Optional.empty();
         try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "checks")) {
             SubjectSources sources = subject.sources();
+            hasTodo = sources::hasTodo;
             if (!(subject instanceof Subject.Reference)) {
                 files = sources.selection();
             }
@@ -186,7 +188,7 @@ final class GradeCommand implements Callable<Integer> {
             screen.print(
                     allFailures
                             ? TextReport.withAllFailures(report, paint, subject.argument(), hintSteps)
-                            : TextReport.of(report, paint, subject.argument(), hintSteps));
+                            : TextReport.focused(report, paint, subject.argument(), hintSteps, hasTodo));
         }
         screen.flush();
         if (report.verdict() != Verdict.GRADED) {

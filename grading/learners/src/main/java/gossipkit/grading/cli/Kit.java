@@ -120,10 +120,13 @@ public final class Kit implements Runnable {
             @Override
             protected Object[][] getContents() {
                 return new Object[][] {
-                    {"subjects", folder.isLearners() ? "" : "solution or solution:LAB (the reference), mutant:ID, "},
-                    {"lab", "Name of the lab, as kit labs lists it."},
+                    {"subjects", folder.isLearners() ? "" : "mutant:ID, the reference (solution, solution:LAB), "},
+                    // For picocli, the key COMMAND.OPTION replaces the description of that option.
+                    {"kit.verify.lab", "Check only this lab (default: all)."},
+                    {"kit.mutants.lab", "Only this lab (default: all; with --new, ${bundle:firstLab})."},
+                    {"kit.batch.lab", "Name of the lab (default: the lab that the submissions are for)."},
                     {"firstLab", Labs.flagship().id()},
-                    {"task", Labs.flagship().items().get(0).id()}
+                    {"firstTask", Labs.flagship().items().get(0).id()}
                 };
             }
         };

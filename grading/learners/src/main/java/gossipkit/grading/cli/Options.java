@@ -67,7 +67,11 @@ public final class Options {
     /** {@code --lab}: which lab, where no subject tells it. */
     public static final class WhichLab {
 
-        @Option(names = "--lab", paramLabel = "LAB", description = "${bundle:lab}")
+        @Option(
+                names = "--lab",
+                paramLabel = "LAB",
+                description =
+                        "Name of the lab, as kit labs lists it (default: ${bundle:firstLab}, unless another argument selects one).")
         private String lab;
 
         public boolean isGiven() {

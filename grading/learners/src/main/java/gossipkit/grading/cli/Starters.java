@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.io.StringReader;
@@ -47,6 +48,17 @@ public record Starters(KitFolder kit) {
             // Grading that lab names the cause.
             return false;
         }
+    }
+
+    /** The line that leads from the report of an untouched starter to the lab's guide, or else to its instructions. */
+    String pointer(GradeReport report) {
+        return Stream.of("GUIDE.md", "README.md")
+                .map(page -> "exercise/" + report.lab() + "/" + page)
+                .filter(page -> Files.exists(kit.root().resolve(page)))
+                .findFirst()
+                .filter(page -> report.score().tenths() == 0 && !isBegun(report.lab()))
+                .map(page -> "\n  New to this lab? Start with " + page + "\n")
+                .orElse("");
     }
 
     private Optional<String> handedOut(Lab lab) throws IOException {

@@ -54,7 +54,7 @@ public final class QuizText {
     private void marked(QuizReport.Entry entry) {
         entry.explained().ifPresent(key -> {
             String letter = entry.letter().orElseThrow();
-            String verdict = entry.isRight() ? paint.good(letter + " is right") : paint.bad(letter + " is wrong");
+            String verdict = entry.isRight() ? paint.good(letter + " is correct") : paint.bad(letter + " is wrong");
             lines.add("  " + entry.question().number() + ". " + entry.question().title() + ": " + verdict);
             explain(entry, letter);
             if (!entry.isRight()) {

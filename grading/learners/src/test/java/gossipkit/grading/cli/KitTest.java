@@ -50,7 +50,7 @@ class KitTest {
         assertThat(kit("grade", "idle", "--item", "bootstrap")).isZero();
         assertThat(out.toString())
                 .contains("[##########]    5.0 /  5")
-                .endsWith("score 5.0 of 5, pass mark 70 %: passed\n");
+                .endsWith("score 5.0 of 5, task bootstrap only: done\n");
         assertThat(err.toString()).isEmpty();
     }
 
@@ -210,6 +210,18 @@ class KitTest {
         assertThat(kit.getSubcommands().get("grade").getUsageMessage())
                 .contains("exercise (the default), or the path")
                 .doesNotContain("solution", "mutant");
+    }
+
+    @Test
+    void helpGroupsTheCommandsAndExplainsOptionsAndExitCodes() {
+        CommandLine kit = Kit.commandLine(equipment(new KitFolder(folder)));
+
+        assertThat(kit.getUsageMessage())
+                .containsSubsequence(
+                        "to solve a lab:", "  grade ", "to go further:", "  quiz ", "set up the kit:", "  doctor ");
+        assertThat(kit.getSubcommands().get("grade").getUsageMessage())
+                .containsPattern("--task, --item=ID +Grade only")
+                .contains("Exit codes:");
     }
 
     @Test

@@ -53,7 +53,7 @@ class LabChoiceTest {
 
     @Test
     void anItemOfAnotherLabGetsThatLabsCommand() {
-        assertThat(folder.run("grade sets --task hear").ending(2)).contains("grading/kit grade rumour --item hear");
+        assertThat(folder.run("grade sets --task hear").ending(2)).contains("grading/kit grade rumour --task hear");
         assertThat(folder.run("replay " + CHECK + " sets").ending(2)).contains("replay " + CHECK + " rumour");
     }
 

@@ -43,7 +43,7 @@ class ItemTestsTest {
 
         assertThat(failures.get("indirect_probe.silence-asks-the-relays"))
                 .contains("indirect_probe.silence-asks-the-relays  FAILED  essential")
-                .contains("rule P4", "found     no PingReq", "node1 alone", "hint ")
+                .contains("rule P4", "found     no PingReq", "node1 with scripted peers", "hint ")
                 .contains("replay    grading/kit replay indirect_probe.silence-asks-the-relays~1~");
         assertThat(failures.values()).contains("");
     }

@@ -22,7 +22,7 @@ class ScreenTest {
     @Test
     void aBrokenGuaranteeIsTheFirstFailureAndPreventsThePass() {
         assertThat(text(TWO_FAIL.after(new Event.Graded(Reports.guarantees(Outcome.FAILED))), 100))
-                .contains("pass mark 70: not passed, for breaking the guarantee")
+                .contains("pass mark 70: not passed (guarantees: ")
                 .containsPattern("failure 1 of \\d+\n  guarantee\\.");
     }
 

@@ -53,7 +53,7 @@ class BatchKitTest {
         assertThat(out.toString())
                 .startsWith("2 submissions: 1 not passed, 1 NOT_COMPILED\n")
                 .contains("grades: " + folder.resolve("homework-grades/grades.csv"))
-                .contains("class report: " + folder.resolve("homework-grades/class.html"));
+                .contains("cohort report: " + folder.resolve("homework-grades/class.html"));
         Path reports = folder.resolve("homework-grades/reports");
         assertThat(reports.resolve("bob.java/report.txt"))
                 .content()

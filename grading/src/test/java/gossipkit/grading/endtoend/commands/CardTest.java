@@ -291,7 +291,7 @@ class CardTest {
         assertThat(kept).isFalse();
         assertThat(findings)
                 .containsExactly(
-                        new Finding("the card names this kit's items, points and mutants", true, "2 mutants"),
+                        new Finding("the card names this kit's tasks, points and mutants", true, "2 mutants"),
                         new Finding("what the card expects to pass passes", true, "6 subjects"),
                         new Finding(
                                 "what the card expects to fail fails, where it says",

@@ -202,7 +202,8 @@ class BuiltHandoutTest {
     void helpListsOnlyWhatWorksThere() throws Exception {
         assertThat(run("grading/kit", "-h").out())
                 .contains("  grade  ", "  labs  ", "  watch  ", "  replay  ", "  simulate  ", "  quiz  ")
-                .contains(" grade-tests ")
+                .contains(" grade-tests ", "For learners")
+                .doesNotContain("For instructors", "For authors")
                 .doesNotContain("mutant", "verify", "batch", "handout", "package");
     }
 

@@ -42,7 +42,7 @@ class NewLabIT {
 
         for (String lab : List.of("waters", "floods")) {
             assertThat(kit(0, "verify", "--lab", lab, "--seeds", "1"))
-                    .contains("each mutant is killed by the item that it declares: 2 of 2", "pass: 2 tests")
+                    .contains("each mutant is killed by the task that it declares: 2 of 2", "pass: 2 tests")
                     .doesNotContain("has none");
         }
         Path model = copy.resolve("tests/src/main/java/gossipkit/tests/waters/harness/Model.java");

@@ -43,6 +43,6 @@ class ClassicMistakesTest {
 
         assertThat(status).isOne();
         assertThat(out.toString().lines().findFirst().orElseThrow())
-                .matches("not passed: \\d\\d\\.\\d of 100, but it makes a classic mistake: [^:]+ \\(" + letter + "\\)");
+                .matches("not passed: \\d\\d\\.\\d of 100, but it makes classic mistake " + letter + " \\([^()]+\\)");
     }
 }

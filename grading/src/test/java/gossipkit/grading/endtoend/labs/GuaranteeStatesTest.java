@@ -48,7 +48,7 @@ class GuaranteeStatesTest {
     void anExceptionInALaterTaskIsNamedAndDoesNotCostThePass() throws Ungradable {
         assertThat(text(gradeWith(DELETE, "throw new IllegalStateException();")))
                 .startsWith("passed")
-                .contains("not shown with task 6");
+                .contains("not judged with task 6");
     }
 
     @Test

@@ -26,7 +26,7 @@ import picocli.CommandLine;
  */
 class DocumentedOutputTest {
 
-    private static final Pattern REPORT = Pattern.compile("```\n((?:not )?passed: .*?)```", Pattern.DOTALL);
+    private static final Pattern REPORT = Pattern.compile("```\n((?:not )?(?:passed|done): .*?)```", Pattern.DOTALL);
     private static final int LINES_MAX = 40;
 
     @Test

@@ -61,9 +61,8 @@ class GuideTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");
 
     /** The guide says that these are left out. */
-    private static final Predicate<String> SAID_ONCE = Pattern.compile(
-                    "^  (isolation:|fingerprint |only the item |more hints:)")
-            .asPredicate();
+    private static final Predicate<String> SAID_ONCE =
+            Pattern.compile("^  (isolation:|fingerprint |more hints:)").asPredicate();
 
     /** ... and that a summary has these only. */
     private static final Predicate<String> SUMMARY =

@@ -59,7 +59,7 @@ class ReportPageTest {
         browser.open(report);
 
         assertThat(browser.find(".score").getText())
-                .contains("90.0 of 100", "not passed", "no indirect" + " probe (A)");
+                .contains("90.0 of 100", "not passed", "mistake A (no indirect probe)");
         assertThat(browser.find(".first").getText()).contains("What broke first", "rule P4", "expected", "found");
         assertThat((Long) browser.run(
                         "return Math.round(document.querySelector('.first').getBoundingClientRect().bottom)"))
@@ -80,7 +80,8 @@ class ReportPageTest {
                             "(?s)(FAILED|CRASHED).*rule [A-Z]\\d.*found.*Hint.*Run it again\ngrading/kit replay \\S+ mutant:");
         }
         assertThat(browser.all("svg .step")).isNotEmpty().allMatch(WebElement::isDisplayed);
-        assertThat(browser.find("#item-indirect_probe").getText()).contains("essential", "Essential: if this fails");
+        assertThat(browser.find("#item-indirect_probe").getText())
+                .contains("essential", "Essential: the task scores 0");
     }
 
     @Test

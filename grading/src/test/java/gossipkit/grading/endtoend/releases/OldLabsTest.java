@@ -28,7 +28,7 @@ class OldLabsTest {
         release.unpack("sources.zip", "cards/", folder);
 
         assertThat(kit(1, "grade mutant:last-writer-wins"))
-                .contains("not passed: ", "the last writer wins (A)", "    hint  ");
+                .contains("not passed: ", "A (the last writer wins)", "    hint  ");
     }
 
     @Test

@@ -60,7 +60,8 @@ final class DiagramReader {
 
     private Diagram diagram(Selection selection, String before, int rowsInAll) {
         List<String> notes = Stream.concat(
-                        note("before: ", before), note("left out: ", String.join(", ", selection.leftOut())))
+                        note("before: ", before),
+                        note("omitted to keep this short: ", String.join(", ", selection.leftOut())))
                 .toList();
         List<String> members = selection.members();
         String texts = selection.rows().stream().map(row -> row.text(members)).collect(Collectors.joining(" "));

@@ -6,7 +6,6 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Runs the checks of the guarantees, after those of the tasks. */
 final class GuaranteeRun {
@@ -39,10 +38,8 @@ final class GuaranteeRun {
 
     /** Most TODOs of later tasks are comments, which throw nothing; and learners leave some in code that works. */
     private static boolean isBegun(Item task, SuiteResult ofTasks, LoadedSubject subject) {
-        Pattern todo = Pattern.compile("TODO " + task.task() + "\\b");
-        boolean hasTodo = subject.origin().stream()
-                .flatMap(origin -> origin.sources().files().values().stream())
-                .anyMatch(todo.asPredicate());
+        boolean hasTodo =
+                subject.origin().stream().anyMatch(origin -> origin.sources().hasTodo(task));
         return !hasTodo
                 || ofTasks.checks().stream()
                         .filter(result -> result.check().item().equals(task)

@@ -88,7 +88,7 @@ public final class CheckCatalogue {
         CheckCatalogue catalogue = new CheckCatalogue(lab, shownClasses(lab), hiddenClasses(lab));
         for (Item item : lab.items()) {
             if (catalogue.of(item).isEmpty()) {
-                throw new GraderFault("the kit is damaged: no check for item " + item.id() + " of the lab " + lab);
+                throw new GraderFault("the kit is damaged: no check for task " + item.id() + " of the lab " + lab);
             }
         }
         for (String id : lab.guarantees().stream().flatMap(Guarantee::checks).toList()) {
@@ -135,7 +135,7 @@ public final class CheckCatalogue {
         }
         Item item = lab.item(checks.value())
                 .or(() -> Optional.of(Item.GUARANTEES).filter(none -> none.id().equals(checks.value())))
-                .orElseThrow(() -> new GraderFault(type.getName() + " is about the item " + checks.value()
+                .orElseThrow(() -> new GraderFault(type.getName() + " is about the task " + checks.value()
                         + ", which the lab.yaml of " + lab + " does not have"));
         Set<String> leftOut =
                 lab.exercise().imported().map(Part.Imported::leftOut).orElse(Set.of());

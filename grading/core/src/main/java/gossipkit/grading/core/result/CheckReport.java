@@ -8,7 +8,6 @@ import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
-import gossipkit.tests.Run;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Story;
 import java.util.List;
@@ -87,7 +86,7 @@ public record CheckReport(
     /** What a report says of that result. */
     public static CheckReport of(CheckResult result) {
         CheckInfo check = result.check();
-        Optional<Story> story = result.run().map(Run::story);
+        Optional<Story> story = result.story();
         return new CheckReport(
                 check.id(),
                 check.essential(),

@@ -4,6 +4,7 @@ import gossipkit.grading.core.diagram.Print;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.tests.Minimiser;
 import gossipkit.tests.Run;
+import gossipkit.tests.story.Story;
 import java.util.List;
 import java.util.Optional;
 
@@ -72,5 +73,11 @@ public record CheckResult(
     /** Whether it earns points. */
     public boolean passed() {
         return outcome == Outcome.PASSED;
+    }
+
+    /** The events of the run. If it was aborted in a call, a note says so: otherwise that call would seem to do nothing. */
+    public Optional<Story> story() {
+        boolean aborted = outcome == Outcome.CRASHED || outcome == Outcome.TIMED_OUT;
+        return run.map(Run::story).map(story -> aborted ? story.aborted() : story);
     }
 }

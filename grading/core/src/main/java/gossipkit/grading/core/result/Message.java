@@ -73,8 +73,9 @@ public record Message(
     public List<Part> parts() {
         List<Part> parts = new ArrayList<>();
         guarantee.ifPresent(sentence -> parts.add(new Part("guarantee", sentence)));
-        mistake.ifPresent(
-                name -> parts.add(new Part("mistake", name + ": a classic mistake, with which nobody passes")));
+        mistake.ifPresent(name -> parts.add(new Part(
+                "mistake",
+                name + ": the instructions list this classic mistake under that letter. It prevents a pass")));
         rule.ifPresent(broken -> parts.add(new Part("rule " + broken, clause.orElse(broken.sentence()))));
         failure.expected().ifPresent(expected -> parts.add(new Part("expected", expected)));
         parts.add(new Part("found", found()));

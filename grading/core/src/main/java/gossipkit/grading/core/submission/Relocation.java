@@ -36,7 +36,7 @@ public record Relocation(Set<String> from, SortedMap<String, String> names) {
                         .filter(name -> !name.contains("$"))
                         .forEach(name -> names.put(name.substring(name.lastIndexOf('.') + 1), name));
             } catch (IOException e) {
-                throw new GraderFault("the vocabulary of " + lab + " cannot be read: " + e.getMessage(), e);
+                throw new GraderFault("the API types of " + lab + " cannot be read: " + e.getMessage(), e);
             }
             return new Relocation(Set.copyOf(imported.packages()), names);
         });

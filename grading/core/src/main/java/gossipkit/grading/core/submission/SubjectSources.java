@@ -2,6 +2,7 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.SourceCode;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * A subject as its author wrote it: the Java files that are compiled.
@@ -78,5 +80,11 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
     /** The same under another name. */
     public SubjectSources named(String another) {
         return new SubjectSources(another, lab, files, selection);
+    }
+
+    /** Whether a TODO of that task is left, in a comment or in an exception. */
+    public boolean hasTodo(Item task) {
+        return files.values().stream()
+                .anyMatch(Pattern.compile("TODO " + task.task() + "\\b").asPredicate());
     }
 }

@@ -92,7 +92,7 @@ class DiagramTest {
 
         assertThat(diagram.lines()).hasSizeLessThanOrEqualTo(30);
         assertThat(diagram)
-                .contains("left out: 75 quiet Pings and Acks", "Ping 0--", "Ping 100")
+                .contains("omitted to keep this short: 75 quiet Pings and Acks", "Ping 0--", "Ping 100")
                 .doesNotContain("Ping 74-");
     }
 
@@ -277,7 +277,7 @@ class DiagramTest {
                         .lines()
                         .skip(2))
                 .containsExactly(
-                        "  ... left out: 103 lines about others",
+                        "  ... omitted to keep this short: 103 lines about others",
                         "      10  |                   !       node3: ALIVE -> SUSPECT",
                         "      12  |-PingReq 4 node3-->|",
                         "      14  #                   |       crashed");
@@ -291,7 +291,7 @@ class DiagramTest {
 
         assertThat(drawn().lines().skip(2).map(line -> line.replaceAll(" +lost.*", "")))
                 .containsExactly(
-                        "  ... left out: 96 repetitions",
+                        "  ... omitted to keep this short: 96 repetitions",
                         "       0  |---Ping 0---X|",
                         "   97000  |--Ping 97---X|",
                         "   98000  |--Ping 98---X|",

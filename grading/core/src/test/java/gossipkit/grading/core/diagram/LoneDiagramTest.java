@@ -43,7 +43,7 @@ class LoneDiagramTest {
         trace.returned(NOW, List.of());
 
         assertThat(diagram().withoutSeed().text()).isEqualTo("""
-                node1 alone, deadRetention 2000 ms
+                node1 with scripted peers, deadRetention 2000 ms
                       ms  node1       node2
                        0  o<--Ping 7--|
                        0  |--Ack 7--->|
@@ -72,6 +72,25 @@ class LoneDiagramTest {
         assertThat(diagram().rows())
                 .extracting(DiagramRow::text)
                 .containsExactly("tick(); sends nothing", "sends nothing");
+    }
+
+    @Test
+    void theCallInWhichARunIsAbortedIsNotSaidToSendNothing() {
+        trace.called(NOW, "tick()");
+        assertThat(abortedRows()).containsExactly("tick()", "the run is aborted here");
+
+        trace.returned(NOW, List.of());
+        trace.arrives(NOW, OTHER.address(), OTHER.ping(8));
+        assertThat(abortedRows()).containsExactly("tick(); returned nothing", "", "the run is aborted here");
+    }
+
+    private static List<String> abortedRows() {
+        return Diagram.of(Subject.lastRun().orElseThrow().story().aborted(), Optional.empty())
+                .orElseThrow()
+                .rows()
+                .stream()
+                .map(DiagramRow::text)
+                .toList();
     }
 
     @Test

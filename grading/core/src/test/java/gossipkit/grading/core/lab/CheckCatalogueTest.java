@@ -41,7 +41,7 @@ class CheckCatalogueTest {
                 Map.of());
         assertThatThrownBy(() -> CheckCatalogue.of(lab))
                 .isInstanceOf(GraderFault.class)
-                .hasMessage("the kit is damaged: no check for item bootstrap of the lab nowhere");
+                .hasMessage("the kit is damaged: no check for task bootstrap of the lab nowhere");
     }
 
     @Test

@@ -63,7 +63,7 @@ public record CourseSummary(Lab lab, Lab card) {
         if (!waived.isEmpty()) {
             lines.add(waived.stream()
                             .map(ClassicMistake::toString)
-                            .collect(Collectors.joining(", ", "a class passes with these classic mistakes: ", ""))
+                            .collect(Collectors.joining(", ", "a submission passes with these classic mistakes: ", ""))
                     + ". \"classicMistakes\" lists those that count");
         }
         List<Item> needed = Prerequisites.of(card).ofGuarantees();

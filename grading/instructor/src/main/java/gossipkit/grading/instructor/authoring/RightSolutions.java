@@ -56,7 +56,7 @@ final class RightSolutions {
             failures(Optional.of(name), what -> doing.accept(name + ", " + what))
                     .forEach(failure -> failures.add(name + ", " + failure));
         }
-        return finding("other right implementations get 100.0", failures, variants.size() + " of them")
+        return finding("other correct implementations get 100.0", failures, variants.size() + " of them")
                 .blaming(subjects.kit().variants(lab), "a variant is wrong, or a check demands more than the rules");
     }
 

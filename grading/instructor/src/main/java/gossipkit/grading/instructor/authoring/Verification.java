@@ -175,11 +175,11 @@ public final class Verification {
             doing.accept("mutant " + (some.indexOf(mutant) + 1) + " of " + some.size());
             flawOf(mutant).ifPresent(flaw -> {
                 wrong.add(mutant.id() + " (" + flaw + ")");
-                flaws.add(new Flaw(subjects.kit().diff(mutant), "add a check for it, or declare another item"));
+                flaws.add(new Flaw(subjects.kit().diff(mutant), "add a check for it, or declare another task"));
             });
         }
         String detail = wrong.isEmpty() ? some.size() + " of " + some.size() : "not " + String.join(", ", wrong);
-        return new Finding(which + " is killed by the item that it declares", wrong.isEmpty(), detail, flaws);
+        return new Finding(which + " is killed by the task that it declares", wrong.isEmpty(), detail, flaws);
     }
 
     private Optional<String> flawOf(KnownMutant mutant) {

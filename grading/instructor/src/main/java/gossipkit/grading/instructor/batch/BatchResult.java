@@ -35,7 +35,7 @@ public record BatchResult(List<Grade> grades, int gradedNow, Submissions submiss
                 + "graded now: " + gradedNow + "; the others were graded before, are identical to"
                 + " another one, or could not be read\n"
                 + "grades: " + order.out().resolve("grades.csv") + "\n"
-                + "class report: " + order.out().resolve("class.html") + "\n"
+                + "cohort report: " + order.out().resolve("class.html") + "\n"
                 + "reports: " + order.out().resolve("reports") + ", a folder for each\n";
         if (order.seed().hidden()) {
             text += "private reports with replay tokens, only for you: "

@@ -33,7 +33,7 @@ final class ClassMarkdown {
 
     private void writeScores() {
         Scores scores = report.scores();
-        line("# Class report: " + scores.passed() + " of " + scores.count() + " passed");
+        line("# Cohort report: " + scores.passed() + " of " + scores.count() + " passed");
         line("");
         report.setting().lab().terms().heading().ifPresent(heading -> line(code(heading) + "\n"));
         line(report.rows().size() + " submissions, " + report.setting().seedText() + ", Gossip Kit "
@@ -66,18 +66,18 @@ final class ClassMarkdown {
     }
 
     private void writeItems() {
-        section("Items, the hardest first");
+        section("Tasks, the hardest first");
         line("Of the " + report.graded() + " submissions with a grade.");
         writeStandings(report.items());
         if (report.bonusTried() > 0) {
-            section("Items of the bonus, the hardest first");
+            section("Tasks of the bonus, the hardest first");
             line("Of those who tried it: " + report.bonusTried() + " of " + report.graded() + ".");
             writeStandings(report.bonus());
         }
     }
 
     private void writeStandings(List<ItemStanding> standings) {
-        table("item", "mean", "of", "all points", "no points");
+        table("task", "mean", "of", "all points", "no points");
         standings.forEach(
                 one -> row(code(one.item().id()), one.mean(), one.item().points(), one.full(), one.zero()));
     }
@@ -104,7 +104,7 @@ final class ClassMarkdown {
     }
 
     private void writeMutants() {
-        section("Known mutants that fail the same checks");
+        section("Mutants that fail the same checks");
         if (report.withoutMutants().isPresent()) {
             line("Not compared: " + report.withoutMutants().get() + ".");
             return;

@@ -32,7 +32,7 @@ public record ClassPage(ClassReport report) {
 
     /** What the layout needs to know. */
     public Page page() {
-        return Page.of("Class report on " + report.setting().lab() + ": "
+        return Page.of("Cohort report on " + report.setting().lab() + ": "
                         + report.marks()
                                 .passes()
                                 .orElse(report.scores().passed() + " of "

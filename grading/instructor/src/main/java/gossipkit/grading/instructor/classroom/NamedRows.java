@@ -48,7 +48,7 @@ final class NamedRows {
         if (match.learners().isEmpty()) {
             throw wrong(
                     row,
-                    "is nobody in this class: write "
+                    "is nobody in this cohort: write "
                             + (roster.format().isPresent()
                                     ? "a name, id or e-mail address of the roster"
                                     : "the name of a submission, or add --roster"));

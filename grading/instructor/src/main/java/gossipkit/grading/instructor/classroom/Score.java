@@ -25,7 +25,7 @@ public record Score(Points points, String result, String summand, Optional<Strin
                 graded ? Result.of(report) : NotGraded.text(report),
                 "score of the checks: " + report.score(),
                 graded && !report.works()
-                        ? Optional.of(Result.obstacle(report).orElse("it has not shown all guarantees"))
+                        ? Optional.of(Result.obstacle(report).orElse("it does not meet all guarantees"))
                         : Optional.empty());
     }
 

@@ -116,7 +116,7 @@ final class BatchOfTests {
         screen.println("graded now: " + gradedNow
                 + "; the others were graded before, are identical to another one, or could not be read");
         screen.println("grades: " + order.out().resolve("grades.csv"));
-        screen.println("class report: " + order.out().resolve("class.html"));
+        screen.println("cohort report: " + order.out().resolve("class.html"));
         screen.println("reports: " + order.out().resolve("reports") + ", a folder for each");
         screen.print(opened.gradebook().summary(order.out()));
         screen.flush();

@@ -25,8 +25,8 @@ public record Viva(String name, List<Question> questions, Optional<FileSelection
     public static final int PASS_MARK = 4;
 
     /** What learners are told first. */
-    public static final String TASK = "These questions are about the class that you have handed in. It runs as node1.\n"
-            + "Say what it really does, even if that is wrong. A question counts if both of its parts are right.";
+    public static final String TASK = "These questions are about your submission. It runs as node1.\n"
+            + "Say what it really does, even if that is wrong. A question counts if both of its parts are correct.";
 
     /** Makes the name safe to print. */
     public Viva {

@@ -61,10 +61,10 @@ public final class VivaText {
                 .flatMap(answer -> answer.mutant().stream()
                         .map(mutant -> choice(
                                 question.letter(answer),
-                                "is the known mistake: " + mutant.title()
+                                "is the mutant: " + mutant.title()
                                         + (mutant.rule().isEmpty() ? "" : " (" + mutant.rule() + ")"))))
                 .collect(Collectors.joining());
-        return "  Right: " + question.key() + "\n" + wrong + "\n"
+        return "  Correct: " + question.key() + "\n" + wrong + "\n"
                 + question.truth().run().text().indent(2) + "\n  Decided at " + question.deciding()
                 + "\n  If a condition there came out the other way:\n"
                 + question.otherwise().indent(5);

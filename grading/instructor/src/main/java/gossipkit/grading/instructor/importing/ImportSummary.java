@@ -46,7 +46,7 @@ record ImportSummary(LabFiles files, Exercise exercise, LabTrial.Result trial) {
 
     private String tasks() {
         List<Task> tasks = files.tasks();
-        List<List<String>> rows = new ArrayList<>(List.of(List.of("task", "item", "test class", "checks", "points")));
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("task", "name", "test class", "checks", "points")));
         tasks.forEach(task -> rows.add(List.of(
                 "" + (tasks.indexOf(task) + 1),
                 task.id(),

@@ -64,7 +64,7 @@ public final class CardVerification {
         earlier.ifPresent(old -> old.narrow(ownCard));
         JsonNode own = ownCard.at(VALIDATION);
         Finding known = finding(
-                "the card names this kit's items, points and mutants",
+                "the card names this kit's tasks, points and mutants",
                 named.size() + " mutants",
                 differences(earlier.map(EarlierCard::json).orElse(card).at(VALIDATION), own));
         listener.accept(known);

@@ -5,6 +5,7 @@ import gossipkit.grading.report.text.MarkdownText;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
@@ -25,14 +26,20 @@ final class Overview {
         Lab first = labs.iterator().next();
         String text = page;
         for (Map.Entry<String, String> part : Map.of(
-                        "{lab}", first.id(),
-                        "{item}", first.exercise().items().get(0).id(),
-                        "{test}", TaskTests.nameOf(first.exercise().items().get(0)),
-                        "{labs}", labs.stream().map(Overview::row).collect(Collectors.joining("\n")),
+                        "{lab}",
+                        first.id(),
+                        "{start}",
+                        guide(first, files).orElse("[the instructions](exercise/" + first + "/README.md)"),
+                        "{item}",
+                        first.exercise().items().get(0).id(),
+                        "{test}",
+                        TaskTests.nameOf(first.exercise().items().get(0)),
+                        "{labs}",
+                        labs.stream().map(lab -> row(lab, files)).collect(Collectors.joining("\n")),
                         "{documents}",
-                                Stream.concat(labs.stream().map(Lab::id), Stream.of("docs"))
-                                        .flatMap(folder -> documents("exercise/" + folder + "/", files))
-                                        .collect(Collectors.joining("\n")))
+                        Stream.concat(labs.stream().map(Lab::id), Stream.of("docs"))
+                                .flatMap(folder -> documents("exercise/" + folder + "/", files))
+                                .collect(Collectors.joining("\n")))
                 .entrySet()) {
             text = text.replace(part.getKey(), part.getValue());
         }
@@ -40,9 +47,15 @@ final class Overview {
         return text.replaceFirst("(?m)^# .*", Matcher.quoteReplacement("# " + title));
     }
 
-    private static String row(Lab lab) {
+    private static Optional<String> guide(Lab lab, Map<String, byte[]> files) {
+        return Optional.of("exercise/" + lab + "/GUIDE.md")
+                .filter(files::containsKey)
+                .map("[the guide](%s)"::formatted);
+    }
+
+    private static String row(Lab lab, Map<String, byte[]> files) {
         String file = lab.exercise().file();
-        return "| `%s` | [%s](exercise/%1$s/README.md)%5$s | [`%s`](exercise/src/main/java/gossipkit/exercise/%1$s/%3$s) | %4$s |"
+        return "| `%s` | [%s](exercise/%1$s/README.md)%5$s%6$s | [`%s`](exercise/src/main/java/gossipkit/exercise/%1$s/%3$s) | %4$s |"
                 .formatted(
                         lab,
                         lab.title(),
@@ -51,7 +64,8 @@ final class Overview {
                         lab.terms()
                                 .deadline()
                                 .map(time -> ", due **" + MarkdownText.escape(time) + "**")
-                                .orElse(""));
+                                .orElse(""),
+                        guide(lab, files).map("; start with "::concat).orElse(""));
     }
 
     /** A row for each page in that folder, with its title. */

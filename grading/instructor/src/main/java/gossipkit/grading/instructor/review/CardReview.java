@@ -66,14 +66,14 @@ final class CardReview {
     private void reviewPart(Part part) {
         String section = part.equals(lab.exercise()) ? "\nexercise:" : "\nbonus:";
         if (part.points() != POINTS) {
-            flaws.add(card.flaw("the items have " + part.points() + " points, not " + POINTS, section, " items:"));
+            flaws.add(card.flaw("the tasks have " + part.points() + " points, not " + POINTS, section, " items:"));
         }
         for (Item item : part.items()) {
             boolean namesOne = lab.essential().stream().anyMatch(id -> id.startsWith(item.id() + "."));
             if (namesOne
                     && checks.of(item).stream()
                             .noneMatch(check -> lab.essential().contains(check.id()))) {
-                String what = "the item " + item.id() + " has no such check. It has " + namesOfChecks(item);
+                String what = "the task " + item.id() + " has no such check. It has " + namesOfChecks(item);
                 flaws.add(card.flaw(what, key(item), " essential:"));
             }
         }

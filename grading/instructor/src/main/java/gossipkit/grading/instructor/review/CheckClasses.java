@@ -43,7 +43,7 @@ final class CheckClasses {
         if (review.flaws.isEmpty()) {
             review.requireACatalogue();
         }
-        return Finding.of("each item has a class of checks", shown.size() + " classes", review.flaws);
+        return Finding.of("each task has a class of checks", shown.size() + " classes", review.flaws);
     }
 
     /** A flaw in the source of that check. */
@@ -70,7 +70,7 @@ final class CheckClasses {
                 .filter(type -> type.getAnnotation(Checks.class).value().equals(item.id()))
                 .count();
         if (count != 1) {
-            String what = "the item %s needs one class with @Checks(\"%1$s\") in gossipkit.tests.%s, and has %d";
+            String what = "the task %s needs one class with @Checks(\"%1$s\") in gossipkit.tests.%s, and has %d";
             flaws.add(LabFile.card(kit, lab).flaw(what.formatted(item.id(), lab, count), " " + item.id() + ":\n"));
         }
     }
@@ -79,7 +79,7 @@ final class CheckClasses {
         String item = type.getAnnotation(Checks.class).value();
         boolean ofGuarantees = lab.item(item).isEmpty() && item.equals(Checks.GUARANTEES);
         if (lab.item(item).isEmpty() && !ofGuarantees) {
-            flaws.add(source(kit, type).flaw("lab.yaml has no item " + item, "@Checks("));
+            flaws.add(source(kit, type).flaw("lab.yaml has no task " + item, "@Checks("));
         }
         List<Method> methods =
                 ReflectionSupport.findMethods(type, CheckCatalogue::isCheck, HierarchyTraversalMode.TOP_DOWN);

@@ -93,7 +93,9 @@ final class DebriefReview {
         printed.write(errors.toString());
         String why =
                 errors.toString().lines().findFirst().map(first -> ": " + first).orElse("");
-        return status == 0 ? Optional.empty() : Optional.of("with the reference, it ends with status " + status + why);
+        return status == 0
+                ? Optional.empty()
+                : Optional.of("with the reference, it ends with exit code " + status + why);
     }
 
     private Optional<Flaw> firstMissingLine(MatchResult answer, String printed) {

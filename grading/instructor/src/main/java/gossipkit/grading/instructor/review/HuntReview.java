@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /** The bugs of a lab's hunt fit their variant, and each fails the item of its mutant. */
 final class HuntReview {
 
-    private static final String PROMISE = "each bug of the hunt fails its item";
+    private static final String PROMISE = "each bug of the hunt fails its task";
     private static final long SEED = 1;
 
     private final Equipment equipment;
@@ -65,7 +65,7 @@ final class HuntReview {
                 return grader.firstKiller(
                                         subject, SEED, checks.of(lab.item(item).orElseThrow()))
                                 .isEmpty()
-                        ? Optional.of("with this bug, the variant passes the item " + item)
+                        ? Optional.of("with this bug, the variant passes the task " + item)
                         : Optional.empty();
             }
         } catch (Ungradable why) {

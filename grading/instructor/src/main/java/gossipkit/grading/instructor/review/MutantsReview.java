@@ -68,7 +68,7 @@ final class MutantsReview {
             flaws.add(diff.flaw("lab.yaml has no rule " + mutant.rule(), "\nrule:"));
         }
         if (lab.item(mutant.declared()).isEmpty()) {
-            flaws.add(diff.flaw("lab.yaml has no item " + mutant.declared(), "\ndeclared:"));
+            flaws.add(diff.flaw("lab.yaml has no task " + mutant.declared(), "\ndeclared:"));
         }
         return flaws;
     }

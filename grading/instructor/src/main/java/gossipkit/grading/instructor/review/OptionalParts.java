@@ -26,7 +26,7 @@ final class OptionalParts {
                     "a report would show them under a failure"));
         }
         if (lab.rules().isEmpty()) {
-            advice.add(Finding.advice("no rules", "a class report would count the learners who break each rule"));
+            advice.add(Finding.advice("no rules", "a cohort report would count the learners who break each rule"));
         }
         if (!Files.isDirectory(kit.variants(lab))) {
             advice.add(Finding.advice("no variants", "another correct class would show a test that demands too much"));

@@ -43,7 +43,7 @@ class VerificationTest {
                 .contains(
                         "100.0 with 1 seed:",
                         "the starter gets 0.0",
-                        "classic mistake is killed by the item that it declares: ",
+                        "classic mistake is killed by the task that it declares: ",
                         "submissions run");
     }
 

@@ -47,7 +47,7 @@ class ClassFilesTest {
         }
         assertThat(files.get("class.md"))
                 .contains(
-                        "# Class report: " + scores.path("passed") + " of " + scores.path("count") + " passed",
+                        "# Cohort report: " + scores.path("passed") + " of " + scores.path("count") + " passed",
                         "Median " + cell("scores.csv", "median", 1) + ", quartiles "
                                 + cell("scores.csv", "lower quartile", 1) + " and "
                                 + cell("scores.csv", "upper quartile", 1));

@@ -280,7 +280,7 @@ class MoodleUploadTest {
                 .report(course.book().sheet());
 
         assertThat(ClassPage.of(plain))
-                .contains("Class report: lab swim", "no mark is written (1)", "The mark is 0 (1)")
+                .contains("Cohort report: lab swim", "no mark is written (1)", "The mark is 0 (1)")
                 .contains(">Max Noether</a>", "final mark 0.0", "By the final marks, <strong>1 of 2 passed");
     }
 

@@ -35,6 +35,9 @@ class HandoutCommandTest {
         assertThat(handOut(exercise -> Specimen.starter())).as(err.toString()).isZero();
         assertThat(out.toString()).matches("handout: \\S+, \\d+ files\ncommit: [0-9a-f]{40}\n");
         assertThat(folder.resolve("course/exercise/swim/README.md")).exists();
+        assertThat(folder.resolve("course/README.md"))
+                .content()
+                .contains("Start with [the guide](exercise/swim/GUIDE.md)");
     }
 
     @Test

@@ -91,7 +91,7 @@ class HiddenChecksTest {
         String all = grade(CheckCatalogue.of(Swim.LAB), "--item", "indirect_probe", "--hidden-seed", secretFile);
 
         assertThat(all)
-                .contains("hidden seed", "\"seed\": null", "node1 alone, ")
+                .contains("hidden seed", "\"seed\": null", "node1 with scripted peers, ")
                 .doesNotContain(SECRET, Long.toString(NUMBER), "kit replay", "\"replay\"", "--seed")
                 .doesNotContainPattern("seed -?\\d");
     }
@@ -122,7 +122,9 @@ class HiddenChecksTest {
                         page + "");
 
         assertThat(status).isOne();
-        assertThat(out.toString()).contains(check + "  FAILED", "node1 alone, ").doesNotContain("kit replay", "seed");
+        assertThat(out.toString())
+                .contains(check + "  FAILED", "node1 with scripted peers, ")
+                .doesNotContain("kit replay", "seed");
         assertThat(page).content().contains(check).doesNotContain(Long.toString(NUMBER));
     }
 

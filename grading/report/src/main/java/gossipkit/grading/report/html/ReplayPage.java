@@ -28,8 +28,8 @@ public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, 
      */
     public static ReplayPage of(
             String subject, CheckResult result, CheckReport check, int hintSteps, boolean oldToken) {
-        Optional<RunLog> log = result.run()
-                .map(run -> RunLog.of(run.story(), result.prints()))
+        Optional<RunLog> log = result.story()
+                .map(story -> RunLog.of(story, result.prints()))
                 .filter(steps -> !steps.lines().isEmpty());
         return new ReplayPage(
                 Harmless.line(subject + ": " + check.id(), Harmless.CHARS_MAX), check, log, hintSteps, oldToken);

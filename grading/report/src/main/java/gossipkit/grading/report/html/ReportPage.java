@@ -54,7 +54,7 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, List
 
     /** Whether the result is good. */
     public Tone tone() {
-        return report.passed() ? Tone.GOOD : Tone.BAD;
+        return Result.isSuccess(report) ? Tone.GOOD : Tone.BAD;
     }
 
     /** What a student is to know when the grader has failed. */
@@ -72,9 +72,9 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, List
         return Points.of(report.maxScore()).tenths();
     }
 
-    /** How many points pass, or which share of them if only one item was asked for. */
-    public String passMark() {
-        return Result.passMark(report);
+    /** The pass mark, or the one task that was graded. */
+    public String scope() {
+        return Result.scope(report);
     }
 
     /** The colour of a guarantee's badge. */

@@ -68,7 +68,7 @@ final class MarkdownReport {
     }
 
     private void writeTable(List<ItemReport> items) {
-        line("\n| task | item | category | points | of | checks |");
+        line("\n| task | name | category | points | of | checks |");
         line("|---:|---|---|---:|---:|---|");
         items.forEach(this::writeRow);
     }

@@ -97,7 +97,8 @@ public final class FailureText {
     }
 
     private String head(CheckReport check) {
-        String essential = check.essential() ? paint.weak("  essential: if this fails, the item scores 0") : "";
+        String essential =
+                check.essential() ? paint.weak("  essential: the task scores 0 until this check passes") : "";
         return "  " + paint.strong(check.id()) + "  " + paint.bad(word(check)) + essential;
     }
 
@@ -136,8 +137,8 @@ public final class FailureText {
     }
 
     /** How to get a failure in full that is only shown in short. */
-    public String howToUnfold() {
-        return paint.weak("  to see one in full: " + paint.kit().line("replay", "CHECK", subject));
+    Optional<String> howToUnfold(CheckReport check) {
+        return check.replayCommand(paint.kit(), subject).map(command -> paint.weak("  to see one in full: " + command));
     }
 
     /** What was expected and found, in one line of at most {@code charsMax} characters. */

@@ -10,6 +10,8 @@ import gossipkit.grading.core.result.GuaranteeReport.LaterRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The guarantees of a report: a line for each, and for those that do not hold what was found instead. */
 public final class GuaranteesText {
@@ -24,14 +26,30 @@ public final class GuaranteesText {
 
     /** Which tasks the deciding runs use, to follow "all must hold for a pass"; empty if they may use all. */
     public static String scope(Lab lab) {
-        int last = Prerequisites.of(lab).ofGuarantees().stream()
-                .mapToInt(Item::number)
-                .max()
-                .orElse(1);
         return lab.guarantees().stream()
                         .allMatch(guarantee -> guarantee.laterTasks().isEmpty())
                 ? ""
-                : ". Their runs need only tasks 1 to " + last;
+                : ". Their runs need only tasks 1 to " + lastTaskNeeded(lab);
+    }
+
+    static int lastTaskNeeded(Lab lab) {
+        return Prerequisites.of(lab).ofGuarantees().stream()
+                .mapToInt(Item::number)
+                .max()
+                .orElse(1);
+    }
+
+    /** {@code 2 broken, 1 not judged}. */
+    static String countUnmet(GradeReport report) {
+        return report.unmetGuarantees().stream()
+                .collect(Collectors.groupingBy(
+                        check -> check.breaksGuarantee() ? "broken" : "not judged",
+                        TreeMap::new,
+                        Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(count -> count.getValue() + " " + count.getKey())
+                .collect(Collectors.joining(", "));
     }
 
     /** What came of it, in a word or two. */
@@ -41,7 +59,7 @@ public final class GuaranteesText {
             case AT_RISK -> "at risk";
             case IN_PART -> "in part";
             case BROKEN -> "BROKEN";
-            case NOT_SHOWN -> "not shown";
+            case NOT_SHOWN -> "not judged";
         };
     }
 
@@ -60,7 +78,7 @@ public final class GuaranteesText {
         return guarantee.laterRuns().stream()
                 .filter(run -> !run.check().passed())
                 .findFirst()
-                .map(run -> "not shown with task " + run.task().task() + ": " + whyNotShown(run.check()));
+                .map(run -> "not judged with task " + run.task().task() + ": " + whyNotShown(run.check()));
     }
 
     private static Optional<String> heldLater(GuaranteeReport guarantee) {
@@ -75,7 +93,7 @@ public final class GuaranteesText {
 
     private static String whyNotShown(CheckReport check) {
         return check.todo().map(todo -> "waits for TODO " + todo.task()).orElseGet(() -> switch (check.outcome()) {
-            case CRASHED -> "your code crashed before the run could show it";
+            case CRASHED -> "your code crashed in its run";
             case NOT_RUN -> "not run";
             default -> "the run had to be stopped";
         });
@@ -87,10 +105,16 @@ public final class GuaranteesText {
     }
 
     /** Explains "at risk", if the report uses these words. */
-    public static Optional<String> legend(GradeReport report) {
+    public static Optional<String> legend(List<GuaranteeReport> guarantees) {
         return Optional.of("\"at risk\" is enough for a pass: it held in these runs, but could fail in others")
-                .filter(text -> GuaranteeReport.of(report).stream()
-                        .anyMatch(guarantee -> guarantee.state() == GuaranteeReport.State.AT_RISK));
+                .filter(text ->
+                        guarantees.stream().anyMatch(guarantee -> guarantee.state() == GuaranteeReport.State.AT_RISK));
+    }
+
+    /** One line for all, while a task that they need is unwritten. */
+    String brief(GradeReport report) {
+        return "\n  " + paint.strong("Guarantees") + " (end-to-end checks): " + countUnmet(report)
+                + ". They need the tasks up to " + lastTaskNeeded(report.lab()) + "; --all-failures lists them\n";
     }
 
     /** Whole lines, the first of them empty; none if no guarantee was judged. */
@@ -100,10 +124,12 @@ public final class GuaranteesText {
         }
         List<String> lines = new ArrayList<>(
                 List.of("", "  " + paint.strong("Guarantees") + ": all must hold for a pass" + scope(report.lab())));
-        for (GuaranteeReport guarantee : GuaranteeReport.of(report)) {
+        List<GuaranteeReport> guarantees = GuaranteeReport.of(report);
+        List<CheckReport> failed = report.diagnosis().guaranteeFailures();
+        for (GuaranteeReport guarantee : guarantees) {
             CheckReport check = guarantee.check();
             lines.add(head(guarantee));
-            if (report.diagnosis().guaranteeFailures().contains(check)) {
+            if (failed.contains(check)) {
                 lines.addAll(found(check));
                 lines.addAll(showsHints(report, check) ? failures.advice(check) : failures.replay(check));
             }
@@ -113,18 +139,18 @@ public final class GuaranteesText {
                 lines.addAll(failures.replay(run.check()));
             }
         }
-        legend(report).ifPresent(text -> lines.add(paint.weak("  " + text)));
+        legend(guarantees).ifPresent(text -> lines.add(paint.weak("  " + text)));
         return String.join("\n", lines) + "\n";
     }
 
     private String head(GuaranteeReport guarantee) {
-        String word = String.format("%-9s", word(guarantee));
+        String word = String.format("%-10s", word(guarantee));
         String painted = switch (guarantee.state()) {
             case HOLDS -> paint.good(word);
             case AT_RISK, IN_PART -> paint.strong(word);
             case BROKEN, NOT_SHOWN -> paint.bad(word);
         };
-        return "  " + painted + "   " + guarantee.sentence() + paint.weak(remark(guarantee));
+        return "  " + painted + "  " + guarantee.sentence() + paint.weak(remark(guarantee));
     }
 
     private static List<String> found(CheckReport check) {

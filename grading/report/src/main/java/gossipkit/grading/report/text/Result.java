@@ -6,6 +6,7 @@ import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.GuaranteeReport;
 import gossipkit.grading.core.result.Outcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -15,7 +16,7 @@ public final class Result {
 
     private Result() {}
 
-    /** In a line: {@code not passed: 98.8 of 100, but it makes a classic mistake: messages without a bound (E)}. */
+    /** In a line: {@code not passed: 98.8 of 100, but it makes classic mistake E (messages without a bound)}. */
     public static String of(GradeReport report) {
         if (!report.verdict().hasScore()) {
             return inAWord(report) + ": no score";
@@ -28,9 +29,49 @@ public final class Result {
 
     /** Passed or not, or why there is no grade. */
     public static String inAWord(GradeReport report) {
-        return report.verdict() == Verdict.GRADED
-                ? report.passed() ? "passed" : "not passed"
-                : NotGraded.title(report.verdict());
+        return report.verdict() == Verdict.GRADED ? word(report) : NotGraded.title(report.verdict());
+    }
+
+    private static String word(GradeReport report) {
+        return (isSuccess(report) ? "" : "not ") + (isOfOneTask(report) ? "done" : "passed");
+    }
+
+    /** A single task is done only if all its checks pass, whatever its points are. */
+    public static boolean isSuccess(GradeReport report) {
+        return report.passed() && (!isOfOneTask(report) || report.failures().isEmpty());
+    }
+
+    private static boolean isOfOneTask(GradeReport report) {
+        return report.items().size() == 1
+                && !report.lab()
+                        .exercise()
+                        .items()
+                        .equals(List.of(report.items().get(0).item()));
+    }
+
+    /** What the score is judged by: {@code pass mark 70}, or {@code task leave only}. */
+    public static String scope(GradeReport report) {
+        return isOfOneTask(report)
+                ? "task " + report.items().get(0).item().id() + " only"
+                : "pass mark " + passMark(report);
+    }
+
+    /** For the score line: {@code not passed (too few points; classic mistake A; guarantees: 2 broken)}. */
+    static String withAllReasons(GradeReport report) {
+        if (isSuccess(report) || report.verdict() != Verdict.GRADED) {
+            return word(report);
+        }
+        List<String> reasons = new ArrayList<>();
+        if (isOfOneTask(report)) {
+            reasons.add(report.items().get(0).remark());
+        } else if (!report.hasEnoughPoints()) {
+            reasons.add("too few points");
+        }
+        report.classicMistakes().forEach(mistake -> reasons.add("classic mistake " + mistake.letter()));
+        if (!report.unmetGuarantees().isEmpty()) {
+            reasons.add("guarantees: " + GuaranteesText.countUnmet(report));
+        }
+        return word(report) + " (" + String.join("; ", reasons) + ")";
     }
 
     /** Why it is not passed, or why there is no grade; empty if it is passed. */
@@ -50,11 +91,11 @@ public final class Result {
     }
 
     /** How many points pass, or which share of them if only one item was graded. */
-    public static String passMark(GradeReport report) {
+    private static String passMark(GradeReport report) {
         return report.lab().passMark() + (report.maxScore() == 100 ? "" : " %");
     }
 
-    /** What prevents the pass, apart from the points: {@code it makes a classic mistake: no indirect probe (A)}. */
+    /** What prevents the pass, apart from the points: {@code it makes classic mistake A (no indirect probe)}. */
     public static Optional<String> obstacle(GradeReport report) {
         return mistakes(report)
                 .map(mistakes -> "it makes " + mistakes)
@@ -62,25 +103,27 @@ public final class Result {
                         .leadingGuarantee()
                         .map(check -> (check.breaksGuarantee()
                                         ? "it breaks "
-                                        : isCrash(check) ? "it crashes in the run for " : "it has not shown ")
+                                        : isCrash(check) ? "it crashes in the run for " : "the grader could not judge ")
                                 + guarantees(report, check)));
     }
 
-    /** The same as a noun: {@code a classic mistake: no indirect probe (A)}. */
+    /** What prevents the pass, as a noun: {@code classic mistake A (no indirect probe)}. */
     public static Optional<String> cause(GradeReport report) {
         return mistakes(report)
                 .or(() -> report.diagnosis()
                         .leadingGuarantee()
                         .map(check -> (check.breaksGuarantee()
                                         ? "breaking "
-                                        : isCrash(check) ? "a crash in the run for " : "not showing ")
+                                        : isCrash(check) ? "a crash in the run for " : "an unfinished run for ")
                                 + guarantees(report, check)));
     }
 
     private static Optional<String> mistakes(GradeReport report) {
         List<ClassicMistake> mistakes = report.classicMistakes();
-        String names = mistakes.stream().map(ClassicMistake::toString).collect(Collectors.joining(", "));
-        return Optional.of((mistakes.size() == 1 ? "a classic mistake: " : "classic mistakes: ") + names)
+        String names = mistakes.stream()
+                .map(mistake -> mistake.letter() + " (" + mistake.name() + ")")
+                .collect(Collectors.joining(", "));
+        return Optional.of((mistakes.size() == 1 ? "classic mistake " : "classic mistakes ") + names)
                 .filter(text -> !mistakes.isEmpty());
     }
 

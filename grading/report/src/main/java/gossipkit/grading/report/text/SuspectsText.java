@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 public final class SuspectsText {
 
     /** What they are. */
-    public static final String GUESS = "This is a guess at the bug: lines of the failing run, the likeliest first.";
+    public static final String GUESS = "Suspicious lines of the failing run, the likeliest first. This is a guess.";
 
-    private static final String LABEL = "suspects";
+    private static final String LABEL = "look at";
     private static final String CONTINUED = "    ";
 
     private SuspectsText() {}

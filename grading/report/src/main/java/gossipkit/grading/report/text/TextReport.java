@@ -3,6 +3,7 @@ package gossipkit.grading.report.text;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
@@ -10,6 +11,8 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.submission.SubjectFinder;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +24,7 @@ public final class TextReport {
     private final Paint paint;
     private final FailureText failures;
     private final boolean allFailures;
+    private UnwrittenTasks unwritten = new UnwrittenTasks(List.of());
     private final StringBuilder text = new StringBuilder();
 
     private TextReport(Paint paint, String subject, int hintSteps, boolean allFailures) {
@@ -37,6 +41,14 @@ public final class TextReport {
      */
     public static String of(GradeReport report, Paint paint, String subject, int hintSteps) {
         return new TextReport(paint, subject, hintSteps, false).write(report);
+    }
+
+    /** The report for a learner at work: while tasks are unwritten, it shortens what they explain. */
+    public static String focused(
+            GradeReport report, Paint paint, String subject, int hintSteps, Predicate<Item> hasTodo) {
+        TextReport focused = new TextReport(paint, subject, hintSteps, false);
+        focused.unwritten = UnwrittenTasks.of(report, hasTodo);
+        return focused.write(report);
     }
 
     /** The report with each cause of failures in full, not only the first. */
@@ -75,7 +87,7 @@ public final class TextReport {
 
     private void start(GradeReport report) {
         if (report.verdict() == Verdict.GRADED) {
-            line(report.passed() ? paint.good(Result.of(report)) : paint.bad(Result.of(report)));
+            line(Result.isSuccess(report) ? paint.good(Result.of(report)) : paint.bad(Result.of(report)));
         }
         line(paint.strong("Gossip Kit " + report.header().kit()) + "  " + withLab(report.subject(), report.lab()) + ", "
                 + report.header().seedText());
@@ -102,13 +114,17 @@ public final class TextReport {
             line("");
             line(paint.bad(NotGraded.text(report)));
         }
-        text.append(PrintedText.of(report.diagnosis().printedElsewhere()));
+        boolean firstIsShortened =
+                report.diagnosis().firstFailure().filter(unwritten::explain).isPresent();
+        text.append(PrintedText.of(
+                firstIsShortened ? report.printed() : report.diagnosis().printedElsewhere()));
         end(report);
         return text.toString();
     }
 
     private void guarantees(GradeReport report) {
-        text.append(new GuaranteesText(paint, failures).of(report));
+        GuaranteesText guarantees = new GuaranteesText(paint, failures);
+        text.append(unwritten.explainGuarantees(report) ? guarantees.brief(report) : guarantees.of(report));
     }
 
     private void bonus(List<ItemReport> items) {
@@ -120,14 +136,23 @@ public final class TextReport {
         }
     }
 
+    private List<FailureGroup> shownGroups(List<ItemReport> items) {
+        return FailureGroup.of(items).stream()
+                .filter(group -> !unwritten.explain(group))
+                .toList();
+    }
+
     private void failuresOf(List<ItemReport> items) {
-        List<FailureGroup> groups = FailureGroup.of(items);
-        if (groups.isEmpty()) {
-            return;
-        }
-        inFull(groups.get(0));
+        List<FailureGroup> groups = shownGroups(items);
+        groups.stream().limit(1).forEach(this::inFull);
         if (groups.size() > 1) {
             otherFailures(groups.subList(1, groups.size()));
+        }
+        Optional<String> later = unwritten.brokenRules(FailureGroup.of(items));
+        later.ifPresent(rules ->
+                line((groups.size() > 1 ? "" : "\n") + "  Later tasks still have a TODO, and fail on " + rules));
+        if (!allFailures && (groups.size() > 1 || later.isPresent())) {
+            line(paint.weak("  to see all in full: grade again with --all-failures"));
         }
     }
 
@@ -139,10 +164,10 @@ public final class TextReport {
             return;
         }
         groups.stream().map(failures::brief).forEach(this::line);
-        if (groups.stream().anyMatch(group -> group.first().replay().isPresent())) {
-            line(failures.howToUnfold());
-        }
-        line(paint.weak("  to see all in full: grade again with --all-failures"));
+        groups.stream()
+                .flatMap(group -> failures.howToUnfold(group.first()).stream())
+                .findFirst()
+                .ifPresent(this::line);
     }
 
     private void inFull(FailureGroup group) {
@@ -159,13 +184,8 @@ public final class TextReport {
                     + report.header().isolation().note()));
         }
         line(paint.weak("  fingerprint of the checks: " + Fingerprint.of(report.lab())));
-        if (report.verdict() == Verdict.GRADED
-                && report.items().size() == 1
-                && report.lab().items().size() > 1) {
-            line("  only the item " + report.items().get(0).item().id() + " was graded");
-        }
         List<CheckReport> inFull = Stream.of(report.items(), report.bonusItems())
-                .flatMap(items -> FailureGroup.of(items).stream().limit(1))
+                .flatMap(items -> shownGroups(items).stream().limit(1))
                 .map(FailureGroup::first)
                 .toList();
         failures.furtherHints(Stream.concat(inFull.stream(), report.diagnosis().leadingGuarantee().stream())
@@ -185,12 +205,9 @@ public final class TextReport {
         if (!report.verdict().hasScore()) {
             return "  no score";
         }
-        String passed = report.passed()
-                ? paint.good("passed")
-                : paint.bad("not passed"
-                        + Result.cause(report).map(why -> ", for " + why).orElse(""));
-        return "  score " + paint.strong(report.score() + " of " + report.maxScore()) + ", pass mark "
-                + Result.passMark(report) + ": " + passed;
+        String result = Result.withAllReasons(report);
+        return "  score " + paint.strong(report.score() + " of " + report.maxScore()) + ", " + Result.scope(report)
+                + ": " + (Result.isSuccess(report) ? paint.good(result) : paint.bad(result));
     }
 
     private void line(String line) {

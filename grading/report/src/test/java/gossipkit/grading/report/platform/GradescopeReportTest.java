@@ -58,7 +58,7 @@ class GradescopeReportTest {
                 .startsWith("""
                         4 of 5 checks failed, including the essential one
 
-                          refutation.failed  FAILED  essential: if this fails, the item scores 0
+                          refutation.failed  FAILED  essential: the task scores 0 until this check passes
                             rule S1   a sentence
                             expected  one thing
                             found     another
@@ -86,7 +86,7 @@ class GradescopeReportTest {
                 .startsWith("not passed: 13.2 of 25\nGossip Kit 1.0.0  exercise (lab swim), seed 7\n")
                 .contains("Next: task 6, refutation", "Your program printed:\n    | hello\n")
                 .doesNotContain("refutation.")
-                .endsWith("  score 13.2 of 25, pass mark 70 %: not passed\n");
+                .endsWith("  score 13.2 of 25, pass mark 70 %: not passed (too few points)\n");
     }
 
     @ParameterizedTest

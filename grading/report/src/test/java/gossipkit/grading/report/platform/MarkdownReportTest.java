@@ -42,7 +42,7 @@ class MarkdownReportTest {
         assertThat(markdown).startsWith("""
                 # not passed: 13.2 of 25
 
-                | task | item | category | points | of | checks |
+                | task | name | category | points | of | checks |
                 |---:|---|---|---:|---:|---|
                 | 1 | `bootstrap` | Basic | 5.0 | 5 | all passed |
                 | 6 | `refutation` | Safety | 8.2 | 15 | 4 of 5 checks failed, including the essential one |

@@ -93,7 +93,7 @@ final class Grid {
 
     UsageError tooLong() {
         return new UsageError(source + " has more than " + Table.ROWS_MAX
-                + " rows, which is the limit: keep only the rows of this class");
+                + " rows, which is the limit: keep only the rows of this cohort");
     }
 
     String source() {

@@ -62,7 +62,7 @@ final class TableFile {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) {
                 throw new UsageError(
-                        name + " is larger than 20 MB, which is the limit: keep only the rows of this class");
+                        name + " is larger than 20 MB, which is the limit: keep only the rows of this cohort");
             }
             return bytes;
         } catch (IOException e) {
