@@ -30,7 +30,7 @@
 @endif
 @template.piece.hints(hints = check.hints(page.hintSteps()))
 @if(check.suspects().areShownWith(page.hintSteps()))
-@template.report.diagnosis().suspects(view = new SuspectsView(check.suspects()))
+@template.report.suspects(view = new SuspectsView(check.suspects()))
 @endif
 @if(check.replayCommand(page.subject()).isPresent())
 <div><p class="eyebrow">Run it again</p>
