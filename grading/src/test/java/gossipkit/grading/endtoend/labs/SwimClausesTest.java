@@ -36,6 +36,34 @@ class SwimClausesTest {
                 .containsAll(Stream.of(Clause.values()).map(Clause::id).toList());
     }
 
+    static Stream<Arguments> slipsAtLimits() {
+        return Stream.of(
+                arguments(
+                        new Slip(
+                                "ignores a claim at the highest incarnation",
+                                "Membership",
+                                "> INCARNATION_MAX",
+                                ">= INCARNATION_MAX"),
+                        "refutation.incarnations-that-could-not-be-outbid-are-ignored",
+                        "M5"),
+                arguments(
+                        new Slip(
+                                "does not refute at the highest incarnation",
+                                "Myself",
+                                "> Membership.INCARNATION_MAX",
+                                ">= Membership.INCARNATION_MAX"),
+                        "refutation.incarnations-that-could-not-be-outbid-are-ignored",
+                        "M5"),
+                arguments(
+                        new Slip(
+                                "reuses the names of running timers",
+                                "Timers",
+                                "lastNumber++;",
+                                "lastNumber = (lastNumber + 1) % 3000;"),
+                        "dead_transition.no-order-ends-a-new-suspicion-by-an-old-timer",
+                        "T3.timer-of-one-suspicion"));
+    }
+
     static Stream<Arguments> slips() {
         return Stream.of(
                 arguments(
@@ -100,7 +128,7 @@ class SwimClausesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("slips")
+    @MethodSource({"slips", "slipsAtLimits"})
     void aFailureNamesTheClauseOfTheMistake(Slip slip, String check, String clause) throws Ungradable {
         assertThat(failureOf(run(slip, check)).clause()).contains(clause);
     }
