@@ -32,6 +32,16 @@ class LabChoiceTest {
     }
 
     @Test
+    void onlyAnUntouchedStarterLeadsToTheGuide() throws IOException {
+        Path pages = Files.createDirectories(folder.kit().instructions(LearnersFolder.RUMOUR));
+        Files.writeString(pages.resolve("GUIDE.md"), "# The first hour");
+
+        assertThat(folder.run("grade --task hear").ending(1)).endsWith("Start with exercise/rumour/GUIDE.md\n");
+        folder.answerNothing();
+        assertThat(folder.run("grade --task hear").ending(1)).doesNotContain("GUIDE.md");
+    }
+
+    @Test
     void anItemOfSeveralLabsMeansTheBegunOne() throws IOException {
         KitRun untouched = folder.run("grade --task merge");
         assertThat(untouched.err()).contains("the labs versions, sets", " each have a task merge. Using versions;");

@@ -102,7 +102,7 @@ record LabFiles(String lab, Exercise exercise, List<Task> tasks, LabTrial.Result
 
                 The checks of a task share its points equally. To pass, you need %d points.
 
-                | task | item | category | points |
+                | task | name | category | points |
                 |---|---|---|---|
                 """.formatted(
                                 String.join("`, `", names(Role.LEARNERS)),

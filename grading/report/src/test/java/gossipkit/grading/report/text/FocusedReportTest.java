@@ -31,7 +31,10 @@ class FocusedReportTest {
     @Test
     void theNextTaskIsShownInFullAndALaterOneByItsRules() {
         assertThat(withTodos(report(DONE, NEXT, LATER)))
-                .contains("probe_cycle.a  FAILED  essential", "still have a TODO, and fail on rule S1\n", "--all-failures")
+                .contains(
+                        "probe_cycle.a  FAILED  essential",
+                        "still have a TODO, and fail on rule S1\n",
+                        "--all-failures")
                 .doesNotContain("refutation.a");
     }
 
