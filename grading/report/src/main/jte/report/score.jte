@@ -1,11 +1,12 @@
 @import gossipkit.grading.report.html.ReportPage
+@import gossipkit.grading.report.text.Result
 
 @param ReportPage page
 
 <section class="card score stack" aria-label="Result">
 @if(page.isGraded())
 <p class="total"><strong id="score" class="number ${page.tone().css()}">${page.report().score().toString()}</strong> <span class="soft">of <span id="max-score">${page.report().maxScore()}</span></span></p>
-<div class="scale" style="--mark: ${page.report().lab().passMark()}%">
+<div class="scale" style="--mark: ${Result.isOfOneTask(page.report()) ? 100 : page.report().lab().passMark()}%">
 @template.piece.bar(part = page.report().score().tenths(), whole = page.tenthsMax(), tone = page.tone())
 </div>
 <p class="row">@template.piece.badge(text = page.result(), tone = page.tone())<span class="soft">${page.scope()}</span></p>

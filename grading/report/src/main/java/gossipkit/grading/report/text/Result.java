@@ -41,7 +41,8 @@ public final class Result {
         return report.passed() && (!isOfOneTask(report) || report.failures().isEmpty());
     }
 
-    private static boolean isOfOneTask(GradeReport report) {
+    /** Whether one task was graded, and not the whole lab. */
+    public static boolean isOfOneTask(GradeReport report) {
         return report.items().size() == 1
                 && !report.lab()
                         .exercise()
