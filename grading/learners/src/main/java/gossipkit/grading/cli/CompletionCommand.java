@@ -17,7 +17,8 @@ import picocli.CommandLine.Spec;
         name = "completion",
         description = {
             "Print a script with which the Tab key completes commands and options.",
-            "Put this line into ~/.bashrc or ~/.zshrc: source <(kit completion)"
+            "Put this line into ~/.bashrc or ~/.zshrc: source <(kit completion)",
+            "That starts Java with each shell. Or save the output in a file, and again after an upgrade."
         })
 final class CompletionCommand implements Runnable {
 

@@ -13,18 +13,15 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.ListResourceBundle;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ResourceBundle;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
@@ -37,7 +34,18 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "kit",
         description = "Grades what you write for the labs of this course.",
         commandListHeading = "",
-        footer = "%nkit COMMAND -h explains a command, its options and its exit codes.",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:passed, or nothing is wrong",
+            "1:not passed, or something that the command checks still fails",
+            "2:wrong usage",
+            "3:the submission cannot be graded",
+            "4:the grader or the machine failed, so there is no score"
+        },
+        footer = {
+            "%nkit COMMAND -h explains a command. kit grade -h explains SUBJECT.",
+            "New here? Start with ${bundle:firstPage}."
+        },
         versionProvider = Kit.Version.class,
         synopsisSubcommandLabel = "COMMAND")
 public final class Kit implements Runnable {
@@ -77,7 +85,8 @@ public final class Kit implements Runnable {
     }
 
     private static CommandLine commandLine(List<Object> commands, KitFolder folder) {
-        CommandLine kit = with(commands).setResourceBundle(words(folder));
+        CommandLine kit = with(commands);
+        KitHelp.addTo(kit, folder);
         hide(
                 kit,
                 "experiment",
@@ -114,24 +123,6 @@ public final class Kit implements Runnable {
                 .ifPresent(one -> one.getCommandSpec().usageMessage().hidden(hidden.getAsBoolean()));
     }
 
-    /** What help says of this kit: {@code ${bundle:subjects}} are the subjects that learners do not have. */
-    private static ResourceBundle words(KitFolder folder) {
-        return new ListResourceBundle() {
-            @Override
-            protected Object[][] getContents() {
-                return new Object[][] {
-                    {"subjects", folder.isLearners() ? "" : "mutant:ID, the reference (solution, solution:LAB), "},
-                    // For picocli, the key COMMAND.OPTION replaces the description of that option.
-                    {"kit.verify.lab", "Check only this lab (default: all)."},
-                    {"kit.mutants.lab", "Only this lab (default: all; with --new, ${bundle:firstLab})."},
-                    {"kit.batch.lab", "Name of the lab (default: the lab that the submissions are for)."},
-                    {"firstLab", Labs.flagship().id()},
-                    {"firstTask", Labs.flagship().items().get(0).id()}
-                };
-            }
-        };
-    }
-
     /** A new command for learners is one more line here. */
     private static List<Object> commands(Equipment equipment) {
         Stream<Object> ofLearners = Stream.of(
@@ -161,12 +152,7 @@ public final class Kit implements Runnable {
 
     private static CommandLine with(List<Object> commands) {
         CommandLine kit = new CommandLine(new Kit());
-        kit.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList());
         commands.forEach(kit::addSubcommand);
-        kit.getSubcommands().values().stream()
-                .map(command -> command.getCommandSpec().usageMessage())
-                .filter(usage -> !usage.exitCodeList().isEmpty())
-                .forEach(usage -> usage.exitCodeListHeading("Exit codes:%n"));
         Optional.ofNullable(kit.getSubcommands().get("simulate")).ifPresent(SimulateCommand::addKeys);
         return kit.registerConverter(Path.class, Kit::path)
                 .setCaseInsensitiveEnumValuesAllowed(true)

@@ -63,7 +63,8 @@ final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--scenario",
             paramLabel = "FILE",
-            description = "Read options from a YAML file: the options below, one per line, without the dashes.")
+            description = "Read options from a YAML file: the options below, one per line, without the dashes."
+                    + " An option on the command line replaces that of the file; only faults add up.")
     private Path file;
 
     @Option(names = "--html", paramLabel = "FILE", description = "Also write an HTML page that plays the run.")

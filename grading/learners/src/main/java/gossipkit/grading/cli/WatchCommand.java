@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
         name = "watch",
         description = {
             "Grade your code again after each save. The task of the failure on the screen comes first.",
-            "Without a terminal, it prints plain lines, reads no keys, and runs until you stop it."
+            "The screen lists its keys. Without a terminal, it prints plain lines, reads no keys, and runs until you stop it."
         },
         exitCodeList = {
             "0:ended with the key q, or with Ctrl-C on a terminal",

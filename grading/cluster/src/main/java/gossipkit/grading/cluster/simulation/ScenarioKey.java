@@ -7,16 +7,22 @@ import java.util.function.Function;
 
 /** What can be said about a run of any lab: its size and length, the network, and faults. */
 public enum ScenarioKey implements Key {
-    NODES("N", "Number of members (default 50).", (run, text) -> run.with(all -> all.withMembers(members(text)))),
+    NODES(
+            "N",
+            "Number of members (default 50; quorum: 5).",
+            (run, text) -> run.with(all -> all.withMembers(members(text)))),
     SEED("N", "Random seed (default 1).", (run, text) -> run.with(all -> all.withSeed(Quantities.seed(text)))),
     FOR(
             "TIME",
-            "Length of the run in virtual time (default 60s).",
+            "Length of the run in virtual time (default 60s; quorum: 6s).",
             (run, text) -> run.withLength(Quantities.duration(text))),
-    LATENCY("MIN..MAX", "How long a message takes, such as 10..50ms (default 1..20ms).", (run, text) -> {
-        Quantities.Range range = Quantities.latency(text);
-        return run.with(all -> all.withLatency(range.min(), range.max()));
-    }),
+    LATENCY(
+            "MIN..MAX",
+            "How long a message takes, such as 10..50ms (default 1..20ms; quorum: 500..700ms).",
+            (run, text) -> {
+                Quantities.Range range = Quantities.latency(text);
+                return run.with(all -> all.withLatency(range.min(), range.max()));
+            }),
     LOSS(
             "SHARE",
             "Share of messages that are lost, such as 5%% (default none).",

@@ -13,7 +13,8 @@ public enum SiteKey implements Key {
     SITES(
             "NAME=N,...",
             "Put the members into data centres: east=10,west=10. Without sizes, the sites share --nodes evenly. A fault"
-                    + " may name a site in place of its members.",
+                    + " may name a site in place of its members. Name 2 to 12 sites. A name begins with a letter,"
+                    + " and has up to 20 letters, digits, - and _.",
             SiteKey::sites),
     WAN_LATENCY("MIN..MAX", "How long a message takes between sites (default 80..120ms).", (run, text) -> {
         Quantities.Range range = Quantities.latency(text);

@@ -59,7 +59,7 @@ final class LabCommand implements Callable<Integer> {
                 "Each test class becomes a task. See grading/docs/IMPORTING.md."
             })
     int importFrom(
-            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lab: one word in lower case.")
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lab: 2 to 16 lower-case letters.")
                     String name,
             @Parameters(index = "1", paramLabel = "DIR", description = "The folder with the Java files, in any layout.")
                     Path folder,
@@ -67,7 +67,8 @@ final class LabCommand implements Callable<Integer> {
                             names = "--class",
                             paramLabel = "CLASS",
                             description =
-                                    "A class that learners write; may be repeated (default: each class with logic that the tests use).")
+                                    "A class that learners write; may be repeated (default: each class with logic that the tests use)."
+                                            + " The other classes are then given, and test classes that use no named class are left out.")
                     List<String> classes,
             @Option(
                             names = "--given",
@@ -77,7 +78,9 @@ final class LabCommand implements Callable<Integer> {
             @Option(
                             names = "--starter",
                             paramLabel = "DIR",
-                            description = "Your own starter (default: a generated one).")
+                            description =
+                                    "Your own starter (default: a generated one). A class with the same code there is given;"
+                                            + " learners write those that differ.")
                     Optional<Path> starter,
             @Option(
                             names = "--include-disabled",
@@ -125,7 +128,7 @@ final class LabCommand implements Callable<Integer> {
                 "It passes kit verify. Then change one thing at a time: see grading/docs/WRITING-A-LAB.md."
             })
     int write(
-            @Parameters(paramLabel = "NAME", description = "Name of the lab: one word in lower case.") String name,
+            @Parameters(paramLabel = "NAME", description = "Name of the lab: 2 to 16 lower-case letters.") String name,
             @Option(
                             names = "--class",
                             paramLabel = "CLASS",

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** The suspect lines of a failure, in words. */
 public final class SuspectsText {
 
-    /** What they are. */
+    /** The sentence above the suspicious lines. */
     public static final String GUESS = "Suspicious lines of the failing run, the likeliest first. This is a guess.";
 
     private static final String LABEL = "look at";

@@ -4,6 +4,7 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.GuaranteeReport;
 import gossipkit.grading.core.result.ItemReport;
 import java.util.List;
 import java.util.Optional;
@@ -29,11 +30,13 @@ record UnwrittenTasks(List<ItemReport> tasks) {
                         .allMatch(check -> later.contains(check) && !check.showsClassicMistake());
     }
 
-    /** Whether the guarantees need one of these tasks, and their runs show no crash. */
+    /** Whether the guarantees need one of these tasks, and no crash or written later task breaks a run. */
     boolean explainGuarantees(GradeReport report) {
         return !report.unmetGuarantees().isEmpty()
                 && report.diagnosis().leadingGuarantee().isEmpty()
                 && report.diagnosis().guaranteeFailures().stream().allMatch(CheckReport::breaksGuarantee)
+                && GuaranteeReport.of(report).stream()
+                        .allMatch(guarantee -> guarantee.brokenLater().isEmpty())
                 && tasks.stream().anyMatch(task -> task.item().number() <= GuaranteesText.lastTaskNeeded(report.lab()));
     }
 

@@ -13,6 +13,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.report.platform.ReportFiles;
 import java.util.List;
 import java.util.Optional;
@@ -112,6 +113,8 @@ class FocusedReportTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                false);
+                false,
+                false,
+                Suspects.NONE);
     }
 }
