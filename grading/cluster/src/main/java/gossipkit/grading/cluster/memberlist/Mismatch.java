@@ -10,29 +10,16 @@ public final class Mismatch extends Malformed {
 
     private final Layer layer;
 
-    /** Where the two differ. */
+    /** The layer in which the sender and this node differ. */
     public enum Layer {
         TLS,
         LABEL,
         KEY
     }
 
-    private Mismatch(Layer layer, String advice) {
+    public Mismatch(Layer layer, String advice) {
         super(advice);
         this.layer = layer;
-    }
-
-    /** Only one side uses TLS, or a certificate is refused. */
-    public static Mismatch ofTls(String advice) {
-        return new Mismatch(Layer.TLS, advice);
-    }
-
-    static Mismatch ofLabel(String advice) {
-        return new Mismatch(Layer.LABEL, advice);
-    }
-
-    static Mismatch ofKey(String advice) {
-        return new Mismatch(Layer.KEY, advice);
     }
 
     public Layer layer() {

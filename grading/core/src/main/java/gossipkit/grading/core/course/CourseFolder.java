@@ -56,7 +56,6 @@ public record CourseFolder(Path root) {
         return root.resolve("labs");
     }
 
-    /** The card of one of them. */
     public Path card(String lab) {
         return labs().resolve(lab + "/tests/src/main/resources/gossipkit/tests/" + lab + "/lab.yaml");
     }
@@ -103,34 +102,28 @@ public record CourseFolder(Path root) {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.filter(entry ->
-                            !LEFTOVER.matcher(entry.getFileName().toString()).matches())
-                    .sorted(PathOrder.PORTABLE)
-                    .toList();
+        try {
+            return PathOrder.list(
+                    folder,
+                    entry -> !LEFTOVER.matcher(entry.getFileName().toString()).matches());
         } catch (IOException e) {
             throw new UsageError(folder + " cannot be read: " + FileErrors.reason(e), e);
         }
     }
 
-    /** The same without the files that are only for people to read. */
+    /** The {@link #entries} of a folder, without README and LICENSE files. */
     public static List<Path> withoutNotes(Path folder) {
         return entries(folder).stream()
                 .filter(entry -> !NOTES.matcher(entry.getFileName().toString()).matches())
                 .toList();
     }
 
-    /** The same for all files below a folder. */
+    /** All files below a folder, sorted, without the files of editors. */
     public static List<Path> files(Path folder) {
         List<Path> files = new ArrayList<>();
         for (Path entry : entries(folder)) {
             files.addAll(Files.isDirectory(entry) ? files(entry) : List.of(entry));
         }
         return files;
-    }
-
-    /** The path of a file as a jar has it, if that folder is the top of the jar. */
-    static String nameIn(Path folder, Path file) {
-        return folder.relativize(file).toString().replace('\\', '/');
     }
 }

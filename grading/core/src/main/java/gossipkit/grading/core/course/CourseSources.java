@@ -1,6 +1,7 @@
 package gossipkit.grading.core.course;
 
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.TextFile;
@@ -61,7 +62,7 @@ final class CourseSources {
     }
 
     private static void addAll(SortedMap<String, Source> module, String lab, Path top) {
-        CourseFolder.files(top).forEach(file -> add(module, lab, CourseFolder.nameIn(top, file), file));
+        CourseFolder.files(top).forEach(file -> add(module, lab, PathOrder.nameIn(top, file), file));
     }
 
     private static void add(SortedMap<String, Source> module, String lab, String name, Path file) {
@@ -87,7 +88,7 @@ final class CourseSources {
         return List.copyOf(vocabularies.values());
     }
 
-    /** What the module {@code tests} has of them, and all hidden checks. */
+    /** What the module {@code tests} has of the course's own labs, and all hidden checks. */
     List<Source> checks() {
         return List.copyOf(checks.values());
     }
@@ -98,14 +99,14 @@ final class CourseSources {
         return all;
     }
 
-    /** Of all files, as they are. */
+    /** A hash of the names and bytes of all files. */
     String hash() {
         Sha256 hash = new Sha256();
         all().forEach(one -> hash.addPart(one.name()).addPart(one.content()));
         return hash.hex();
     }
 
-    /** Of the code that decides the grades of that lab. */
+    /** A hash of the code that decides the grades of that lab. */
     String hash(String lab, boolean withHiddenChecks) {
         return SourceCode.hash(SourceCode.of(all().stream()
                 .filter(one -> one.lab().equals(lab) && (withHiddenChecks || !one.isHidden()))

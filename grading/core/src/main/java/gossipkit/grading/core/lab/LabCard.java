@@ -1,5 +1,6 @@
 package gossipkit.grading.core.lab;
 
+import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.remote.host.Contract;
 import gossipkit.tests.RuleBroken;
@@ -32,16 +33,10 @@ public final class LabCard {
         this.card = card;
     }
 
-    /** @throws UsageError if something in it is missing or wrong, with the line */
-    static Lab read(String file, String text) {
-        return read(CardNode.read(file, text));
-    }
-
-    static Lab read(CardNode card) {
-        return read(card, LabCard.class.getClassLoader());
-    }
-
-    /** Reads the card of an imported lab whose checks that class loader has. */
+    /**
+     * @param checks the class loader that has the checks, if the lab is an imported one
+     * @throws UsageError if something in the card is missing or wrong, with the line
+     */
     public static Lab read(CardNode card, ClassLoader checks) {
         return new LabCard(card, checks).lab();
     }
@@ -66,7 +61,9 @@ public final class LabCard {
                 mistakes(exercise),
                 Collections.unmodifiableSet(essential),
                 Collections.unmodifiableMap(hints),
-                Collections.unmodifiableMap(clauses));
+                Collections.unmodifiableMap(clauses),
+                CourseTerms.NONE,
+                JavaRelease.DEFAULT);
     }
 
     private static Lab.Hours hours(CardNode hours) {

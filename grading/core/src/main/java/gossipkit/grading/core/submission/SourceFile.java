@@ -9,12 +9,11 @@ package gossipkit.grading.core.submission;
  */
 record SourceFile(String path, SourceTree tree, int depth, Outline outline) {
 
-    /** Without any folder. */
     String name() {
         return path.substring(folder().length());
     }
 
-    /** Empty, or ended by a slash. */
+    /** The folder of the file: empty, or ending with a slash. */
     String folder() {
         return path.substring(0, path.lastIndexOf('/') + 1);
     }
@@ -23,7 +22,6 @@ record SourceFile(String path, SourceTree tree, int depth, Outline outline) {
         return outline.types().contains(type);
     }
 
-    /** See {@link Outline#codeHash()}. */
     String codeHash() {
         return outline.codeHash();
     }

@@ -16,7 +16,7 @@ public final class TrustedCompiler {
     private final Javac javac = new Javac(ToolProvider.getSystemJavaCompiler(), "-XDstringConcat=inline");
 
     /**
-     * Their class files, in the same order; the base alone, and without the gate.
+     * Compiles the implementations without their bonus and without the gate, and keeps their order.
      *
      * @throws gossipkit.grading.core.base.GraderFault if one does not compile
      */
@@ -60,11 +60,8 @@ public final class TrustedCompiler {
 
     private SortedMap<String, byte[]> compile(SubjectSources all) {
         CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, all.lab());
-        try {
-            return javac.compile(all, files -> MemoryFiles.vocabularyOnly(files, all.lab()), units -> {}, messages);
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
+        return Ungradable.orFault(
+                () -> javac.compile(all, files -> MemoryFiles.vocabularyOnly(files, all.lab()), units -> {}, messages));
     }
 
     private static String packageOf(int number) {

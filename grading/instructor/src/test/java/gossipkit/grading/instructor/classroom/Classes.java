@@ -14,6 +14,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.instructor.classroom.ClassReport.Setting;
 import gossipkit.grading.instructor.classroom.Entry.Sources;
 import gossipkit.grading.instructor.classroom.KnownMistakes.KnownMistake;
@@ -165,7 +166,9 @@ final class Classes {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                false);
+                false,
+                false,
+                Suspects.NONE);
     }
 
     private static CheckReport said(CheckReport check, Message message, Diagram diagram) {
@@ -180,7 +183,9 @@ final class Classes {
                 List.of(),
                 Optional.empty(),
                 Optional.of(diagram),
-                false);
+                false,
+                false,
+                Suspects.NONE);
     }
 
     private static GradeReport report(Verdict verdict, Optional<String> reason, List<ItemReport> items) {

@@ -18,6 +18,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.report.html.ReportPage;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +49,9 @@ class ReportTest {
                             + " the sender."),
             Optional.of("refutation.dead-claim-is-refuted~1~AZpbZYdb"),
             Optional.of(Diagrams.of("leave()")),
-            true);
+            true,
+            false,
+            Suspects.NONE);
     private static final CheckReport BRIEF = check(
             "refutation.old-claims",
             false,
@@ -254,7 +257,9 @@ class ReportTest {
                 List.of(),
                 Optional.empty(),
                 Optional.of(Diagrams.of(diagram)),
-                alone);
+                alone,
+                false,
+                Suspects.NONE);
     }
 
     @Test
@@ -314,6 +319,8 @@ class ReportTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                false);
+                false,
+                false,
+                Suspects.NONE);
     }
 }

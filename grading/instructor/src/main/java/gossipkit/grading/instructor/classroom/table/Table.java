@@ -66,7 +66,7 @@ public final class Table {
     public static List<List<String>> cellsOf(Path file, String... names) {
         List<Column> columns = Stream.of(names).map(Column::text).toList();
         Column[] values = columns.subList(1, columns.size()).toArray(Column[]::new);
-        Table table = read(file, Layout.of(columns.get(0), values), warning -> {});
+        Table table = read(file, Layout.of(List.of(columns.get(0)), values), warning -> {});
         List<Integer> indexes = columns.stream().map(table::indexOf).toList();
         return table.rows.stream()
                 .map(row -> indexes.stream().map(row::cell).toList())
@@ -88,7 +88,10 @@ public final class Table {
         return rows;
     }
 
-    /** The same, after the lines above the header that are data and no title: sorting a file moves its header. */
+    /**
+     * The rows below the header, after the lines above the header that are data and no title: sorting a file moves its
+     * header.
+     */
     public List<Row> rows(Predicate<Row> isData) {
         Stream<Row> above = header.grid().lines().stream()
                 .limit(Math.max(0, header.index()))
