@@ -70,7 +70,7 @@ class SeveralBugsTest {
         GradeReport report = grade(new SubjectSources(name, lab, files), SuiteSettings.explaining());
 
         assertThat(report.verdict()).as("%s: %s", name, report.reason()).isEqualTo(Verdict.GRADED);
-        FailureGroup first = report.firstFailure().orElseThrow();
+        FailureGroup first = report.diagnosis().firstFailure().orElseThrow();
         assertThat(isCausedByOneOf(applied, first))
                 .as("%s leads with %s", name, first.first().message())
                 .isTrue();
@@ -102,7 +102,9 @@ class SeveralBugsTest {
         }
         for (KnownMutant mutant : mutants) {
             GradeReport alone = grade(SUBJECTS.mutant(mutant).sources(), SuiteSettings.outcomesOnly());
-            if (alone.failureGroups().stream().map(FailureGroup::rule).anyMatch(failure.rule()::equals)) {
+            if (alone.diagnosis().failureGroups().stream()
+                    .map(FailureGroup::rule)
+                    .anyMatch(failure.rule()::equals)) {
                 return true;
             }
         }

@@ -137,7 +137,8 @@ class WatchTest {
         save(Sources.doNothing() + "// mended");
         Standing mended = next();
         assertThat(points(mended, Swim.item("leave"))).isEqualTo("5.0");
-        assertThat(mended.grades().newest().orElseThrow().isolation().mode()).isEqualTo("process");
+        assertThat(mended.grades().newest().orElseThrow().header().isolation().mode())
+                .isEqualTo("process");
     }
 
     @Test
