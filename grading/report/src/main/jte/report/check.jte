@@ -22,7 +22,7 @@
 `, content = @`
 <div class="stack">
 @if(check.essential())
-<p class="soft">Essential: if this fails, the item scores 0.</p>
+<p class="soft">Essential: the task scores 0 until this check passes.</p>
 @endif
 @template.piece.failure(check = check)
 @if(check.diagram().isPresent())

@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,18 +40,18 @@ import picocli.CommandLine.Spec;
 /** {@code kit grade}. */
 @Command(
         name = "grade",
-        description = "Grade your class, or another implementation: points and failures of each task.",
-        exitCodeListHeading = "Exit status:%n",
+        description = "Grade a submission: show the points and failures of each task, and what to do next.",
         exitCodeList = {
-            "0:passed",
-            "1:not passed: too few points, or a classic mistake",
+            "0:passed; with --task, the pass mark applies to its points, even if it is not done",
+            "1:not passed: too few points, a classic mistake, or a guarantee that is not met",
             "2:wrong usage",
             "3:cannot be graded: score 0 or no score, with the reason",
-            "4:the grader itself failed"
+            "4:the grader or the machine failed, so there is no score"
         })
 final class GradeCommand implements Callable<Integer> {
 
     private final Equipment equipment;
+    private Predicate<Item> hasTodo = task -> false;
 
     @Spec
     private CommandSpec spec;
@@ -58,8 +59,11 @@ final class GradeCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "SUBJECT",
             arity = "0..1",
-            description =
-                    "A lab, exercise (the default), ${bundle:subjects}or the path of a folder, zip or .java file.")
+            description = {
+                "A lab, exercise (the default), ${bundle:subjects}or the path of a folder, archive or .java file.",
+                "A lab means your code in that lab; exercise means the lab ${bundle:firstLab}.",
+                "A path runs in the sandbox. The name of its Java class selects the lab."
+            })
     private Optional<String> argument = Optional.empty();
 
     @Mixin
@@ -74,13 +78,16 @@ final class GradeCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print only report.json.")
     private boolean json;
 
-    @Option(names = "--all-failures", description = "Show a failure in full for each broken rule, not only the first.")
+    @Option(names = "--all-failures", description = "Show each guarantee, and a failure in full for each broken rule.")
     private boolean allFailures;
 
     @Option(
-            names = "--item",
+            names = {"--task", "--item"},
             paramLabel = "ID",
-            description = "Grade only this task, such as ${bundle:task}. Without SUBJECT, the task tells the lab.")
+            description = {
+                "Grade only this task, such as ${bundle:firstTask}, and no guarantees. It is done when all its checks pass.",
+                "Without SUBJECT, the task selects the lab."
+            })
     private String itemId;
 
     @Mixin
@@ -123,8 +130,9 @@ final class GradeCommand implements Callable<Integer> {
         folder.ifPresent(
                 files -> ReportFiles.of(report, subject.atHome(), hintSteps).forEach(files::write));
         show(json ? report : local, subject, hintSteps);
-        if (subject instanceof Subject.Starter && item.isEmpty() && !json) {
-            spec.commandLine().getOut().print(new Debrief(lab).pointer(equipment.kit(), report));
+        if (subject instanceof Subject.Starter && !json) {
+            spec.commandLine().getOut().print(new Starters(equipment.kit()).pointer(report));
+            spec.commandLine().getOut().print(item.isEmpty() ? new Debrief(lab).pointer(equipment.kit(), report) : "");
             spec.commandLine().getOut().flush();
         }
         if (argument.isEmpty() && item.isEmpty() && !json) {
@@ -138,7 +146,7 @@ final class GradeCommand implements Callable<Integer> {
         LabChoice.requireSet(lab, id);
         return lab.item(id).orElseThrow(() -> {
             String elsewhere = LabChoice.withItem(id).stream()
-                    .map(other -> ". For the lab " + other + ", run: " + KitCommand.of("grade", other, "--item", id))
+                    .map(other -> ". For the lab " + other + ", run: " + KitCommand.of("grade", other, "--task", id))
                     .findFirst()
                     .orElse(" (lab " + lab + ")");
             return new UsageError("no such task: " + id + "; choose from "
@@ -156,6 +164,7 @@ final class GradeCommand implements Callable<Integer> {
         Optional<FileSelection> files = Optional.empty();
         try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "checks")) {
             SubjectSources sources = subject.sources();
+            hasTodo = sources::hasTodo;
             if (!(subject instanceof Subject.Reference)) {
                 files = sources.selection();
             }
@@ -179,7 +188,7 @@ final class GradeCommand implements Callable<Integer> {
             screen.print(
                     allFailures
                             ? TextReport.withAllFailures(report, paint, subject.argument(), hintSteps)
-                            : TextReport.of(report, paint, subject.argument(), hintSteps));
+                            : TextReport.focused(report, paint, subject.argument(), hintSteps, hasTodo));
         }
         screen.flush();
         if (report.verdict() != Verdict.GRADED) {

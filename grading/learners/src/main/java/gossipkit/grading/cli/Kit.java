@@ -13,11 +13,9 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.ListResourceBundle;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ResourceBundle;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -35,7 +33,19 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "kit",
         description = "Grades what you write for the labs of this course.",
-        footer = "kit COMMAND -h explains a command.",
+        commandListHeading = "",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:passed, or nothing is wrong",
+            "1:not passed, or something that the command checks still fails",
+            "2:wrong usage",
+            "3:the submission cannot be graded",
+            "4:the grader or the machine failed, so there is no score"
+        },
+        footer = {
+            "%nkit COMMAND -h explains a command. kit grade -h explains SUBJECT.",
+            "New here? Start with ${bundle:firstPage}."
+        },
         versionProvider = Kit.Version.class,
         synopsisSubcommandLabel = "COMMAND")
 public final class Kit implements Runnable {
@@ -75,7 +85,8 @@ public final class Kit implements Runnable {
     }
 
     private static CommandLine commandLine(List<Object> commands, KitFolder folder) {
-        CommandLine kit = with(commands).setResourceBundle(words(folder));
+        CommandLine kit = with(commands);
+        KitHelp.addTo(kit, folder);
         hide(
                 kit,
                 "experiment",
@@ -110,20 +121,6 @@ public final class Kit implements Runnable {
     private static void hide(CommandLine kit, String command, BooleanSupplier hidden) {
         Optional.ofNullable(kit.getSubcommands().get(command))
                 .ifPresent(one -> one.getCommandSpec().usageMessage().hidden(hidden.getAsBoolean()));
-    }
-
-    /** What help says of this kit: {@code ${bundle:subjects}} are the subjects that learners do not have. */
-    private static ResourceBundle words(KitFolder folder) {
-        return new ListResourceBundle() {
-            @Override
-            protected Object[][] getContents() {
-                return new Object[][] {
-                    {"subjects", folder.isLearners() ? "" : "solution, mutant:ID, "},
-                    {"lab", "Name of the lab, as kit labs lists it."},
-                    {"task", Labs.flagship().items().get(0).id()}
-                };
-            }
-        };
     }
 
     /** A new command for learners is one more line here. */

@@ -40,7 +40,6 @@ import picocli.CommandLine.Spec;
         name = "simulate",
         description = "Simulate a cluster, with faults that you choose, and show what happens.",
         sortOptions = false,
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {
             "0:the run is complete",
             "1:a member crashed or hung",
@@ -64,7 +63,8 @@ final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--scenario",
             paramLabel = "FILE",
-            description = "Read options from a YAML file: the options below, one per line, without the dashes.")
+            description = "Read options from a YAML file: the options below, one per line, without the dashes."
+                    + " An option on the command line replaces that of the file; only faults add up.")
     private Path file;
 
     @Option(names = "--html", paramLabel = "FILE", description = "Also write an HTML page that plays the run.")

@@ -61,9 +61,8 @@ class GuideTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");
 
     /** The guide says that these are left out. */
-    private static final Predicate<String> SAID_ONCE = Pattern.compile(
-                    "^  (isolation:|fingerprint |only the item |more hints:)")
-            .asPredicate();
+    private static final Predicate<String> SAID_ONCE =
+            Pattern.compile("^  (isolation:|fingerprint |more hints:)").asPredicate();
 
     /** ... and that a summary has these only. */
     private static final Predicate<String> SUMMARY =
@@ -158,7 +157,7 @@ class GuideTest {
         assertThat(run("grading/kit grade rumour"))
                 .startsWith("passed: 100.0 of 100")
                 .endsWith(" exercise/rumour/DEBRIEF.md\n");
-        assertThat(run("grading/kit grade rumour --item hear")).doesNotContain("DEBRIEF.md");
+        assertThat(run("grading/kit grade rumour --task hear")).doesNotContain("DEBRIEF.md");
     }
 
     private void typeAllEdits(Lab lab) throws IOException {

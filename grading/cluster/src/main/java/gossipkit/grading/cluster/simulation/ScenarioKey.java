@@ -10,7 +10,7 @@ public final class ScenarioKey {
     public static final Key NODES = Key.of(
             "nodes",
             "N",
-            "Number of members (default 50).",
+            "Number of members (default 50; quorum: 5).",
             (run, text) -> run.with(all -> all.withMembers(members(text))));
     public static final Key SEED = Key.of(
             "seed",
@@ -20,10 +20,13 @@ public final class ScenarioKey {
     public static final Key FOR = Key.of(
             "for",
             "TIME",
-            "Length of the run in virtual time (default 60s).",
+            "Length of the run in virtual time (default 60s; quorum: 6s).",
             (run, text) -> run.withLength(Quantities.duration(text)));
     public static final Key LATENCY = Key.of(
-            "latency", "MIN..MAX", "How long a message takes, such as 10..50ms (default 1..20ms).", (run, text) -> {
+            "latency",
+            "MIN..MAX",
+            "How long a message takes, such as 10..50ms (default 1..20ms; quorum: 500..700ms).",
+            (run, text) -> {
                 Quantities.Range range = Quantities.latency(text);
                 return run.with(all -> all.withLatency(range.min(), range.max()));
             });

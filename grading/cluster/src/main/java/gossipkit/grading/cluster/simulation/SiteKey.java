@@ -13,7 +13,8 @@ public final class SiteKey {
             "sites",
             "NAME=N,...",
             "Put the members into data centres: east=10,west=10. Without sizes, the sites share --nodes evenly. A fault"
-                    + " may name a site in place of its members.",
+                    + " may name a site in place of its members. Name 2 to 12 sites. A name begins with a letter,"
+                    + " and has up to 20 letters, digits, - and _.",
             SiteKey::sites);
     public static final Key WAN_LATENCY = Key.of(
             "wan-latency", "MIN..MAX", "How long a message takes between sites (default 80..120ms).", (run, text) -> {

@@ -34,7 +34,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "lab",
         description = "Add a lab: kit lab import NAME DIR takes your own exercise, kit lab new NAME writes a new one.",
-        exitCodeListHeading = "Exit status:%n",
         exitCodeList = {"0:written", "2:wrong usage", "4:the grader itself failed"})
 final class LabCommand implements Callable<Integer> {
 
@@ -57,17 +56,19 @@ final class LabCommand implements Callable<Integer> {
             name = "import",
             description = {
                 "Make a lab of a reference solution and its JUnit or jqwik tests, and put it into the course that --course names.",
-                "Each test class becomes an item. See grading/docs/IMPORTING.md."
+                "Each test class becomes a task. See grading/docs/IMPORTING.md."
             })
     int importFrom(
-            @Parameters(index = "0", paramLabel = "NAME", description = "One word of small letters.") String name,
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lab: 2 to 16 lower-case letters.")
+                    String name,
             @Parameters(index = "1", paramLabel = "DIR", description = "The folder with the Java files, in any layout.")
                     Path folder,
             @Option(
                             names = "--class",
                             paramLabel = "CLASS",
                             description =
-                                    "A class that learners write; may be repeated (default: each class with logic that the tests use).")
+                                    "A class that learners write; may be repeated (default: each class with logic that the tests use)."
+                                            + " The other classes are then given, and test classes that use no named class are left out.")
                     List<String> classes,
             @Option(
                             names = "--given",
@@ -77,7 +78,9 @@ final class LabCommand implements Callable<Integer> {
             @Option(
                             names = "--starter",
                             paramLabel = "DIR",
-                            description = "Your own starter (default: a generated one).")
+                            description =
+                                    "Your own starter (default: a generated one). A class with the same code there is given;"
+                                            + " learners write those that differ.")
                     Optional<Path> starter,
             @Option(
                             names = "--include-disabled",
@@ -120,12 +123,12 @@ final class LabCommand implements Callable<Integer> {
     @Command(
             name = "new",
             description = {
-                "Write a small, complete lab: two items, a model with histories, a reference, a variant, two mutants,"
+                "Write a small, complete lab: two tasks, a model with histories, a reference, a variant, two mutants,"
                         + " instructions, a debrief and a quiz.",
                 "It passes kit verify. Then change one thing at a time: see grading/docs/WRITING-A-LAB.md."
             })
     int write(
-            @Parameters(paramLabel = "NAME", description = "One word of small letters.") String name,
+            @Parameters(paramLabel = "NAME", description = "Name of the lab: 2 to 16 lower-case letters.") String name,
             @Option(
                             names = "--class",
                             paramLabel = "CLASS",

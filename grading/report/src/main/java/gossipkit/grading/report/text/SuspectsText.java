@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 /** The suspect lines of a failure, in words. */
 public final class SuspectsText {
 
-    /** What they are. */
-    public static final String GUESS = "This is a guess at the bug: lines of the failing run, the likeliest first.";
+    /** The sentence above the suspicious lines. */
+    public static final String GUESS = "Suspicious lines of the failing run, the likeliest first. This is a guess.";
 
-    private static final String LABEL = "suspects";
+    private static final String LABEL = "look at";
     private static final String CONTINUED = "    ";
 
     private SuspectsText() {}
