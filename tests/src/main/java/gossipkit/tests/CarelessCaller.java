@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Stands between a run and the objects that it makes, and does what must not change them (rules R1 and R2). */
-final class CarelessCaller {
+public final class CarelessCaller {
 
     /** A run that never ends is abandoned with its thread, and so is its caller. */
     private static final ThreadLocal<CarelessCaller> ACTING = new ThreadLocal<>();
@@ -53,6 +53,8 @@ final class CarelessCaller {
 
     /** A collection that a call has returned, and a copy of what it held then. */
     private record Kept(Object returned, Object copy) {}
+
+    CarelessCaller() {}
 
     /** Plays a run with those habits. The first run has none: it records the calls from which later ones borrow. */
     <T> T acting(Set<Habit> chosen, Supplier<T> run) {
@@ -151,7 +153,8 @@ final class CarelessCaller {
         }
     }
 
-    private static Object copyOf(Object collection) {
+    /** What a returned collection or map holds now. */
+    public static Object copyOf(Object collection) {
         if (collection instanceof Map<?, ?> map) {
             return new LinkedHashMap<>(map);
         }
@@ -160,7 +163,8 @@ final class CarelessCaller {
                 : new ArrayList<>((Collection<?>) collection);
     }
 
-    private static void tryToEmpty(Object collection) {
+    /** Clears a returned collection or map, unless it is unmodifiable. */
+    public static void tryToEmpty(Object collection) {
         try {
             if (collection instanceof Map<?, ?> map) {
                 map.clear();

@@ -1,5 +1,6 @@
 package gossipkit.tests.broadcast;
 
+import static gossipkit.tests.CarelessCaller.tryToEmpty;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.broadcast.harness.Messages.PRUNE;
 import static gossipkit.tests.broadcast.harness.Messages.gossip;
@@ -127,17 +128,9 @@ public class PeersChecks {
                 "lazy peers returned before the Prune",
                 "none",
                 member.words().of(lazy));
-        clear(member.protocol().eagerPeers());
-        clear(member.protocol().lazyPeers());
+        tryToEmpty(member.protocol().eagerPeers());
+        tryToEmpty(member.protocol().lazyPeers());
         member.demandPeers("R2", Set.of(2), Set.of(3));
-    }
-
-    private static void clear(Set<Address> returned) {
-        try {
-            returned.clear();
-        } catch (UnsupportedOperationException unmodifiable) {
-            // Better still.
-        }
     }
 
     @Example

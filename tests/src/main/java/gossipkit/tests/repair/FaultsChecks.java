@@ -1,5 +1,6 @@
 package gossipkit.tests.repair;
 
+import static gossipkit.tests.CarelessCaller.tryToEmpty;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandRefused;
 import static gossipkit.tests.repair.harness.Demands.demandMessages;
@@ -170,11 +171,7 @@ public class FaultsChecks {
         a.put("ann", Entry.deleted(1));
         a.sync(b);
         demandEqual("R2", "what sync returned, after another sync", copy, first);
-        try {
-            a.sync(b).clear();
-        } catch (UnsupportedOperationException unmodifiable) {
-            // That is as good as a copy.
-        }
+        tryToEmpty(a.sync(b));
         demandEqual("R2", "messages of the next sync", 1, a.sync(b).size());
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.tests.repair;
 
+import static gossipkit.tests.CarelessCaller.tryToEmpty;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.Demands.demandRefused;
@@ -105,11 +106,7 @@ public class StoreChecks {
         replicas.put("a", "bob", Entry.of(1, ONE));
         replicas.entries("a");
         demandEqual("R2", "what entries() returned before bob was put", Map.of("ann", Entry.of(1, ONE)), returned);
-        try {
-            replicas.replica("a").entries().clear();
-        } catch (UnsupportedOperationException unmodifiable) {
-            // That is as good as a copy.
-        }
+        tryToEmpty(replicas.replica("a").entries());
         demandHeld("R2", replicas, Map.of("ann", Entry.of(1, ONE), "bob", Entry.of(1, ONE)));
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.tests.rumour;
 
+import static gossipkit.tests.CarelessCaller.tryToEmpty;
 import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.rumour.harness.Values.BOB;
@@ -27,7 +28,6 @@ import gossipkit.tests.rumour.harness.Member;
 import gossipkit.tests.rumour.harness.Step;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -91,19 +91,10 @@ public class ReplayChecks {
     void whoeverChangesWhatIsReturnedDoesNotChangeTheMember() {
         Member ann = Member.start();
         ann.isGiven(CAKE);
-        spoil(ann.ask("held()", Rumours::held));
-        spoil(ann.ask("hot()", Rumours::hot));
+        tryToEmpty(ann.ask("held()", Rumours::held));
+        tryToEmpty(ann.ask("hot()", Rumours::hot));
         demandEqual("R2", "held() after a caller has emptied what it got", Set.of("cake"), ann.held());
         demandEqual("R2", "hot() after a caller has emptied what it got", Set.of("cake"), ann.hot());
-    }
-
-    /** What a careless caller does; a refusal is right as well. */
-    private static void spoil(Collection<?> returned) {
-        try {
-            returned.clear();
-        } catch (UnsupportedOperationException refused) {
-            return;
-        }
     }
 
     @Example

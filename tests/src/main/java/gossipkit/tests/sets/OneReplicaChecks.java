@@ -1,5 +1,6 @@
 package gossipkit.tests.sets;
 
+import static gossipkit.tests.CarelessCaller.tryToEmpty;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandRefused;
 import static gossipkit.tests.sets.harness.Demands.demandElements;
@@ -87,17 +88,8 @@ public class OneReplicaChecks {
         Set<String> handedOut = a.elements();
         a.add("bread");
         demandEqual("R2", "elements that were handed out before bread was added", Set.of("milk"), handedOut);
-        clear(a.elements());
+        tryToEmpty(a.elements());
         demandElements("R2", a, "bread", "milk");
-    }
-
-    /** What a careless caller does; a refusal is right as well. */
-    private static void clear(Set<String> elements) {
-        try {
-            elements.clear();
-        } catch (UnsupportedOperationException refused) {
-            return;
-        }
     }
 
     @Example

@@ -1,5 +1,7 @@
 package gossipkit.tests.swim;
 
+import static gossipkit.tests.CarelessCaller.copyOf;
+import static gossipkit.tests.CarelessCaller.tryToEmpty;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
 
 import gossipkit.swim.GossipConfig;
@@ -16,8 +18,6 @@ import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -144,8 +144,8 @@ public class MetadataPropagationChecks {
         Object next = member.ask(name, call);
         demandEqual("R2.result-stays", "the result of " + name + ", read again after later calls", then, copyOf(kept));
         List<Object> before = queries(member);
-        spoil(next);
-        spoil(kept);
+        tryToEmpty(next);
+        tryToEmpty(kept);
         demandEqual(
                 "R2.caller-cannot-change",
                 "the same answers to all queries, after clear() on the result of " + name,
@@ -159,23 +159,6 @@ public class MetadataPropagationChecks {
                 member.aliveMembers(),
                 copyOf(member.metadata(member.self()).orElse(Map.of())),
                 copyOf(member.metadata(Peer.number(2)).orElse(Map.of())));
-    }
-
-    private static Object copyOf(Object returned) {
-        return returned instanceof Map<?, ?> map ? new LinkedHashMap<>(map) : new ArrayList<>((List<?>) returned);
-    }
-
-    /** What a careless caller does; a refusal is right as well. */
-    private static void spoil(Object returned) {
-        try {
-            if (returned instanceof Map<?, ?> map) {
-                map.clear();
-            } else {
-                ((List<?>) returned).clear();
-            }
-        } catch (UnsupportedOperationException refused) {
-            return;
-        }
     }
 
     /**
