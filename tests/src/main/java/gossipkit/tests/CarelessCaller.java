@@ -1,7 +1,6 @@
 package gossipkit.tests;
 
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Stands between a run and the objects that it makes, and does what must not change them (rules R1 and R2). */
 public final class CarelessCaller {
@@ -87,7 +87,7 @@ public final class CarelessCaller {
         }
 
         @Override
-        public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        public Object invoke(Object proxy, Method method, Object[] arguments) {
             if (arguments != null && method.getDeclaringClass() != Object.class) {
                 if (habits.isEmpty()) {
                     recorded.add(new Call(method, arguments));
@@ -97,32 +97,20 @@ public final class CarelessCaller {
                     passNull(recorded.get(recorded.size() - borrowed));
                 }
             }
-            Object result = call(method, arguments);
+            Object result = ReflectionSupport.invokeMethod(method, object, arguments);
             return habits.contains(Habit.MISUSES_RESULTS) ? misuse(method, result) : result;
         }
 
-        private void passNull(Call call) throws Throwable {
+        private void passNull(Call call) {
             for (int bits = 1; bits < 1 << call.arguments().length; bits++) {
                 Object[] arguments = call.arguments().clone();
                 for (int index = 0; index < arguments.length; index++) {
                     arguments[index] = (bits >> index & 1) == 1 ? null : arguments[index];
                 }
-                if (!isRefused(call.method(), arguments)) {
+                if (!Demands.refuses(() -> ReflectionSupport.invokeMethod(call.method(), object, arguments))) {
                     String text = Stream.of(arguments).map(String::valueOf).collect(Collectors.joining(", "));
-                    throw new RuleBroken(
-                            "R1",
-                            call.method().getName() + "(" + text + ") to throw a NullPointerException",
-                            "no exception");
+                    throw Demands.notRefused(call.method().getName() + "(" + text + ")");
                 }
-            }
-        }
-
-        private boolean isRefused(Method method, Object[] arguments) throws Throwable {
-            try {
-                call(method, arguments);
-                return false;
-            } catch (NullPointerException refused) {
-                return true;
             }
         }
 
@@ -142,14 +130,6 @@ public final class CarelessCaller {
                 tryToEmpty(result);
             }
             return copy;
-        }
-
-        private Object call(Method method, Object[] arguments) throws Throwable {
-            try {
-                return method.invoke(object, arguments);
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
         }
     }
 

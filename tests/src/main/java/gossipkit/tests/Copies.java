@@ -3,7 +3,6 @@ package gossipkit.tests;
 import gossipkit.net.Bytes;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Gives the implementation under test equal but distinct arguments, as a network does. So a class that compares values
@@ -38,13 +38,10 @@ public final class Copies {
     /** That object, behind a proxy that copies the arguments of each call. */
     static <T> T passedTo(T object, Class<T> type) {
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    try {
-                        return method.invoke(object, arguments == null ? null : ofAll(arguments));
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                }));
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) ->
+                        ReflectionSupport.invokeMethod(method, object, arguments == null ? null : ofAll(arguments))));
     }
 
     /** A copy of each value. Null, and what is no value, such as a clock, stays as it is. */

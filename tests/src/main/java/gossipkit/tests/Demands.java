@@ -48,11 +48,23 @@ public final class Demands {
      * @throws RuleBroken if it throws no {@link NullPointerException}
      */
     public static void demandRefused(String what, Runnable call) {
+        if (!refuses(call)) {
+            throw notRefused(what);
+        }
+    }
+
+    /** Whether the call throws a {@link NullPointerException}. */
+    public static boolean refuses(Runnable call) {
         try {
             call.run();
+            return false;
         } catch (NullPointerException refused) {
-            return;
+            return true;
         }
-        throw new RuleBroken("R1", what + " to throw a NullPointerException", "no exception");
+    }
+
+    /** The failure of a call that has accepted null. */
+    public static RuleBroken notRefused(String call) {
+        return new RuleBroken("R1", call + " to throw a NullPointerException", "no exception");
     }
 }

@@ -1,7 +1,6 @@
 package gossipkit.tests.protocol;
 
 import gossipkit.sim.ProtocolCrash;
-import gossipkit.tests.RuleBroken;
 import java.util.function.Supplier;
 
 /** Calls members under test, so that a report shows an exception as their crash, and not as a fault of the check. */
@@ -29,19 +28,5 @@ public final class Guard {
             throw new IllegalStateException("it returned null");
         }
         return result;
-    }
-
-    /** Whether the call throws a {@link NullPointerException}. */
-    static boolean refuses(Runnable call) {
-        try {
-            call.run();
-            return false;
-        } catch (NullPointerException refused) {
-            return true;
-        }
-    }
-
-    static RuleBroken notRefused(String text) {
-        return new RuleBroken("R1", text + " to throw a NullPointerException", "no exception");
     }
 }

@@ -2,6 +2,7 @@ package gossipkit.tests.protocol;
 
 import gossipkit.net.Address;
 import gossipkit.sim.ProtocolCrash;
+import gossipkit.tests.Demands;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import java.time.Duration;
@@ -155,8 +156,8 @@ public final class LoneMember<P> {
      * @throws RuleBroken if it throws no {@link NullPointerException}
      */
     public void demandRefused(String text, Consumer<P> call) {
-        if (!ask(text, called -> Guard.refuses(() -> call.accept(called)))) {
-            throw Guard.notRefused(text);
+        if (!ask(text, called -> Demands.refuses(() -> call.accept(called)))) {
+            throw Demands.notRefused(text);
         }
     }
 }

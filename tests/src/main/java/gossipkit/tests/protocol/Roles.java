@@ -4,7 +4,6 @@ import gossipkit.net.Address;
 import gossipkit.net.Outgoing;
 import gossipkit.sim.Cluster;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Which members of a group are played by the check, lie, or have a clock that is off. Members are numbered from 1. */
 public final class Roles {
@@ -91,12 +91,8 @@ public final class Roles {
 
     private static <P> P lyingMember(Class<P> type, P member, Liar liar) {
         return proxy(type, (proxy, method, arguments) -> {
-            try {
-                Object result = method.invoke(member, arguments);
-                return result instanceof List<?> actions ? falsified(actions, liar) : result;
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
+            Object result = ReflectionSupport.invokeMethod(method, member, arguments);
+            return result instanceof List<?> actions ? falsified(actions, liar) : result;
         });
     }
 

@@ -6,6 +6,7 @@ import gossipkit.sim.Cluster;
 import gossipkit.sim.Invariant;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.sim.Step;
+import gossipkit.tests.Demands;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import gossipkit.tests.TracedRun;
@@ -135,11 +136,11 @@ public final class SimulatedGroup<P> {
     public void demandRefused(int node, String text, Consumer<P> call) {
         List<Boolean> refused = new ArrayList<>();
         cluster.call(node, text, member -> {
-            refused.add(Guard.refuses(() -> call.accept(member)));
+            refused.add(Demands.refuses(() -> call.accept(member)));
             return List.of();
         });
         if (refused.contains(false)) {
-            throw Guard.notRefused(text);
+            throw Demands.notRefused(text);
         }
     }
 

@@ -219,15 +219,10 @@ public final class ObservedGate {
      */
     public void demandRefused(String call, Consumer<Seal> withNull) {
         Holdings.takeOffer();
-        String outcome = "no exception";
-        try {
-            withNull.accept(gate);
-        } catch (NullPointerException refused) {
-            outcome = "NullPointerException";
-        }
-        scene.tale().called(keys.self(), call + " -> " + outcome);
-        if (!outcome.equals("NullPointerException")) {
-            throw new RuleBroken("R1", call + " to throw a NullPointerException", outcome);
+        boolean refused = Demands.refuses(() -> withNull.accept(gate));
+        scene.tale().called(keys.self(), call + " -> " + (refused ? "NullPointerException" : "no exception"));
+        if (!refused) {
+            throw Demands.notRefused(call);
         }
     }
 

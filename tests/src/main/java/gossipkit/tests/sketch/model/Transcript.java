@@ -9,7 +9,6 @@ import gossipkit.tests.Subject;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Moment;
 import gossipkit.tests.story.Story;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * The calls of a run, for its report. The grader's own record would not do: it cannot tell sketches with equal settings
@@ -57,20 +57,18 @@ public final class Transcript implements Run {
                         call(name, sketch, method, arguments == null ? new Object[0] : arguments));
     }
 
-    private Object call(String name, Sketch sketch, Method method, Object[] arguments) throws Throwable {
+    private Object call(String name, Sketch sketch, Method method, Object[] arguments) {
         int number = calls.size() + 1;
         Supplier<String> call = () -> Stream.of(arguments)
                 .map(argument -> Texts.value(argument, settings))
                 .collect(Collectors.joining(", ", method.getName() + "(", ")"));
         Supplier<String> outcome = () -> " threw an exception";
         try {
-            Object result = method.invoke(sketch, arguments);
+            Object result = ReflectionSupport.invokeMethod(method, sketch, arguments);
             // The sketch may change a set that it has returned.
             Object kept = result instanceof Set<?> items ? new LinkedHashSet<>(items) : result;
             outcome = () -> method.getReturnType() == void.class ? "" : " -> " + Texts.value(kept, settings);
             return result;
-        } catch (InvocationTargetException e) {
-            throw e.getCause();
         } finally {
             Supplier<String> ending = outcome;
             calls.add(() -> new Event.Called(number, name, call.get() + ending.get() + chosenHash(arguments), false));

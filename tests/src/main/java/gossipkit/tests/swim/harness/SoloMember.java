@@ -335,14 +335,7 @@ public final class SoloMember {
     /** Whether a call throws a NullPointerException. */
     public boolean refuses(String text, Consumer<MembershipProtocol> call) {
         trace.called(now, text);
-        return guarded(text, () -> {
-            try {
-                call.accept(protocol);
-                return false;
-            } catch (NullPointerException refused) {
-                return true;
-            }
-        });
+        return guarded(text, () -> gossipkit.tests.Demands.refuses(() -> call.accept(protocol)));
     }
 
     Actions call(String text, Supplier<List<GossipAction>> call) {
