@@ -254,14 +254,8 @@ public class AntiEntropyChecks {
 
     /** That member hears that those are DEAD. */
     private static void bury(Cluster cluster, int node, Set<Integer> dead) {
-        cluster.act(running -> {
-            MemberUpdate[] deaths = dead.stream()
-                    .sorted()
-                    .map(other ->
-                            new MemberUpdate(running.id(other), MemberState.DEAD, 0, running.address(other), Map.of()))
-                    .toArray(MemberUpdate[]::new);
-            running.deliver(node == 1 ? 2 : 1, node, Peer.sync(deaths));
-        });
+        List<Peer> peers = dead.stream().sorted().map(Peer::number).toList();
+        cluster.tell(node, Peer.sync(Peer.claims(peers, MemberState.DEAD, 0)));
     }
 
     private static void demandToBecomeWhole(Cluster cluster) {

@@ -89,9 +89,7 @@ public class AutoTuneChecks {
         AdvancedMember member = among(50, TUNED);
         member.autoTune();
         demandEqual("U2", "fanout among 50:", 4, member.config().fanout());
-        MemberUpdate[] changes = IntStream.rangeClosed(2, gone + 1)
-                .mapToObj(number -> stranger(number, state, 1))
-                .toArray(MemberUpdate[]::new);
+        MemberUpdate[] changes = Peer.claims(Peer.numbers(2, gone + 1), state, 1);
         member.solo().receive(Peer.number(200), Peer.sync(changes));
         member.autoTune();
         int expected = state == MemberState.ALIVE ? 4 : 3;

@@ -7,7 +7,6 @@ import gossipkit.sim.ProtocolCrash;
 import gossipkit.sim.ScheduleSearch;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.swim.GossipConfig;
-import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
@@ -179,7 +178,7 @@ public class DeadTransitionChecks {
             throw ofFalseDeath.addedTo(death);
         }
         for (int viewer = 1; viewer < members; viewer++) {
-            Optional<MemberState> held = cluster.belief(viewer, members).map(Member::state);
+            Optional<MemberState> held = cluster.state(viewer, members);
             if (held.filter(Active::is).isPresent()) {
                 String expected = "node" + viewer + " to hold node" + members + " DEAD, 40 s after its crash";
                 RuleBroken unnoticed =
@@ -234,7 +233,7 @@ public class DeadTransitionChecks {
                 running.deliver(2, 1, Peer.gossip(Peer.number(3).suspect(0)));
             });
             cluster.runForSeconds(1);
-            Optional<MemberState> held = cluster.belief(1, 3).map(Member::state);
+            Optional<MemberState> held = cluster.state(1, 3);
             cluster.demandOf(
                     3,
                     "T3.on-time",

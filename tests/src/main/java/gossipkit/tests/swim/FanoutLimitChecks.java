@@ -11,7 +11,6 @@ import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.Ping;
-import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
@@ -31,7 +30,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -277,19 +275,9 @@ public class FanoutLimitChecks {
                 running.deliver(1, 3, Peer.gossip(Peer.number(3).suspect(0)));
             });
             cluster.runForSeconds(1);
-            demandHeardOf(cluster, 1, 2);
-            demandHeardOf(cluster, 3, 2);
+            cluster.demandRenewed("G4.news-arrives", 1, 2);
+            cluster.demandRenewed("G4.news-arrives", 3, 2);
         });
-    }
-
-    private static void demandHeardOf(Cluster cluster, int viewer, int about) {
-        Optional<Member> held = cluster.belief(viewer, about);
-        cluster.demandOf(
-                about,
-                "G4.news-arrives",
-                held.filter(member -> member.incarnation() >= 1).isPresent(),
-                "node" + viewer + " to hold node" + about + " at incarnation 1 or higher",
-                held.map(Wording::of).orElse("nothing"));
     }
 
     @Property(tries = Histories.COUNT)

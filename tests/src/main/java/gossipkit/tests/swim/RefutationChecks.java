@@ -20,7 +20,6 @@ import gossipkit.tests.swim.harness.Invariants;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Storm;
-import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
@@ -211,7 +210,7 @@ public class RefutationChecks {
                 .act(running -> running.pause(members, Duration.ofSeconds(2L * members + 5)));
         cluster.runForSeconds(2L * members);
         for (int viewer = 1; viewer < members && declaredDead; viewer++) {
-            tell(cluster, viewer, Peer.number(members).dead(0));
+            cluster.tell(viewer, Peer.gossip(Peer.number(members).dead(0)));
         }
         cluster.runForSeconds(4);
         demand(
@@ -227,11 +226,6 @@ public class RefutationChecks {
         return Cluster.talkative(members, seed).withConfig(PATIENT.withFanout(members));
     }
 
-    /** Another member delivers that claim. */
-    private static void tell(Cluster cluster, int viewer, MemberUpdate claim) {
-        cluster.act(running -> running.deliver(viewer == 1 ? 2 : 1, viewer, Peer.gossip(claim)));
-    }
-
     @Property(tries = 1)
     @Check(rules = {"S4", "L3"})
     void whoeverRestartsIsOneOfTheClusterAgain(
@@ -239,10 +233,8 @@ public class RefutationChecks {
             @ForAll @IntRange(max = 1000) int seed,
             @ForAll @IntRange(max = 40) int secondsDown) {
         Cluster cluster = new Cluster(patient(members, seed), Invariants.ownedIncarnations());
-        tell(
-                cluster.introduceAll().runForSeconds(2),
-                members,
-                Peer.number(members).suspect(0));
+        cluster.introduceAll().runForSeconds(2);
+        cluster.tell(members, Peer.gossip(Peer.number(members).suspect(0)));
         cluster.runForSeconds(4).act(running -> running.crash(members)).runForSeconds(secondsDown);
         cluster.act(running -> {
             running.restart(members);
@@ -282,7 +274,7 @@ public class RefutationChecks {
         if (cluster.isMember(about)) {
             cluster.demandState("M1.views-converge", viewer, about, MemberState.ALIVE);
         } else {
-            Optional<MemberState> held = cluster.belief(viewer, about).map(Member::state);
+            Optional<MemberState> held = cluster.state(viewer, about);
             boolean alive = held.equals(Optional.of(MemberState.ALIVE));
             cluster.demandOf(
                     about,
@@ -305,21 +297,13 @@ public class RefutationChecks {
                     Invariants.onlyGreaterClaimsWin(),
                     Invariants.ownedIncarnations(),
                     Invariants.noSelfDoubt());
-            cluster.introduceAll().act(running -> {
-                for (int node = 1; node <= 3; node++) {
-                    running.deliver(
-                            node == 1 ? 2 : 1, node, Peer.gossip(Peer.number(3).suspect(0)));
-                }
-            });
+            cluster.introduceAll();
+            for (int node = 1; node <= 3; node++) {
+                cluster.tell(node, Peer.gossip(Peer.number(3).suspect(0)));
+            }
             cluster.runForSeconds(1);
             for (int viewer = 1; viewer <= 3; viewer++) {
-                Optional<Member> held = cluster.belief(viewer, 3);
-                cluster.demandOf(
-                        3,
-                        "S1.refutation-reaches-all",
-                        held.filter(member -> member.incarnation() >= 1).isPresent(),
-                        "node" + viewer + " to hold node3 at incarnation 1 or higher",
-                        held.map(Wording::of).orElse("nothing"));
+                cluster.demandRenewed("S1.refutation-reaches-all", viewer, 3);
             }
         });
     }

@@ -6,9 +6,7 @@ import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
 
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
-import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
-import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
@@ -77,8 +75,7 @@ public class SuspicionTimeoutChecks {
                 .withProbeTimeout(Duration.ofMillis(100L * timeoutTenths))
                 .withSuspicionMultiplier(multiplier);
         Scene scene = Scene.judging(config, TASK, "T2").learns(Peer.numbers(2, others + 1));
-        scene.hears(
-                Peer.numbers(31, 30 + dead).stream().map(peer -> peer.dead(0)).toArray(MemberUpdate[]::new));
+        scene.hears(Peer.claims(Peer.numbers(31, 30 + dead), MemberState.DEAD, 0));
         if (byHearsay) {
             scene.hears(Peer.number(2).suspect(0));
         } else {
@@ -208,7 +205,7 @@ public class SuspicionTimeoutChecks {
         cluster.introduceAll().runForSeconds(3).act(running -> running.crash(members));
         cluster.runForSeconds(2L * members + 2);
         for (int viewer = 1; viewer < members; viewer++) {
-            Optional<MemberState> held = cluster.belief(viewer, members).map(Member::state);
+            Optional<MemberState> held = cluster.state(viewer, members);
             cluster.demandOf(
                     members,
                     "P5.crash-is-suspected",
@@ -220,7 +217,7 @@ public class SuspicionTimeoutChecks {
         boolean told = cluster.sent()
                 .flatMap(sent -> ((GossipMessage) sent.message()).updates().stream())
                 .anyMatch(claim -> claim.state() == MemberState.SUSPECT);
-        boolean dead = cluster.belief(1, members).map(Member::state).equals(Optional.of(MemberState.DEAD));
+        boolean dead = cluster.state(1, members).equals(Optional.of(MemberState.DEAD));
         demandNoSymptom(
                 "T1",
                 dead && !reported && !told,

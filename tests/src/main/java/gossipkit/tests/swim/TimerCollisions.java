@@ -3,6 +3,7 @@ package gossipkit.tests.swim;
 import gossipkit.swim.GossipAction;
 import gossipkit.swim.GossipAction.ScheduleTimer;
 import gossipkit.swim.GossipConfig;
+import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
@@ -62,8 +63,7 @@ final class TimerCollisions {
     }
 
     private static List<GossipAction> suspectAll(Scene scene, long incarnation) {
-        MemberUpdate[] claims =
-                SUSPECTS.stream().map(peer -> peer.suspect(incarnation)).toArray(MemberUpdate[]::new);
+        MemberUpdate[] claims = Peer.claims(SUSPECTS, MemberState.SUSPECT, incarnation);
         return scene.receive(SUSPECTS.get(0), Peer.sync(claims)).all();
     }
 }

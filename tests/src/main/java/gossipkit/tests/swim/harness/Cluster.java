@@ -20,10 +20,10 @@ import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
+import gossipkit.tests.protocol.Guard;
 import gossipkit.tests.swim.Active;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -179,11 +179,7 @@ public final class Cluster {
 
     /** Everybody is told at once of everybody. */
     public Cluster introduceAll() {
-        MemberUpdate[] everybody = new MemberUpdate[settings.members()];
-        for (int node = 1; node <= settings.members(); node++) {
-            everybody[node - 1] =
-                    new MemberUpdate(simulation.id(node), MemberState.ALIVE, 0, simulation.address(node), Map.of());
-        }
+        MemberUpdate[] everybody = Peer.claims(Peer.numbers(1, size()), MemberState.ALIVE, 0);
         for (int node = 1; node <= settings.members(); node++) {
             int receiver = node;
             int sender = node == 1 ? settings.members() : 1;
@@ -192,10 +188,20 @@ public final class Cluster {
         return this;
     }
 
+    /** A member gets a message at once: from node1, or from node2 if it is node1 itself. */
+    public Cluster tell(int node, GossipMessage message) {
+        return act(running -> running.deliver(node == 1 ? 2 : 1, node, message));
+    }
+
     /** What one member holds of another. */
     public Optional<Member> belief(int viewer, int about) {
         MemberId id = simulation.id(about);
         return members(viewer).stream().filter(member -> member.id().equals(id)).findFirst();
+    }
+
+    /** The state of one member in the view of another. */
+    public Optional<MemberState> state(int viewer, int about) {
+        return belief(viewer, about).map(Member::state);
     }
 
     /**
@@ -215,6 +221,13 @@ public final class Cluster {
                 held.map(Member::state).equals(Optional.of(state)),
                 "node" + viewer + " to hold node" + about + " " + state,
                 held.map(Wording::of).orElse("nothing known of node" + about));
+    }
+
+    /** Demands that one member has heard of a raised incarnation of another. */
+    public void demandRenewed(String rule, int viewer, int about) {
+        Optional<Member> held = belief(viewer, about);
+        boolean renewed = held.filter(member -> member.incarnation() >= 1).isPresent();
+        demandOf(about, rule, renewed, "node" + viewer + " to hold node" + about + " at incarnation 1 or higher", held);
     }
 
     /**
@@ -264,7 +277,7 @@ public final class Cluster {
 
     /** Whether it runs and has not left: whether the others should hold it ALIVE. */
     public boolean isMember(int node) {
-        boolean left = belief(node, node).map(Member::state).equals(Optional.of(MemberState.LEFT));
+        boolean left = state(node, node).equals(Optional.of(MemberState.LEFT));
         return simulation.isRunning(node) && !left;
     }
 
@@ -290,11 +303,7 @@ public final class Cluster {
 
     List<Member> members(int viewer) {
         MembershipProtocol protocol = simulation.node(viewer);
-        try {
-            return List.copyOf(protocol.allMembers());
-        } catch (Exception | StackOverflowError thrown) {
-            throw new ProtocolCrash(simulation.name(viewer), "allMembers()", thrown);
-        }
+        return Guard.call(simulation.name(viewer), "allMembers()", () -> List.copyOf(protocol.allMembers()));
     }
 
     private <T> T guarded(Supplier<T> part) {

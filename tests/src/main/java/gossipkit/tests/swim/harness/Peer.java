@@ -91,6 +91,11 @@ public record Peer(MemberId id, Address address) {
         return new MemberUpdate(id, state, incarnation, address, metadata);
     }
 
+    /** The same claim about each of those peers. */
+    public static MemberUpdate[] claims(List<Peer> peers, MemberState state, long incarnation) {
+        return peers.stream().map(peer -> peer.claim(state, incarnation)).toArray(MemberUpdate[]::new);
+    }
+
     /** This peer is said to be ALIVE. */
     public MemberUpdate alive(long incarnation) {
         return claim(MemberState.ALIVE, incarnation);

@@ -229,9 +229,7 @@ public final class SoloMember {
 
     /** Hears that those peers are ALIVE, at that incarnation. */
     public Actions learns(List<Peer> peers, long incarnation) {
-        MemberUpdate[] claims =
-                peers.stream().map(peer -> peer.alive(incarnation)).toArray(MemberUpdate[]::new);
-        return receive(peers.get(0), Peer.sync(claims));
+        return receive(peers.get(0), Peer.sync(Peer.claims(peers, MemberState.ALIVE, incarnation)));
     }
 
     /** Hears that those peers are ALIVE, and then has periods until all news has been passed on. */

@@ -3,6 +3,7 @@ package gossipkit.tests.swim.history;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
+import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
@@ -84,9 +85,7 @@ public final class Scene {
 
     /** It hears that those peers are ALIVE, at incarnation 0. */
     public Scene learns(List<Peer> others) {
-        receive(
-                others.get(0),
-                Peer.sync(others.stream().map(peer -> peer.alive(0)).toArray(MemberUpdate[]::new)));
+        receive(others.get(0), Peer.sync(Peer.claims(others, MemberState.ALIVE, 0)));
         return this;
     }
 

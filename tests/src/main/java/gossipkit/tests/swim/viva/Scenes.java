@@ -129,11 +129,7 @@ public final class Scenes implements Supplier<List<Scene>> {
 
     private static Actor among(Stage stage) {
         Actor node1 = new Actor(stage, 2);
-        node1.hear(
-                3,
-                Peer.numbers(2, stage.draw(3, 4)).stream()
-                        .map(peer -> peer.alive(0))
-                        .toArray(MemberUpdate[]::new));
+        node1.hear(3, Peer.claims(Peer.numbers(2, stage.draw(3, 4)), MemberState.ALIVE, 0));
         return node1;
     }
 }
