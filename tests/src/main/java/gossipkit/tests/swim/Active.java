@@ -25,7 +25,8 @@ public final class Active {
         return suspicionTime(member.config(), others);
     }
 
-    static Duration suspicionTime(GossipConfig config, int others) {
+    /** T2: how long a suspect may take to refute with those settings. */
+    public static Duration suspicionTime(GossipConfig config, int others) {
         return config.probeTimeout().multipliedBy((long) config.suspicionMultiplier() * sizeFactor(others));
     }
 }

@@ -180,11 +180,7 @@ public class AntiEntropyChecks {
                 1,
                 member.antiEntropySync().sends().size());
         Actions goodbye = member.solo().leave();
-        demandEqual(
-                "L1",
-                "Gossip that says goodbye:",
-                3,
-                goodbye.sends(Gossip.class).size());
+        demandEqual("L1", "Gossip that says goodbye:", 3, goodbye.count(Gossip.class));
         demandEqual(
                 "A4",
                 "actions of antiEntropySync after leave:",

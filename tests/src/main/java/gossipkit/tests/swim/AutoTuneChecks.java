@@ -136,23 +136,14 @@ public class AutoTuneChecks {
                 "U1",
                 "Gossip about new metadata:",
                 config.fanout(),
-                member.solo().updateMetadata("a", "b").sends(Gossip.class).size());
-        Duration suspicion =
-                config.probeTimeout().multipliedBy((long) config.suspicionMultiplier() * Active.sizeFactor(others));
+                member.solo().updateMetadata("a", "b").count(Gossip.class));
+        Duration suspicion = Active.suspicionTime(config, others);
         demandEqual("U1", "suspicionTimeout():", suspicion, member.suspicionTimeout());
         member.solo().tick();
         Actions before = member.solo().advance(config.probeTimeout().minus(MILLISECOND));
-        demandEqual(
-                "U1",
-                "PingReqs before probeTimeout:",
-                0,
-                before.sends(PingReq.class).size());
+        demandEqual("U1", "PingReqs before probeTimeout:", 0, before.count(PingReq.class));
         Actions after = member.solo().advance(MILLISECOND.multipliedBy(2));
-        demandEqual(
-                "U1",
-                "PingReqs after probeTimeout:",
-                3,
-                after.sends(PingReq.class).size());
+        demandEqual("U1", "PingReqs after probeTimeout:", 3, after.count(PingReq.class));
     }
 
     @Property(tries = 30)

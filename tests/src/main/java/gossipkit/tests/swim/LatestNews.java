@@ -1,7 +1,5 @@
 package gossipkit.tests.swim;
 
-import gossipkit.swim.GossipMessage.Sync;
-import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.swim.harness.Actions;
@@ -58,8 +56,6 @@ final class LatestNews {
     }
 
     private static boolean sendsFromQueue(Actions actions) {
-        int views = actions.sends(Sync.class).size()
-                + actions.sends(SyncRequest.class).size();
-        return actions.sends().size() > views;
+        return !actions.sends().stream().allMatch(Actions::isWholeView);
     }
 }

@@ -171,11 +171,7 @@ public class PiggybackPriorityChecks {
         int sent = first.and(quietened(member)).transmissionsAbout(subject).size();
         demandEqual("Q3", "messages that carry the news:", multiplier * Active.sizeFactor(others), sent);
         Actions quiet = member.solo().answeredTick();
-        demandEqual(
-                "Q3",
-                "Gossip in a tick after that:",
-                0,
-                quiet.sends(Gossip.class).size());
+        demandEqual("Q3", "Gossip in a tick after that:", 0, quiet.count(Gossip.class));
     }
 
     /** All that is left has been sent more often than it still has to be, just as often, or less often. */

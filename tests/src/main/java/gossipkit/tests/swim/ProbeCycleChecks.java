@@ -91,30 +91,18 @@ public class ProbeCycleChecks {
     void sameInputsGiveSameActions(@ForAll("inputs") List<Input> script) {
         SoloMember one = SoloMember.start(PATIENT).forTask(TASK);
         SoloMember other = SoloMember.start(PATIENT).forTask(TASK);
-        demandEqual(
-                "D1",
-                "the actions of a second member with the same inputs, for the Sync:",
-                one.learns(Peer.numbers(2, 5)),
-                other.learns(Peer.numbers(2, 5)));
+        demandSame("the Sync", one.learns(Peer.numbers(2, 5)), other.learns(Peer.numbers(2, 5)));
         Actions firstTick = one.tick();
-        demandEqual(
-                "P1.one-ping-per-tick",
-                "Pings in the first tick:",
-                1,
-                firstTick.sends(Ping.class).size());
-        demandEqual("D1", "the actions of a second member with the same inputs, for a tick:", firstTick, other.tick());
+        demandEqual("P1.one-ping-per-tick", "Pings in the first tick:", 1, firstTick.count(Ping.class));
+        demandSame("a tick", firstTick, other.tick());
         for (Input input : script) {
-            demandEqual(
-                    "D1",
-                    "the actions of a second member with the same inputs, for " + input + ":",
-                    input.play(one),
-                    input.play(other));
+            demandSame(input.toString(), input.play(one), input.play(other));
         }
-        demandEqual(
-                "D1",
-                "the actions of a second member with the same inputs, for a tick:",
-                one.nextTick(),
-                other.nextTick());
+        demandSame("a tick", one.nextTick(), other.nextTick());
+    }
+
+    private static void demandSame(String input, Actions first, Actions second) {
+        demandEqual("D1", "the actions of a second member with the same inputs, for " + input + ":", first, second);
     }
 
     @Provide

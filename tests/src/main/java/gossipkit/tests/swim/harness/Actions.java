@@ -55,6 +55,11 @@ public record Actions(List<GossipAction> all) {
         return sends;
     }
 
+    /** How many messages of that kind are sent. */
+    public int count(Class<? extends GossipMessage> kind) {
+        return sends(kind).size();
+    }
+
     /** The messages of that kind. */
     public <M extends GossipMessage> List<M> messages(Class<M> kind) {
         List<M> messages = new ArrayList<>();
@@ -108,7 +113,7 @@ public record Actions(List<GossipAction> all) {
 
     /** Every copy of a claim about that peer in Ping, Ack, PingReq or Gossip: those that count as transmissions. */
     public List<MemberUpdate> transmissionsAbout(Peer peer) {
-        return claims(only(Send.class).filter(send -> isCounted(send.message())))
+        return claims(only(Send.class).filter(send -> !isWholeView(send)))
                 .filter(claim -> claim.id().equals(peer.id()))
                 .toList();
     }
@@ -118,8 +123,9 @@ public record Actions(List<GossipAction> all) {
         return only(Send.class).anyMatch(send -> !send.message().updates().isEmpty());
     }
 
-    private static boolean isCounted(GossipMessage message) {
-        return !(message instanceof Sync) && !(message instanceof SyncRequest);
+    /** Whether a message carries a view, and not updates from the queue. */
+    public static boolean isWholeView(Send send) {
+        return send.message() instanceof Sync || send.message() instanceof SyncRequest;
     }
 
     private static Stream<MemberUpdate> claims(Stream<Send> sends) {

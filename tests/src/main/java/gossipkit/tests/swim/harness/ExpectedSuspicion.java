@@ -17,7 +17,7 @@ public record ExpectedSuspicion(Duration min, int confirmationsMax) {
     /** At a member that counts so many others, the suspect included. */
     public static ExpectedSuspicion among(int others, GossipConfig config) {
         int multiplier = config.suspicionMultiplier();
-        Duration min = config.probeTimeout().multipliedBy((long) multiplier * Active.sizeFactor(others));
+        Duration min = Active.suspicionTime(config, others);
         return new ExpectedSuspicion(min, Math.min(multiplier - 2, others - 1));
     }
 

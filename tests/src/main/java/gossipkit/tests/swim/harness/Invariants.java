@@ -8,8 +8,6 @@ import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
-import gossipkit.swim.GossipMessage.Sync;
-import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
@@ -38,7 +36,7 @@ public final class Invariants {
     /** P1: no tick pings two members. */
     public static RuleInvariant onePingPerTick() {
         return new RuleInvariant("P1.one-ping-per-tick", "at most one Ping in a tick", step -> {
-            int pings = actions(step).sends(Ping.class).size();
+            int pings = actions(step).count(Ping.class);
             return found(step.isTick() && pings > 1, step, pings + " Pings");
         });
     }
@@ -99,7 +97,7 @@ public final class Invariants {
                 "G1.within-bounds", "at most maxPiggyback updates in a message, one for each member", step -> {
                     for (Send send : actions(step).sends()) {
                         List<MemberUpdate> updates = send.message().updates();
-                        boolean whole = send.message() instanceof Sync || send.message() instanceof SyncRequest;
+                        boolean whole = Actions.isWholeView(send);
                         long members = updates.stream()
                                 .map(MemberUpdate::id)
                                 .distinct()
@@ -117,9 +115,9 @@ public final class Invariants {
         return new RuleInvariant(
                 "G3.every-call-within-fanout", "at most fanout messages in one call, answers not counted", step -> {
                     Actions actions = actions(step);
-                    int unasked = actions.sends(Gossip.class).size();
+                    int unasked = actions.count(Gossip.class);
                     if (step.isTick()) {
-                        unasked += actions.sends(Ping.class).size();
+                        unasked += actions.count(Ping.class);
                     }
                     return found(unasked > config.fanout(), step, unasked + " messages");
                 });
@@ -196,28 +194,23 @@ public final class Invariants {
                 "P3.each-ping-gets-its-ack",
                 "one Ack at once, with the seq of the Ping and the own id as from",
                 step -> {
-                    List<Ack> acks = actions(step).messages(Ack.class);
                     GossipMessage message = step.message().orElse(null);
                     if (message instanceof Ping ping) {
-                        return found(
-                                !isAnswered(step, ping.seq(), acks),
-                                step,
-                                Wording.withSenders(actions(step).sends(Ack.class)));
+                        return wrongAnswer(step, ping.seq());
                     } else if (message instanceof PingReq request
                             && request.target().equals(step.member())) {
-                        return found(
-                                !isAnswered(step, request.seq(), acks),
-                                step,
-                                Wording.withSenders(actions(step).sends(Ack.class)));
+                        return wrongAnswer(step, request.seq());
                     }
                     return Optional.empty();
                 });
     }
 
-    private static boolean isAnswered(SwimStep step, long seq, List<Ack> acks) {
-        return acks.size() == 1
+    private static Optional<String> wrongAnswer(SwimStep step, long seq) {
+        List<Ack> acks = actions(step).messages(Ack.class);
+        boolean answered = acks.size() == 1
                 && acks.get(0).seq() == seq
                 && acks.get(0).from().equals(step.member());
+        return found(!answered, step, Wording.withSenders(actions(step).sends(Ack.class)));
     }
 
     /** P7: a relay forwards the Ack of each target to whoever asked, once. */

@@ -123,21 +123,17 @@ public final class Wording {
 
     /** Some actions, or {@code nothing}. */
     public static String ofAll(List<? extends GossipAction> actions) {
-        return actions.isEmpty()
-                ? "nothing"
-                : actions.stream().map(Wording::of).limit(LIST_MAX).collect(Collectors.joining("; "))
-                        + more(actions.size(), "; ");
+        return series(actions, Wording::of);
     }
 
     /** Some messages with all their fields but the updates: {@code Ack(seq 7, from node1) to node2}; or {@code nothing}. */
     public static String withSenders(List<Send> sends) {
-        return sends.isEmpty()
-                ? "nothing"
-                : sends.stream()
-                                .limit(LIST_MAX)
-                                .map(send -> fieldsOf(send.message()) + " to " + receiver(send.to()))
-                                .collect(Collectors.joining("; "))
-                        + more(sends.size(), "; ");
+        return series(sends, send -> fieldsOf(send.message()) + " to " + receiver(send.to()));
+    }
+
+    private static <T> String series(List<T> all, Function<T, String> wording) {
+        String shown = all.stream().limit(LIST_MAX).map(wording).collect(Collectors.joining("; "));
+        return all.isEmpty() ? "nothing" : shown + more(all.size(), "; ");
     }
 
     private static String fieldsOf(GossipMessage message) {

@@ -1,5 +1,7 @@
 package gossipkit.tests.swim.model;
 
+import static gossipkit.tests.swim.harness.Actions.isWholeView;
+
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberUpdate;
@@ -86,14 +88,14 @@ final class NewsQueue {
         fullCalls += sends.isAnyFull() ? 1 : 0;
         int limit = limit(view.clusterSize() + deaths);
         sends.forEachCopy((send, claim) -> {
-            if (!Sends.isWholeView(send) && !sends.isCompulsory(send, claim.id())) {
+            if (!isWholeView(send) && !sends.isCompulsory(send, claim.id())) {
                 judgeCopy(send, claim, limit);
                 countCopy(claim, 1);
             }
         });
         sends.forEachCopy((send, claim) -> {
-            if (Sends.isWholeView(send) || sends.isCompulsory(send, claim.id())) {
-                countCopy(claim, Sends.isWholeView(send) ? 0 : 1);
+            if (isWholeView(send) || sends.isCompulsory(send, claim.id())) {
+                countCopy(claim, isWholeView(send) ? 0 : 1);
             }
         });
         // A second copy in one message breaks G1. Whether the member has counted it is no matter of G2.

@@ -1,5 +1,7 @@
 package gossipkit.tests.swim.model;
 
+import static gossipkit.tests.swim.harness.Actions.isWholeView;
+
 import gossipkit.net.Address;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
@@ -9,7 +11,6 @@ import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.GossipMessage.Sync;
-import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
@@ -215,9 +216,5 @@ final class Sends {
             return Clause.P3_NO_OTHER_ACK;
         }
         return message instanceof Sync ? Clause.J2 : Clause.J1_NOTHING_ELSE;
-    }
-
-    static boolean isWholeView(Send send) {
-        return send.message() instanceof Sync || send.message() instanceof SyncRequest;
     }
 }

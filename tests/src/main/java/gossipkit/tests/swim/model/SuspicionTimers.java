@@ -126,7 +126,7 @@ final class SuspicionTimers {
     }
 
     private Duration delay(int size) {
-        return config.probeTimeout().multipliedBy((long) config.suspicionMultiplier() * Active.sizeFactor(size - 1));
+        return Active.suspicionTime(config, size - 1);
     }
 
     /** Whether the suspect may be declared dead now. */
