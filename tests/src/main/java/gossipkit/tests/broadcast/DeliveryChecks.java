@@ -77,11 +77,7 @@ public class DeliveryChecks {
         Actions found = member.broadcast(payload);
         List<Deliver> delivered = found.delivered();
         String clause = delivered.isEmpty() ? "B3.delivered" : "B3.nothing-else";
-        demand(
-                clause,
-                delivered.size() == 1,
-                "one Deliver of the new message",
-                member.words().of(found));
+        member.demand(clause, delivered.size() == 1, "one Deliver of the new message", found);
         Gossip said = new Gossip(delivered.get(0).id(), payload);
         member.demandSpread(Member.SELF, said, found, 2, 3);
         return said;
@@ -98,11 +94,7 @@ public class DeliveryChecks {
             Gossip news = new Gossip(id, HELLO);
             Actions found = member.hear(2, news);
             boolean isNew = id.equals(first) || !found.delivered().isEmpty();
-            demand(
-                    "B2.unknown-id-is-new",
-                    isNew,
-                    "a Deliver of " + id + ", which is not " + first,
-                    member.words().of(found));
+            member.demand("B2.unknown-id-is-new", isNew, "a Deliver of " + id + ", which is not " + first, found);
             member.demandSpread(2, news, found, 3);
         }
     }

@@ -1,6 +1,5 @@
 package gossipkit.tests.broadcast;
 
-import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.broadcast.harness.Messages.gossip;
 import static gossipkit.tests.broadcast.harness.Messages.graft;
 
@@ -61,11 +60,7 @@ public class MemoryChecks {
         member.broadcast(Bytes.of());
         Actions second = member.broadcast(Bytes.of());
         member.demandActions("M1.oldest-is-forgotten", Actions.NONE, member.hear(2, graft(gossip(1))));
-        demand(
-                "B3.delivered",
-                second.delivered().size() == 1,
-                "one Deliver of the new message",
-                member.words().of(second));
+        member.demand("B3.delivered", second.delivered().size() == 1, "one Deliver of the new message", second);
         Deliver own = second.delivered().get(0);
         Gossip said = new Gossip(own.id(), own.payload());
         member.demandActions("M1.newest-are-remembered", Actions.NONE.send(said, 2), member.hear(2, graft(said)));

@@ -109,11 +109,7 @@ public class RepairChecks {
     private static void demandOneGraft(Member member, Duration time, String ifSilent, String when) {
         Actions found = member.pass(time);
         String clause = found.all().isEmpty() ? ifSilent : "G2.one-holder-per-wait";
-        demand(
-                clause,
-                found.all().size() == 1,
-                "one Graft " + when,
-                member.words().of(found));
+        member.demand(clause, found.all().size() == 1, "one Graft " + when, found);
     }
 
     @Example

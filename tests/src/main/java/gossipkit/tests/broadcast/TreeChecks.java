@@ -1,6 +1,5 @@
 package gossipkit.tests.broadcast;
 
-import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.broadcast.harness.Messages.PRUNE;
@@ -46,11 +45,7 @@ public class TreeChecks {
     void whoSendsADuplicateIsTold() {
         Member member = new Member(2, 3);
         Actions first = member.hear(2, gossip(1));
-        demand(
-                "B3.delivered",
-                first.delivered().size() == 1,
-                "one Deliver of m1",
-                member.words().of(first));
+        member.demand("B3.delivered", first.delivered().size() == 1, "one Deliver of m1", first);
         Actions second = member.hear(3, gossip(1));
         boolean isLazy = member.protocol().lazyPeers().contains(Member.address(3));
         boolean isTold = second.receivers(Prune.class).contains(Member.address(3));

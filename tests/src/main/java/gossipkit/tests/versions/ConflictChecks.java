@@ -1,6 +1,7 @@
 package gossipkit.tests.versions;
 
 import static gossipkit.tests.Demands.demandEqual;
+import static gossipkit.tests.versions.harness.Demands.demandContext;
 import static gossipkit.tests.versions.harness.Demands.demandValue;
 import static gossipkit.tests.versions.harness.Demands.demandValues;
 import static gossipkit.tests.versions.harness.Values.NOTHING;
@@ -117,11 +118,7 @@ public class ConflictChecks {
             register.write(NOTHING, value);
         }
         demandValues(After.WRITE, register, values);
-        demandEqual(
-                "E1",
-                "context after 200 writes",
-                upTo("a", MANY),
-                register.read().context());
+        demandContext("E1", "context after 200 writes", upTo("a", MANY), register);
     }
 
     @Example

@@ -3,6 +3,7 @@ package gossipkit.tests.versions;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandRefused;
 import static gossipkit.tests.versions.harness.Demands.demandAnswer;
+import static gossipkit.tests.versions.harness.Demands.demandContext;
 import static gossipkit.tests.versions.harness.Demands.demandValues;
 import static gossipkit.tests.versions.harness.Values.NOTHING;
 import static gossipkit.tests.versions.harness.Values.ONE;
@@ -76,11 +77,7 @@ public class DeleteChecks {
         demandValues(After.MERGE, b, Bytes.of());
         a.delete(a.read().context());
         demandValues(After.DELETE, a);
-        demandEqual(
-                "E1",
-                "context after a write and a delete",
-                upTo("a", 2),
-                a.read().context());
+        demandContext("E1", "context after a write and a delete", upTo("a", 2), a);
     }
 
     @Example

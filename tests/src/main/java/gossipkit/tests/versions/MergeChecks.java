@@ -2,6 +2,7 @@ package gossipkit.tests.versions;
 
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandRefused;
+import static gossipkit.tests.versions.harness.Demands.demandContext;
 import static gossipkit.tests.versions.harness.Demands.demandValues;
 import static gossipkit.tests.versions.harness.Values.NOTHING;
 import static gossipkit.tests.versions.harness.Values.ONE;
@@ -50,11 +51,7 @@ public class MergeChecks {
         demandValues(After.MERGE, b, THREE);
         a.merge(old);
         demandValues(After.MERGE, a, THREE);
-        demandEqual(
-                "M1",
-                "events that a knows, the same as b",
-                b.read().context(),
-                a.read().context());
+        demandContext("M1", "events that a knows, the same as b", b.read().context(), a);
     }
 
     @Example
@@ -89,7 +86,7 @@ public class MergeChecks {
         order.forEach(number -> c.merge(states.get(number)));
         demandValues(After.MERGE, c, TWO, THREE);
         Context all = new Context(Map.of("a", 2L, "b", 1L));
-        demandEqual("M1", "events that c knows", all, c.read().context());
+        demandContext("M1", "events that c knows", all, c);
     }
 
     @Provide
@@ -119,11 +116,7 @@ public class MergeChecks {
         a.write(b.read().context(), TWO);
         a.merge(b.state());
         demandValues(After.MERGE, a, TWO);
-        demandEqual(
-                "E2",
-                "events that a knows",
-                new Context(Map.of("a", 1L, "b", 1L)),
-                a.read().context());
+        demandContext("E2", "events that a knows", new Context(Map.of("a", 1L, "b", 1L)), a);
     }
 
     @Example

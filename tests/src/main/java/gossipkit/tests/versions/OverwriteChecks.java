@@ -2,6 +2,7 @@ package gossipkit.tests.versions;
 
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandRefused;
+import static gossipkit.tests.versions.harness.Demands.demandContext;
 import static gossipkit.tests.versions.harness.Demands.demandValues;
 import static gossipkit.tests.versions.harness.Values.NOTHING;
 import static gossipkit.tests.versions.harness.Values.ONE;
@@ -97,7 +98,6 @@ public class OverwriteChecks {
     }
 
     private static void demandKnown(String rule, Register register, Context expected) {
-        demandEqual(
-                rule, "context that read() returns", expected, register.read().context());
+        demandContext(rule, "context that read() returns", expected, register);
     }
 }

@@ -1,7 +1,7 @@
 package gossipkit.tests.versions;
 
-import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.versions.harness.Demands.demandAnswer;
+import static gossipkit.tests.versions.harness.Demands.demandContext;
 import static gossipkit.tests.versions.harness.Demands.demandValues;
 import static gossipkit.tests.versions.harness.Values.NOTHING;
 import static gossipkit.tests.versions.harness.Values.ONE;
@@ -50,13 +50,9 @@ public class RestartChecks {
         b.merge(lost.state());
         Register a = Subject.make(Register.class, "a");
         a.merge(b.state());
-        demandEqual("M1", "events that a knows", upTo("a", 2), a.read().context());
+        demandContext("M1", "events that a knows", upTo("a", 2), a);
         a.write(NOTHING, THREE);
-        demandEqual(
-                "E1",
-                "events that a knows after a write",
-                upTo("a", 3),
-                a.read().context());
+        demandContext("E1", "events that a knows after a write", upTo("a", 3), a);
         b.merge(a.state());
         demandValues("E1.name-is-new", b, TWO, THREE);
     }
@@ -68,7 +64,7 @@ public class RestartChecks {
         Context ann = lost.write(lost.write(NOTHING, ONE), TWO);
         Register a = Subject.make(Register.class, "a");
         demandAnswer("answer to a client that has seen {a=2}", upTo("a", 3), a.write(ann, THREE));
-        demandEqual("E1", "events that a knows", upTo("a", 3), a.read().context());
+        demandContext("E1", "events that a knows", upTo("a", 3), a);
     }
 
     @Property(tries = Scripts.TRIES)

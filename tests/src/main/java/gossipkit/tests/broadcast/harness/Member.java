@@ -11,6 +11,7 @@ import gossipkit.net.Bytes;
 import gossipkit.sim.Cluster;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.sim.Step;
+import gossipkit.tests.Demands;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
@@ -180,6 +181,11 @@ public final class Member {
         }
     }
 
+    /** Demands something of actions, and shows them if it does not hold. */
+    public void demand(String rule, boolean holds, String expected, Actions found) {
+        Demands.demand(rule, holds, expected, words.of(found));
+    }
+
     /** It should deliver a new message from that peer, and send it to those. */
     public void demandSpread(int from, Gossip message, int... to) {
         demandSpread(from, message, hear(from, message), to);
@@ -198,9 +204,7 @@ public final class Member {
     /** Hears a new message in a check of a later task. A copy back to the sender is left out: task 1 charges for it. */
     public Actions hearNew(int from, Gossip message) {
         Send back = new Send(address(from), message);
-        return new Actions(hear(from, message).all().stream()
-                .filter(action -> !action.equals(back))
-                .toList());
+        return hear(from, message).only(action -> !action.equals(back));
     }
 
     /** It should answer a duplicate from that peer with Prune, and with nothing else. */

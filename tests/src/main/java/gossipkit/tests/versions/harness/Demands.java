@@ -1,5 +1,7 @@
 package gossipkit.tests.versions.harness;
 
+import static gossipkit.tests.Demands.demandEqual;
+
 import gossipkit.net.Bytes;
 import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
@@ -74,6 +76,11 @@ public final class Demands {
         if (!found.contains(value)) {
             throw new RuleBroken(rule, value + " among the values that read() returns", found.toString());
         }
+    }
+
+    /** Demands the context that {@code read()} returns. */
+    public static void demandContext(String rule, String what, Context expected, Register register) {
+        demandEqual(rule, what, expected, register.read().context());
     }
 
     /** Rule A1: write or delete should have returned that context. */
