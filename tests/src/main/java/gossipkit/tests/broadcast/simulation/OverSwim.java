@@ -158,19 +158,15 @@ public final class OverSwim implements SimulatedLab<Layers> {
 
     @Override
     public Picture picture() {
-        Picture tree = broadcast.picture();
-        return new Picture(
-                tree.members(),
-                tree.links(),
-                tree.right(),
-                tree.informed(),
-                tree.curves(),
-                List.of(
-                        new MessageLook(List.of("Gossip"), Colour.GOSSIP),
-                        new MessageLook(List.of("IHave"), Colour.PROBE),
-                        new MessageLook(List.of("Graft", "Prune"), Colour.SYNC),
-                        new MessageLook(List.of(SWIM), Colour.HELP)),
-                "SWIM tells each member who else is alive, and whoever is alive is a peer in the tree. "
-                        + tree.about());
+        List<MessageLook> messages = List.of(
+                new MessageLook(List.of("Gossip"), Colour.GOSSIP),
+                new MessageLook(List.of("IHave"), Colour.PROBE),
+                new MessageLook(List.of("Graft", "Prune"), Colour.SYNC),
+                new MessageLook(List.of(SWIM), Colour.HELP));
+        return broadcast
+                .picture()
+                .withMessages(
+                        messages,
+                        "SWIM tells each member who else is alive, and whoever is alive is a peer in the tree. ");
     }
 }

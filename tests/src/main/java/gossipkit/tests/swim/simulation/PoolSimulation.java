@@ -151,18 +151,11 @@ public final class PoolSimulation implements SimulatedLab<PoolMember> {
 
     @Override
     public Picture picture() {
-        Picture flat = swim.picture();
-        return new Picture(
-                flat.members(),
-                flat.links(),
-                flat.right(),
-                flat.informed(),
-                flat.curves(),
-                List.of(
-                        new MessageLook(List.of("Ping", "Ack", "PingReq"), Colour.PROBE),
-                        new MessageLook(List.of("Gossip"), Colour.GOSSIP),
-                        new MessageLook(List.of("Sync", "SyncRequest"), Colour.SYNC),
-                        new MessageLook(List.of(SLOW_POOL), Colour.HELP)),
-                ABOUT + flat.about());
+        List<MessageLook> messages = List.of(
+                new MessageLook(List.of("Ping", "Ack", "PingReq"), Colour.PROBE),
+                new MessageLook(List.of("Gossip"), Colour.GOSSIP),
+                new MessageLook(List.of("Sync", "SyncRequest"), Colour.SYNC),
+                new MessageLook(List.of(SLOW_POOL), Colour.HELP));
+        return swim.picture().withMessages(messages, ABOUT);
     }
 }
