@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Shrinkable;
 
 /**
@@ -74,6 +75,11 @@ public final class Scripts {
                     ? write(name, number, awkward, UnaryOperator.identity())
                     : write(name, number % LARGE, large, UnaryOperator.identity());
         });
+    }
+
+    /** Histories of 1 to {@code lengthMax} steps. Each length is equally likely, where jqwik prefers short lists. */
+    public static <T> Arbitrary<List<T>> uniform(Arbitrary<T> step, int lengthMax) {
+        return step.list().ofMinSize(1).ofMaxSize(lengthMax).withSizeDistribution(RandomDistribution.uniform());
     }
 
     private static <T> Shrinkable<List<T>> write(

@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.RandomDistribution;
 
 /**
  * A generated step of a {@link History}.
@@ -231,15 +230,12 @@ public record Input(Kind kind, int peer, int message, int millis) implements Sim
     }
 
     private static Arbitrary<List<Input>> tame(Kind... kinds) {
-        return Combinators.combine(
+        Arbitrary<Input> input = Combinators.combine(
                         Arbitraries.of(kinds),
                         Arbitraries.integers().between(2, PEER_MAX),
                         Arbitraries.integers().between(0, MESSAGE_MAX),
                         Arbitraries.of(50, 200, 500, 20, 130))
-                .as(Input::new)
-                .list()
-                .ofMinSize(1)
-                .ofMaxSize(LENGTH_MAX)
-                .withSizeDistribution(RandomDistribution.uniform());
+                .as(Input::new);
+        return Scripts.uniform(input, LENGTH_MAX);
     }
 }

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.RandomDistribution;
 
 /**
  * A generated step of a run.
@@ -284,17 +283,14 @@ public record Step(Action action, String replica, String peer, String key, int n
     }
 
     private static Arbitrary<List<Step>> tame(int lengthMax, List<String> replicas, Action... actions) {
-        return Combinators.combine(
+        Arbitrary<Step> step = Combinators.combine(
                         Arbitraries.of(actions),
                         Arbitraries.of(replicas),
                         Arbitraries.of(replicas),
                         Arbitraries.of(KEYS),
                         Arbitraries.integers().between(0, NUMBER_MAX),
                         Arbitraries.of(Content.ONE, Content.TWO, Content.EMPTY, Content.DELETED))
-                .as(Step::new)
-                .list()
-                .ofMinSize(1)
-                .ofMaxSize(lengthMax)
-                .withSizeDistribution(RandomDistribution.uniform());
+                .as(Step::new);
+        return Scripts.uniform(step, lengthMax);
     }
 }

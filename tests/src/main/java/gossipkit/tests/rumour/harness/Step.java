@@ -15,7 +15,6 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.RandomDistribution;
 
 /**
  * A generated step of a conversation between ann, who is under test, and her peers.
@@ -191,13 +190,10 @@ public record Step(Kind kind, int peer, int first, int last) implements Simplifi
 
     private static Arbitrary<List<Step>> conversations(int rumourCount, int peers, int lengthMax, Kind... kinds) {
         Arbitrary<Integer> rumours = Arbitraries.integers().between(0, rumourCount - 1);
-        return Combinators.combine(
+        Arbitrary<Step> step = Combinators.combine(
                         Arbitraries.of(kinds), Arbitraries.integers().between(0, peers - 1), rumours, rumours)
-                .as(Step::new)
-                .list()
-                .ofMinSize(1)
-                .ofMaxSize(lengthMax)
-                .withSizeDistribution(RandomDistribution.uniform());
+                .as(Step::new);
+        return Scripts.uniform(step, lengthMax);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package gossipkit.tests.seal.harness;
 
+import gossipkit.tests.Scripts;
 import gossipkit.tests.Simplifiable;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.RandomDistribution;
 
 /**
  * A generated message on its way to the gate under test.
@@ -36,13 +36,11 @@ public record Delivery(boolean forged, String from, String origin, int ahead, in
             List<String> origins,
             Arbitrary<Integer> ahead,
             Arbitrary<Integer> waits) {
-        return Combinators.combine(forged, Arbitraries.of(neighbours), Arbitraries.of(origins), ahead, waits)
+        Arbitrary<Delivery> delivery = Combinators.combine(
+                        forged, Arbitraries.of(neighbours), Arbitraries.of(origins), ahead, waits)
                 .as((isForged, from, origin, number, wait) ->
-                        new Delivery(isForged, isForged ? Scene.MALLORY : from, origin, number, wait))
-                .list()
-                .ofMinSize(1)
-                .ofMaxSize(LENGTH_MAX)
-                .withSizeDistribution(RandomDistribution.uniform());
+                        new Delivery(isForged, isForged ? Scene.MALLORY : from, origin, number, wait));
+        return Scripts.uniform(delivery, LENGTH_MAX);
     }
 
     @Override

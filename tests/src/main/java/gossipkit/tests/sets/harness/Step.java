@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Tuple;
 
 /**
@@ -183,11 +182,8 @@ public record Step(Action action, String replica, String element, int box, boole
             Arbitrary<Action> actions, List<String> replicas, int boxes, Arbitrary<Boolean> whole) {
         Arbitrary<Integer> box = Arbitraries.integers().between(0, boxes - 1);
         Arbitrary<String> elements = Arbitraries.of("milk", "bread");
-        return Combinators.combine(actions, Arbitraries.of(replicas), elements, box, whole)
-                .as(Step::new)
-                .list()
-                .ofMinSize(1)
-                .ofMaxSize(LENGTH_MAX)
-                .withSizeDistribution(RandomDistribution.uniform());
+        Arbitrary<Step> step = Combinators.combine(actions, Arbitraries.of(replicas), elements, box, whole)
+                .as(Step::new);
+        return Scripts.uniform(step, LENGTH_MAX);
     }
 }

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.RandomDistribution;
 
 /**
  * A generated step of a {@link History}.
@@ -280,15 +279,12 @@ public record Step(Action action, String replica, int client, String from) imple
     }
 
     private static Arbitrary<List<Step>> tame(List<String> replicas, Action... actions) {
-        return Combinators.combine(
+        Arbitrary<Step> step = Combinators.combine(
                         Arbitraries.of(actions),
                         Arbitraries.of(replicas),
                         Arbitraries.integers().between(1, CLIENTS),
                         Arbitraries.of(replicas))
-                .as(Step::new)
-                .list()
-                .ofMinSize(1)
-                .ofMaxSize(LENGTH_MAX)
-                .withSizeDistribution(RandomDistribution.uniform());
+                .as(Step::new);
+        return Scripts.uniform(step, LENGTH_MAX);
     }
 }
