@@ -3,9 +3,6 @@ package gossipkit.tests.repair;
 import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
 import gossipkit.repair.RepairConfig;
-import gossipkit.repair.RepairMessage;
-import gossipkit.repair.RepairMessage.Buckets;
-import gossipkit.repair.RepairMessage.Entries;
 import gossipkit.repair.RepairMessage.Hashes;
 import gossipkit.tests.Subject;
 import gossipkit.tests.repair.harness.Letter;
@@ -73,14 +70,10 @@ public final class SyncCosts {
         int hashes = 0;
         int entries = 0;
         for (Letter letter : letters) {
-            RepairMessage message = letter.message();
-            if (message instanceof Hashes some) {
+            if (letter.message() instanceof Hashes some) {
                 hashes += some.hashes().size();
-            } else if (message instanceof Buckets some) {
-                entries += some.entries().size();
-            } else {
-                entries += ((Entries) message).entries().size();
             }
+            entries += letter.entries().size();
         }
         return text("%,d / %,d", hashes, entries);
     }

@@ -1,11 +1,11 @@
 package gossipkit.tests.seal;
 
+import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.seal.harness.Scene.ALICE;
 
 import gossipkit.seal.SealConfig;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
-import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Simplifiable;
 import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
@@ -98,9 +98,6 @@ public class RestartChecks {
     }
 
     private static void demandAbove(String rule, long earlier, long number) {
-        if (number <= earlier) {
-            throw new RuleBroken(
-                    rule, "a number above " + earlier + ", which alice has used before", String.valueOf(number));
-        }
+        demand(rule, number > earlier, "a number above " + earlier + ", which alice has used before", number);
     }
 }

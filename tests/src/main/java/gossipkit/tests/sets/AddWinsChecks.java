@@ -1,5 +1,6 @@
 package gossipkit.tests.sets;
 
+import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.sets.harness.Demands.demandElements;
 
 import gossipkit.sets.Dot;
@@ -7,7 +8,6 @@ import gossipkit.sets.SetReplica;
 import gossipkit.sets.SetState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
-import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.sets.harness.History;
@@ -51,10 +51,8 @@ public class AddWinsChecks {
         a.add("milk");
         SetState state = a.state();
         Dot first = new Dot("a", 1);
-        if (!state.seen(first) || state.alive().containsKey(first)) {
-            throw new RuleBroken(
-                    "E2.old-dots-die", "a:1 dead in the state of a: seen, and not alive", state.toString());
-        }
+        boolean dead = state.seen(first) && !state.alive().containsKey(first);
+        demand("E2.old-dots-die", dead, "a:1 dead in the state of a: seen, and not alive", state);
     }
 
     private static void swapStates(SetReplica a, SetReplica b) {

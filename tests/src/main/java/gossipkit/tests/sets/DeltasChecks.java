@@ -1,5 +1,6 @@
 package gossipkit.tests.sets;
 
+import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.sets.harness.Demands.demandElements;
 
@@ -8,7 +9,6 @@ import gossipkit.sets.SetReplica;
 import gossipkit.sets.SetState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
-import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.sets.harness.History;
@@ -73,10 +73,8 @@ public class DeltasChecks {
                 "elements alive in what add(bread) returned",
                 "[bread]",
                 "" + delta.alive().values());
-        if (delta.seen(new Dot("a", 1))) {
-            throw new RuleBroken(
-                    "D1.nothing-else", "nothing of a:1 from add(bread), which did not change it", delta.toString());
-        }
+        boolean tellsOfMilk = delta.seen(new Dot("a", 1));
+        demand("D1.nothing-else", !tellsOfMilk, "nothing of a:1 from add(bread), which did not change it", delta);
         demandEqual(
                 "D1.nothing-else",
                 "counts that add(bread) changed",
@@ -89,9 +87,8 @@ public class DeltasChecks {
     void whoChangesNothingTellsNothing() {
         SetReplica a = Subject.make(SetReplica.class, "a");
         a.add("milk");
-        if (a.remove("milk").equals(SetState.empty())) {
-            throw new RuleBroken("D1.all-that-changed", "a:1 dead in what remove(milk) returned", "nothing");
-        }
+        boolean silent = a.remove("milk").equals(SetState.empty());
+        demand("D1.all-that-changed", !silent, "a:1 dead in what remove(milk) returned", "nothing");
         demandEqual("D1.nothing-else", "result of removing it once more", SetState.empty(), a.remove("milk"));
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.tests.sets;
 
+import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.sets.harness.Demands.demandElements;
@@ -100,9 +101,7 @@ public class MergeChecks {
         if (!tellsOfRemoval) {
             throw removalUntold(news);
         }
-        if (found.contains("milk")) {
-            throw new RuleBroken("M1.dead-dot-dies", "no milk in a after b has removed it", "it is still there");
-        }
+        demand("M1.dead-dot-dies", !found.contains("milk"), "no milk in a after b has removed it", "it is still there");
     }
 
     private static RuleBroken removalUntold(SetState ofB) {
@@ -158,9 +157,7 @@ public class MergeChecks {
     }
 
     private static void demandSeen(String rule, String replica, SetState state, Dot dot) {
-        if (!state.seen(dot)) {
-            throw new RuleBroken(rule, dot + " seen in the state of " + replica, state.toString());
-        }
+        demand(rule, state.seen(dot), dot + " seen in the state of " + replica, state);
     }
 
     @Example

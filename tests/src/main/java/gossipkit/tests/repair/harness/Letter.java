@@ -34,7 +34,7 @@ public record Letter(long number, long at, String from, String to, RepairMessage
     }
 
     /** The entries that it brings. */
-    Map<String, Entry> entries() {
+    public Map<String, Entry> entries() {
         if (message instanceof RepairMessage.Buckets shown) {
             return shown.entries();
         }
