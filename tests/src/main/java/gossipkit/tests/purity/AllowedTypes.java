@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 /** The types that may be used, as the lists beside this class have them. */
 final class AllowedTypes {
 
+    /** The allowed types in which one run of a test could leave something for the next. */
+    static final AllowedTypes STATEFUL = new AllowedTypes(Stream.empty(), "stateful-types.txt");
+
     private final Pattern allowed;
     private final Map<String, Boolean> answers = new HashMap<>();
 
@@ -53,7 +56,7 @@ final class AllowedTypes {
         return answers.computeIfAbsent(name, unknown -> isListed(name) || isExceptionOfJavaBase(name));
     }
 
-    private boolean isListed(String name) {
+    boolean isListed(String name) {
         int nested = name.indexOf('$');
         String outermost = nested < 0 ? name : name.substring(0, nested);
         // A facade of jqwik leads into its engine, and a subclass could replace it for all later runs.

@@ -126,4 +126,9 @@ public final class Gate {
         rewritten.putAll(placeholders.classes());
         return rewritten;
     }
+
+    /** Whether a test could keep data from one run to the next in the allowed type with this internal name. */
+    public static boolean hasStaticState(String type) {
+        return AllowedTypes.STATEFUL.isListed(type.replace('/', '.'));
+    }
 }
