@@ -24,6 +24,19 @@
 </ul>
 </section>
 @endif
+@if(rows.stream().anyMatch(TestsClassReport.Row::needsReview))
+<section class="card stack" aria-labelledby="failing">
+<h2 id="failing">Many tests fail on the reference</h2>
+<p>In these submissions, at least ${TestsClassReport.MANY_FAILING} tests or rows fail on the reference, or tests lose
+mutants by contradicting each other. The cause may be a misread rule, or guessing. Read the tests.</p>
+<ul>
+@for(var row : rows.stream().filter(TestsClassReport.Row::needsReview).toList())
+<li class="quoted">@if(named)<a href="${row.link()}">${TestsClassReport.name(row)}</a>@else Submission ${rows.indexOf(row) + 1}@endif: score ${row.score()};
+failing tests and rows: ${row.failing()}; mutants not counted: ${row.report().disputed()}</li>
+@endfor
+</ul>
+</section>
+@endif
 <section class="card stack" aria-labelledby="submissions">
 <h2 id="submissions">Submissions</h2>
 <p>${graded} of ${rows.size()} were graded. A test is wrong if it fails on a correct implementation.</p>

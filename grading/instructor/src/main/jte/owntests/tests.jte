@@ -51,9 +51,9 @@ Your tests kill ${report.killed()} of ${report.mutants().size()} mutants.</p>
 @for(var test : report.tests())
 <tr>
 <th scope="row" class="quoted">${test.name()}
-@if(test.fault().isPresent())
-<p class="soft">${test.fault().get().text()}</p>
-@endif
+@for(String note : OwnTestsText.notes(test))
+<p class="soft">${note}</p>
+@endfor
 </th>
 <td class="number right">
 @if(test.fault().isPresent())
@@ -73,7 +73,7 @@ ${test.kills().size()}
 @for(var rule : report.rules())
 <h3>${rule.rule().id()}
 @template.piece.badge(
-    text = rule.isTouched() ? rule.killed() + " of " + rule.mutants().size() + " killed" : "no test touches it",
+    text = rule.isTouched() || !report.knowsAllAnswers() ? rule.killed() + " of " + rule.mutants().size() + " killed" : "no test touches it",
     tone = rule.killed() == rule.mutants().size() ? Tone.GOOD : rule.isTouched() ? Tone.WARN : Tone.BAD)
 </h3>
 <p>${rule.rule().sentence()}</p>

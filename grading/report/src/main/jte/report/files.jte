@@ -6,6 +6,9 @@
 <section class="card stack" aria-labelledby="files">
 <h2 id="files">Files</h2>
 <p>Graded: <strong class="quoted">${FilesText.graded(files)}</strong></p>
+@for(String remark : files.remarks())
+<p class="quoted">${remark}</p>
+@endfor
 @if(!files.passedOver().isEmpty())
 <p>Passed over:</p>
 <ul>

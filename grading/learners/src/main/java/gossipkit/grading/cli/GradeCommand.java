@@ -113,10 +113,8 @@ final class GradeCommand implements Callable<Integer> {
         Optional<Item> item = Optional.ofNullable(itemId).map(id -> item(lab, id));
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
         Seed seed = seedOption.seed();
-        // The checks are looked up while the subject is compiled. A thread of the common pool would not find them:
-        // it does not inherit the class loader of a course.
-        CompletableFuture<Grader> grader =
-                CompletableFuture.supplyAsync(() -> equipment.grader(lab), work -> new Thread(work).start());
+        // The checks are looked up while the subject is compiled.
+        CompletableFuture<Grader> grader = CompletableFuture.supplyAsync(() -> equipment.grader(lab));
         GradeReport full = isolation.with(
                 equipment, subject, (loader, where) -> grade(grader, subject, loader, where, seed.value(), item));
         GradeReport report = new LearnersView(hidden.shown(), !seed.hidden()).of(full);

@@ -76,10 +76,13 @@ record TestsAtHome(TestResults results) {
 
     String warnings(Paint paint) {
         StringBuilder text = new StringBuilder();
+        results.remarks().forEach(remark -> text.append("  " + remark + "\n"));
         if (!failed().isEmpty()) {
             text.append("  these tests do not pass on your class\n");
-            failed().forEach(test -> text.append("    " + paint.bad(test.name()) + "\n      ")
-                    .append(test.fault().orElseThrow().text() + "\n"));
+            for (OwnTest test : failed()) {
+                text.append("    " + paint.bad(test.name()) + "\n");
+                test.faults().forEach(fault -> text.append("      " + fault.text() + "\n"));
+            }
             text.append(WHY_TESTS_FAIL);
         }
         if (!results.leftOut().isEmpty()) {
@@ -90,7 +93,7 @@ record TestsAtHome(TestResults results) {
     }
 
     private List<OwnTest> failed() {
-        return results.tests().stream().filter(test -> test.fault().isPresent()).toList();
+        return results.tests().stream().filter(test -> !test.faults().isEmpty()).toList();
     }
 
     /** Whether every test would be graded, and passes. */

@@ -53,18 +53,15 @@ class OddSubmissionsTest {
         handInWhatCanBeGraded();
         handInWhatCannot();
 
-        // What can be graded holds the same text in many forms, and two more compile until their package is seen.
+        // What can be graded holds the same text in many forms, and two more differ in their package line.
         assertThat(batch())
-                .contains("31 submissions: 18 not passed, 5 NOT_FOUND, 7 UNREADABLE, 1 AMBIGUOUS", "graded now: 3;");
+                .contains("31 submissions: 19 not passed, 4 NOT_FOUND, 7 UNREADABLE, 1 AMBIGUOUS", "graded now: 3;");
 
         Map<String, String> reasons = reasons();
         reasons.values().removeIf("GRADED"::equals);
         assertThat(reasons)
                 .containsExactlyInAnyOrderEntriesOf(Map.ofEntries(
                         entry("package", FILE + " is in package swim, not gossipkit.exercise.swim"),
-                        entry(
-                                "default",
-                                FILE + " names no package: begin it with \"package gossipkit.exercise.swim;\""),
                         entry(
                                 "twice",
                                 "twice has different versions of the class GossipProtocol: a/" + FILE + ", b/" + FILE
@@ -82,6 +79,7 @@ class OddSubmissionsTest {
     }
 
     private void handInWhatCanBeGraded() throws IOException {
+        write("default/" + FILE, TEXT.replace("package gossipkit.exercise.swim;", ""));
         for (String name : List.of("Müller, Jörg", "=SUM(A1)", "O'Brien \"Bob\"", "-rf", "a b", "山田太郎")) {
             write(name + "/" + FILE, TEXT);
         }
@@ -102,7 +100,7 @@ class OddSubmissionsTest {
 
     private void handInWhatCannot() throws IOException {
         write("package/" + FILE, TEXT.replace("package gossipkit.exercise.swim;", "package swim;"));
-        write("default/" + FILE, TEXT.replace("package gossipkit.exercise.swim;", ""));
+
         write("twice/a/" + FILE, TEXT);
         write("twice/b/" + FILE, TEXT.replace("return 0;", "return 1;"));
         write("nothing.zip", Archives.zip(Map.of()));

@@ -12,9 +12,15 @@ import java.util.regex.Pattern;
  * @param passedOver the first files that were not compiled, copies first
  * @param morePassedOver how many more of these there are
  * @param notUtf8 the compiled files that are in another encoding, by the names that the compiler gives them
+ * @param remarks on the compiled files, in sentences; missing in older cached grades
  */
 public record FileSelection(
-        String graded, List<String> helpers, List<PassedOver> passedOver, int morePassedOver, List<String> notUtf8) {
+        String graded,
+        List<String> helpers,
+        List<PassedOver> passedOver,
+        int morePassedOver,
+        List<String> notUtf8,
+        List<String> remarks) {
 
     private static final int PASSED_OVER_MAX = 20;
     private static final int CHARS_MAX = 200;
@@ -43,11 +49,12 @@ public record FileSelection(
         morePassedOver += Math.max(0, passedOver.size() - PASSED_OVER_MAX);
         passedOver = passedOver.stream().limit(PASSED_OVER_MAX).toList();
         notUtf8 = List.copyOf(notUtf8);
+        remarks = remarks == null ? List.of() : List.copyOf(remarks);
     }
 
-    /** Whether there was nothing to choose: the graded file has that name, and no file was passed over. */
+    /** Whether there was nothing to choose or remark: the graded file has that name, and no file was passed over. */
     public boolean isObvious(String expectedName) {
-        return graded.equals(expectedName) && passedOver.isEmpty();
+        return graded.equals(expectedName) && passedOver.isEmpty() && remarks.isEmpty();
     }
 
     /** The compiler's errors, after a line about the encoding if that can be their cause. */

@@ -10,12 +10,35 @@ import java.util.Optional;
  * @param fault why it scores nothing, if so
  * @param kills the mutants that it kills; none if it has a fault
  * @param reaches the other mutants that give one of its calls another answer than the reference; none if it has a fault
+ * @param wrongRows the rows that fail on a correct implementation, while its other rows count
+ * @param contradictedBy the tests that fail on the reference, but not on a mutant on which this test fails
+ * @param disputed the mutants that it does not kill for that reason
  */
-public record OwnTest(String name, Optional<Fault> fault, List<String> kills, List<String> reaches) {
+public record OwnTest(
+        String name,
+        Optional<Fault> fault,
+        List<String> kills,
+        List<String> reaches,
+        List<Fault> wrongRows,
+        List<String> contradictedBy,
+        List<String> disputed) {
 
-    /** Copies the lists. */
+    /** Copies the lists. Older cached grades lack the last three. */
     public OwnTest {
         kills = List.copyOf(kills);
         reaches = List.copyOf(reaches);
+        wrongRows = wrongRows == null ? List.of() : List.copyOf(wrongRows);
+        contradictedBy = contradictedBy == null ? List.of() : List.copyOf(contradictedBy);
+        disputed = disputed == null ? List.of() : List.copyOf(disputed);
+    }
+
+    /** A test that scores nothing. */
+    public static OwnTest wrong(String name, Fault fault) {
+        return new OwnTest(name, Optional.of(fault), List.of(), List.of(), List.of(), List.of(), List.of());
+    }
+
+    /** The fault of the whole test, or else those of its rows. */
+    public List<Fault> faults() {
+        return fault.map(List::of).orElse(wrongRows);
     }
 }

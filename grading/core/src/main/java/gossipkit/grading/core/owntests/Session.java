@@ -4,7 +4,6 @@ import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.host.Protocol;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,11 +38,6 @@ final class Session implements TestProcess.Answers, AutoCloseable {
         this.computed = computed;
         this.deadline = computed.get().plus(Limits.COMPUTING_OF_RUN);
         implementation.beginRun(secret);
-    }
-
-    /** The CPU time of this thread so far. */
-    static Duration ofThisThread() {
-        return Duration.ofNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
     }
 
     @Override

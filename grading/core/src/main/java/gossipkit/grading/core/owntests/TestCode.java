@@ -17,7 +17,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.Remapper;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LdcInsnNode;
@@ -32,16 +35,29 @@ final class TestCode {
 
     private final Map<String, ClassNode> classes = new TreeMap<>();
     private final SubjectSources sources;
+    private boolean reachesStaticState;
 
     TestCode(SubjectSources sources, CompiledTests tests) {
         this.sources = sources;
+        Remapper calls = new Remapper(Opcodes.ASM9) {
+            @Override
+            public String mapMethodName(String owner, String name, String descriptor) {
+                reachesStaticState |= Gate.hasStaticState(owner);
+                return name;
+            }
+        };
         tests.classes().forEach((name, bytes) -> {
             ClassNode type = new ClassNode();
-            new ClassReader(bytes).accept(type, ClassReader.SKIP_FRAMES);
+            new ClassReader(bytes).accept(new ClassRemapper(type, calls), ClassReader.SKIP_FRAMES);
             if (!Gate.namesForbiddenType(type.name)) {
                 classes.put(name, type);
             }
         });
+    }
+
+    /** Whether any of the classes calls a type in which it could keep data from one run to the next. */
+    boolean reachesStaticState() {
+        return reachesStaticState;
     }
 
     /** The binary names of the learner's classes. */

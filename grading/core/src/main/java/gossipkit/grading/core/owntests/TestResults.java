@@ -8,16 +8,18 @@ import java.util.List;
  *
  * @param tests those that have run, by name
  * @param leftOut the others, and further code that is not graded, as they stand in the sources
+ * @param remarks on the sources, in sentences; they cost no points
  */
-public record TestResults(List<OwnTest> tests, List<LeftOut> leftOut) {
+public record TestResults(List<OwnTest> tests, List<LeftOut> leftOut, List<String> remarks) {
 
     /** Of tests that could not be graded. */
-    public static final TestResults NONE = new TestResults(List.of(), List.of());
+    public static final TestResults NONE = new TestResults(List.of(), List.of(), List.of());
 
-    /** Copies the lists. */
+    /** Copies the lists. Older cached grades have no remarks. */
     public TestResults {
         tests = List.copyOf(tests);
         leftOut = List.copyOf(leftOut);
+        remarks = remarks == null ? List.of() : List.copyOf(remarks);
     }
 
     /** How many tests are left out. */

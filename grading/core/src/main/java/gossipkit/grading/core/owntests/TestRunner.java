@@ -1,5 +1,7 @@
 package gossipkit.grading.core.owntests;
 
+import static java.util.function.Predicate.not;
+
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
@@ -8,14 +10,17 @@ import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.sandbox.TestResult;
 import gossipkit.grading.core.submission.CompiledTests;
+import gossipkit.grading.core.submission.DefaultPackage;
 import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -30,7 +35,7 @@ public final class TestRunner {
     private final TestCode code;
     private final List<OwnTest> results = new ArrayList<>();
     private final List<LeftOut> leftOut;
-    private final Set<String> earned = new HashSet<>();
+    private final Set<Implementation> earned = new HashSet<>();
 
     private TestRunner(SubjectSources sources, CompiledTests compiled) {
         this.sources = sources;
@@ -71,13 +76,7 @@ public final class TestRunner {
         List<Test> tests = runner.find(process);
         if (!tests.isEmpty()) {
             TestBench ready = bench.get();
-            Rounds rounds = Rounds.of(sources, ready.reference(), seed);
-            Duration deadline = Session.ofThisThread().plus(Limits.COMPUTING_OF_TESTS);
-            Trial.Setting setting = new Trial.Setting(process, ready, linked, rounds, tests.size(), deadline);
-            for (int done = 0; done < tests.size(); done++) {
-                runner.run(tests.get(done), setting);
-                progress.ended(done + 1, tests.size());
-            }
+            runner.run(tests, new Runs(process, linked), ready, Rounds.of(sources, ready.reference(), seed), progress);
         }
         return runner.results();
     }
@@ -92,23 +91,74 @@ public final class TestRunner {
         return all.stream().limit(Limits.TESTS).toList();
     }
 
-    private void run(Test test, Trial.Setting setting) {
-        try {
-            OwnTest result = new Trial(setting, test).run(earned);
-            earned.addAll(result.kills());
-            results.add(result);
-        } catch (Trial.Rejected rejected) {
-            TestResult result = rejected.result();
-            LeftOut where = result.line() > 0
-                    ? LeftOut.trapped(Optional.of(test.name()), result.file(), result.line(), result.message())
-                    : atItsName(test, Verdict.FORBIDDEN, result.message());
-            if (result.trapped()) {
-                leftOut.add(where);
-            } else {
-                Fault fault = new Fault(rejected.on(), result.outcome(), result.message(), where.place());
-                results.add(new OwnTest(test.name(), Optional.of(fault), List.of(), List.of()));
+    private void run(List<Test> tests, Runs runs, TestBench bench, Rounds rounds, Progress progress) {
+        Contradictions contradictions = new Contradictions(runs, bench, rounds);
+        Map<Test, Trial> passed = new LinkedHashMap<>();
+        for (Test test : tests) {
+            try {
+                Trial trial = new Trial(runs, bench, rounds, test, contradictions);
+                trial.findKills();
+                passed.put(test, trial);
+            } catch (Rejected rejected) {
+                reject(test, rejected);
             }
+            progress.ended(tests.indexOf(test), tests.size());
         }
+        // A slow test at the end must not use up the time that the kills of the others still need.
+        runs.renewBudget();
+        try {
+            contradictions.search();
+            runs.restart();
+            passed.forEach((test, trial) -> confirm(test, trial, contradictions, tests.size()));
+        } catch (Rejected outOfTime) {
+            passed.keySet().forEach(test -> reject(test, outOfTime));
+        }
+        progress.ended(tests.size(), tests.size());
+        results.sort(Comparator.comparing(OwnTest::name));
+    }
+
+    /** A mutant that another test has earned gives no more points, so that kill is not confirmed. */
+    private void confirm(Test test, Trial trial, Contradictions contradictions, int tests) {
+        List<Implementation> disputed = contradictions.forfeitedBy(test);
+        List<Implementation> kills =
+                trial.killed().stream().filter(not(disputed::contains)).toList();
+        try {
+            trial.confirm(kills.stream().filter(not(earned::contains)).toList(), tests, code.reachesStaticState());
+            earned.addAll(kills);
+            results.add(new OwnTest(
+                    test.name(),
+                    Optional.empty(),
+                    kills.stream().map(Implementation::name).toList(),
+                    trial.reached(),
+                    trial.wrongRows().stream().map(row -> fault(test, row)).toList(),
+                    contradictions.contradicting(test),
+                    disputed.stream().map(Implementation::name).toList()));
+        } catch (Rejected rejected) {
+            reject(test, rejected);
+        }
+    }
+
+    private void reject(Test test, Rejected rejected) {
+        if (rejected.result().trapped()) {
+            leftOut.add(where(test, rejected.result()));
+        } else {
+            results.add(OwnTest.wrong(test.name(), fault(test, rejected)));
+        }
+    }
+
+    private Fault fault(Test test, Rejected rejected) {
+        TestResult result = rejected.result();
+        return new Fault(
+                rejected.on(),
+                result.outcome(),
+                result.message(),
+                where(test, result).place());
+    }
+
+    private LeftOut where(Test test, TestResult result) {
+        return result.line() > 0
+                ? LeftOut.trapped(Optional.of(test.name()), result.file(), result.line(), result.message())
+                : atItsName(test, Verdict.FORBIDDEN, result.message());
     }
 
     private LeftOut atItsName(Test test, Verdict cause, String reason) {
@@ -123,7 +173,10 @@ public final class TestRunner {
         if (results.isEmpty()) {
             throw nothingToGrade();
         }
-        return new TestResults(results, leftOut);
+        return new TestResults(
+                results,
+                leftOut,
+                DefaultPackage.move(sources.lab(), sources.files()).remarks());
     }
 
     private Ungradable nothingToGrade() {

@@ -14,10 +14,14 @@ final class Transcript {
     /** A longer transcript is not kept: the test then runs on every implementation. */
     private static final long BYTES_MAX = 32 << 20;
 
+    /** A call begins with its kind and the member's number, which depends on the garbage collector. */
+    private static final int HEADER_BYTES = 1 + Integer.BYTES;
+
     private record Exchange(byte[] call, byte[] answer) {}
 
     private final List<Exchange> exchanges = new ArrayList<>();
     private final CRC32 checksum = new CRC32();
+    private final CRC32 ofCalls = new CRC32();
     private long bytes;
 
     /** Passes those answers on, and adds each to this transcript. */
@@ -31,6 +35,8 @@ final class Transcript {
 
     private void add(Exchange exchange) {
         checksum.update(exchange.answer());
+        ofCalls.update(exchange.call()[0]);
+        ofCalls.update(exchange.call(), HEADER_BYTES, exchange.call().length - HEADER_BYTES);
         bytes += exchange.call().length + exchange.answer().length;
         if (isComplete()) {
             exchanges.add(exchange);
@@ -42,6 +48,11 @@ final class Transcript {
     /** Whether another run has got different answers, however long the two are. */
     boolean differsFrom(Transcript other) {
         return checksum.getValue() != other.checksum.getValue();
+    }
+
+    /** Equal for runs that call the same methods with the same arguments. */
+    long callHash() {
+        return ofCalls.getValue();
     }
 
     private boolean isComplete() {

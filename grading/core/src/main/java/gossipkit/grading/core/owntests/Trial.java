@@ -1,223 +1,195 @@
 package gossipkit.grading.core.owntests;
 
 import gossipkit.grading.core.owntests.Rounds.Round;
+import gossipkit.grading.core.owntests.Runs.Run;
+import gossipkit.grading.core.owntests.Runs.Sequence;
 import gossipkit.grading.core.result.Outcome;
-import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.sandbox.TestResult;
 import gossipkit.grading.remote.host.Limits;
-import gossipkit.grading.remote.testrunner.TestMethod;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** All runs of one test: it must pass on the right implementations, and kills the mutants on which it always fails. */
+/** All runs of one test: it must pass on the correct implementations, and kills the mutants on which it always fails. */
 final class Trial {
 
     /** A test that has been stopped on so many mutants is not run any more. */
     static final int STOPS_MAX = 3;
 
-    private static final String NOT_REPRODUCIBLE =
-            "not reproducible, it once passed and once failed: does it depend on the order of a set?";
+    private static final String NOT_REPRODUCIBLE = "not reproducible, it once passed and once failed:"
+            + " does it depend on the order of a set, or on an earlier run?";
 
-    /** The test scores nothing, because of what came of it on that implementation. */
-    static final class Rejected extends Exception {
-
-        private static final long serialVersionUID = 1L;
-
-        private final String on;
-        private final transient TestResult result;
-
-        Rejected(String on, TestResult result) {
-            super(null, null, false, false);
-            this.on = on;
-            this.result = result;
-        }
-
-        String on() {
-            return on;
-        }
-
-        TestResult result() {
-            return result;
-        }
-    }
-
-    /**
-     * What the trials of one learner's tests share.
-     *
-     * @param linked present in an imported lab, where no call passes the grader, so that none can be replayed
-     * @param tests how many there are
-     * @param deadline the value of {@link #computed} after which no run begins
-     */
-    record Setting(
-            TestProcess process,
-            TestBench bench,
-            Optional<LinkedBench> linked,
-            Rounds rounds,
-            int tests,
-            Duration deadline) {
-
-        /** The CPU time of the tests and of the implementations so far. */
-        Duration computed() {
-            return process.computed().plus(Session.ofThisThread());
-        }
-    }
-
-    /** @param cutOff whether it was stopped at one of the limits of a {@link Session} */
-    private record Run(TestResult result, Transcript transcript, int calls, boolean cutOff) {
-
-        boolean came(Outcome outcome) {
-            return result.outcome() == outcome;
-        }
-    }
-
-    private final Setting setting;
+    private final Runs runs;
+    private final TestBench bench;
+    private final Rounds rounds;
     private final TestList.Test test;
+    private final Contradictions contradictions;
     private final List<String> reached = new ArrayList<>();
+    private final Map<String, Rejected> wrongRows = new LinkedHashMap<>();
 
     /** The mutants that it kills, each with the number of calls until it fails. */
     private final Map<Implementation, Integer> killed = new LinkedHashMap<>();
 
-    private List<TestMethod> earlier;
+    private Sequence sequence;
     private int stops;
 
-    Trial(Setting setting, TestList.Test test) {
-        this.setting = setting;
+    Trial(Runs runs, TestBench bench, Rounds rounds, TestList.Test test, Contradictions contradictions) {
+        this.runs = runs;
+        this.bench = bench;
+        this.rounds = rounds;
         this.test = test;
-        this.earlier = test.method().sequential() ? test.earlier() : List.of();
+        this.contradictions = contradictions;
+        this.sequence = new Sequence(test.method(), List.of());
     }
 
-    /**
-     * @param earned the mutants that other tests have earned: a further kill gives no points, and is not confirmed
-     * @throws Rejected if the test is wrong, or has reached a trap
-     */
-    OwnTest run(Set<String> earned) throws Rejected {
-        Rounds rounds = setting.rounds();
-        passOnRightOnes(rounds.first());
-        passOnRightOnes(rounds.reordered());
-        passOnRightOnes(rounds.last());
-        Transcript transcript = passOnRightOnes(rounds.main());
-        for (Implementation mutant : setting.bench().wrong()) {
-            if (!isRepeated(transcript, mutant, rounds.main())) {
-                tryOn(mutant, transcript);
+    /** @throws Rejected if the test is wrong, or has reached a trap */
+    void findKills() throws Rejected {
+        Implementation reference = bench.right().get(0);
+        passOnAll(firstRun(reference), rounds.first());
+        for (Round round : List.of(rounds.reordered(), rounds.last())) {
+            passOnAll(runOnReference(reference, round), round);
+        }
+        Run expected = runOnReference(reference, rounds.main());
+        passOnAll(expected, rounds.main());
+        for (Implementation mutant : bench.wrong()) {
+            if (!runs.isRepeated(expected, mutant, rounds.main())) {
+                tryOn(mutant, expected.transcript());
             }
         }
-        confirm(killed.keySet().stream()
-                .filter(mutant -> !earned.contains(mutant.name()))
-                .toList());
-        List<String> kills = killed.keySet().stream().map(Implementation::name).toList();
-        return new OwnTest(test.name(), Optional.empty(), kills, reached);
+        contradictions.addKills(test, expected.transcript(), killed.keySet());
     }
 
-    /** Returns the transcript of the run on the first of them. */
-    private Transcript passOnRightOnes(Round round) throws Rejected {
-        List<Implementation> right = setting.bench().right();
-        Run first = run(right.get(0), round);
-        if (first.came(Outcome.FAILED) && round == setting.rounds().first() && !earlier.equals(test.earlier())) {
-            // In an editor it runs after the others of its class, and may rely on what they leave in a static field.
-            earlier = test.earlier();
-            return passOnRightOnes(round);
+    /** In an editor, a test runs after the others of its class. It may rely on what they leave in a static field. */
+    private Run firstRun(Implementation reference) throws Rejected {
+        if (test.method().sequential()) {
+            sequence = runs.afterEarlierTests(test, reference, rounds.first());
         }
-        requirePassed(first, right.get(0));
-        for (Implementation other : right.subList(1, right.size())) {
-            if (!isRepeated(first.transcript(), other, round)) {
-                requirePassed(run(other, round), other);
+        Run first = runOnReference(reference, rounds.first());
+        if (test.method().sequential() || test.earlier().isEmpty() || outcome(first) != Outcome.FAILED) {
+            return first;
+        }
+        Sequence longer = runs.afterEarlierTests(test, reference, rounds.first());
+        TestResult after = runs.run(longer, reference, rounds.first()).result();
+        if (after.wasStopped() || after.equals(first.result())) {
+            return first;
+        }
+        sequence = longer;
+        return runOnReference(reference, rounds.first());
+    }
+
+    private Run runOnReference(Implementation reference, Round round) throws Rejected {
+        Run run = runs.run(sequence, reference, round);
+        if (!run.result().failures().isEmpty()) {
+            contradictions.addWrong(test, sequence);
+        }
+        return run;
+    }
+
+    private void passOnAll(Run onReference, Round round) throws Rejected {
+        requirePassed(onReference.result(), bench.right().get(0));
+        for (Implementation other : bench.right().subList(1, bench.right().size())) {
+            if (!runs.isRepeated(onReference, other, round)) {
+                requirePassed(runs.run(sequence, other, round).result(), other);
             }
         }
-        return first.transcript();
     }
 
-    private static void requirePassed(Run run, Implementation right) throws Rejected {
-        if (!run.came(Outcome.PASSED)) {
-            throw new Rejected(right.name(), run.result());
+    private void requirePassed(TestResult result, Implementation correct) throws Rejected {
+        if (result.outcome() != Outcome.PASSED || result.failedRows().size() > Runs.FAILED_ROWS_MAX) {
+            throw new Rejected(correct.name(), result.ignoring(Set.of()));
         }
-    }
-
-    private boolean isRepeated(Transcript transcript, Implementation other, Round round) throws Rejected {
-        try (Session session = session(other, round, Limits.CALLS_OF_TEST)) {
-            return setting.linked().isEmpty() && transcript.isRepeatedBy(session);
-        }
+        result.failedRows().forEach((id, row) -> wrongRows.putIfAbsent(id, new Rejected(correct.name(), row)));
     }
 
     /** A run that had to be stopped proves nothing: nobody reads in it what is wrong. */
-    private void tryOn(Implementation mutant, Transcript transcript) throws Rejected {
-        Run run = runOnMutant(mutant, setting.rounds().main());
-        if (run.came(Outcome.FAILED) && failsAgain(mutant)) {
+    private void tryOn(Implementation mutant, Transcript expected) throws Rejected {
+        Run run = runOnMutant(mutant, rounds.main());
+        if (outcome(run) == Outcome.FAILED && failsAgain(mutant)) {
             killed.put(mutant, run.calls());
-        } else if (transcript.differsFrom(run.transcript())) {
+        } else if (expected.differsFrom(run.transcript())) {
             reached.add(mutant.name());
         }
     }
 
     /** Under another random stream a mutant may well do nothing wrong; under the same one it does the same. */
     private boolean failsAgain(Implementation mutant) throws Rejected {
-        Run again = runOnMutant(mutant, setting.rounds().reordered());
-        if (again.came(Outcome.PASSED)) {
-            throw notReproducible();
-        }
-        return again.came(Outcome.FAILED)
-                && runOnMutant(mutant, setting.rounds().last()).came(Outcome.FAILED);
+        Outcome again = outcome(runOnMutant(mutant, rounds.reordered()));
+        requireReproduced(again != Outcome.PASSED);
+        return again == Outcome.FAILED && outcome(runOnMutant(mutant, rounds.last())) == Outcome.FAILED;
     }
 
     private Run runOnMutant(Implementation mutant, Round round) throws Rejected {
-        Run run = run(mutant, round);
+        Run run = run(mutant, round, Limits.CALLS_OF_TEST);
         if (run.result().wasStopped() && ++stops == STOPS_MAX) {
-            String why = "it had to be stopped " + STOPS_MAX + " times; a test must end, whatever class it tests";
+            String why = (sequence.earlier().isEmpty() ? "it" : "it, or a test that runs before it,")
+                    + " had to be stopped " + STOPS_MAX + " times; a test must end, whatever class it tests";
             throw new Rejected("mutants", new TestResult(run.result().outcome(), why));
         }
         return run;
     }
 
-    /** A run on the original is cut off once it has got further than any run on a mutant: it has made its choice. */
-    private void confirm(List<Implementation> mutants) throws Rejected {
+    /**
+     * Confirms kills. A mutant comes first, so a test that remembers its first run in this JVM expects wrong answers.
+     *
+     * @param tests how many the learner has
+     * @param inNewJvms whether the test must also tell each mutant from the original in the first run of a JVM
+     */
+    void confirm(List<Implementation> mutants, int tests, boolean inNewJvms) throws Rejected {
         if (mutants.isEmpty()) {
             return;
         }
-        Implementation original = setting.bench().original();
         int callsMax = mutants.stream().mapToInt(killed::get).max().orElseThrow();
-        for (Implementation next :
-                Confirmation.of(mutants.size(), setting.tests()).secretOrder(mutants, original)) {
-            Run run = run(next, setting.rounds().main(), callsMax);
-            boolean follows = next == original ? run.cutOff() || run.came(Outcome.PASSED) : run.came(Outcome.FAILED);
-            if (!follows) {
-                throw notReproducible();
+        confirmOn(mutants.get(0), callsMax);
+        for (Implementation next : Confirmation.of(mutants.size(), tests).secretOrder(mutants, bench.original())) {
+            confirmOn(next, callsMax);
+        }
+        if (inNewJvms) {
+            for (Implementation next :
+                    Stream.concat(Stream.of(bench.original()), mutants.stream()).toList()) {
+                runs.restart();
+                confirmOn(next, callsMax);
             }
         }
     }
 
-    private static Rejected notReproducible() {
-        return new Rejected("mutants", new TestResult(Outcome.FAILED, NOT_REPRODUCIBLE));
+    /** A run on the original is cut off once it has got further than any run on a mutant: it has made its choice. */
+    private void confirmOn(Implementation next, int callsMax) throws Rejected {
+        Run run = run(next, rounds.main(), callsMax);
+        boolean passed = run.cutOff() || outcome(run) == Outcome.PASSED;
+        requireReproduced(next == bench.original() ? passed : outcome(run) == Outcome.FAILED);
     }
 
-    private Run run(Implementation implementation, Round round) throws Rejected {
-        return run(implementation, round, Limits.CALLS_OF_TEST);
-    }
-
-    private Run run(Implementation implementation, Round round, int callsMax) throws Rejected {
-        setting.linked().ifPresent(bench -> bench.use(implementation));
-        Transcript transcript = new Transcript();
-        try (Session session = session(implementation, round, callsMax)) {
-            TestResult result =
-                    setting.process().run(test.method(), earlier, round.otherOrder(), transcript.recording(session));
-            if (session.wasStopped()) {
-                return new Run(new TestResult(Outcome.TIMED_OUT, Session.STOPPED), transcript, session.calls(), true);
-            } else if (result.trapped()) {
-                throw new Rejected(implementation.name(), result);
-            }
-            return new Run(result, transcript, session.calls(), false);
+    private static void requireReproduced(boolean reproduced) throws Rejected {
+        if (!reproduced) {
+            throw new Rejected("mutants", new TestResult(Outcome.FAILED, NOT_REPRODUCIBLE));
         }
     }
 
-    private Session session(Implementation implementation, Round round, int callsMax) throws Rejected {
-        if (setting.computed().compareTo(setting.deadline()) > 0) {
-            String why = "all runs of all tests may take " + Limits.COMPUTING_OF_TESTS.toMinutes()
-                    + " minutes of CPU time, and these are used up";
-            throw new Rejected("the implementations", new TestResult(Outcome.TIMED_OUT, why));
+    private Run run(Implementation on, Round round, int callsMax) throws Rejected {
+        Run run = runs.run(sequence, on, round, callsMax, Math.min(wrongRows.size(), Runs.FAILED_ROWS_MAX));
+        if (run.result().trapped()) {
+            throw new Rejected(on.name(), run.result());
         }
-        return new Session(implementation, round.secret(), callsMax, setting::computed);
+        return run;
+    }
+
+    private Outcome outcome(Run run) {
+        return run.result().ignoring(wrongRows.keySet()).outcome();
+    }
+
+    Set<Implementation> killed() {
+        return killed.keySet();
+    }
+
+    List<String> reached() {
+        return reached;
+    }
+
+    Collection<Rejected> wrongRows() {
+        return wrongRows.values();
     }
 }

@@ -18,6 +18,7 @@ import gossipkit.grading.remote.testrunner.TestMethod;
 import gossipkit.grading.remote.testrunner.TestProtocol;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -157,10 +158,13 @@ public final class TestProcess implements AutoCloseable {
      *
      * @param earlier the tests to run before it, with the same classes
      * @param otherOrder whether sets and maps show their elements in the other one of two orders
+     * @param failedRowsMax when more rows have failed, calls get no more answers
      */
-    public TestResult run(TestMethod test, List<TestMethod> earlier, boolean otherOrder, Answers answers) {
+    public TestResult run(
+            TestMethod test, List<TestMethod> earlier, boolean otherOrder, int failedRowsMax, Answers answers) {
         prepare(TestProtocol.RUN);
         request.bool(otherOrder);
+        request.i32(failedRowsMax);
         request.text(test.id());
         Lists.write(request, earlier, (frame, one) -> frame.text(one.id()));
         try {
@@ -176,12 +180,21 @@ public final class TestProcess implements AutoCloseable {
                 answer = child.exchange(request);
                 kind = answer.u8();
             }
-            return new TestResult(
-                    outcome(kind), kind == TestProtocol.TRAPPED, answer.text(), answer.text(), answer.i32());
+            Map<String, TestResult> rows = new LinkedHashMap<>();
+            TestResult result = result(kind, answer, rows);
+            while (answer.hasMore()) {
+                rows.put(answer.text(), result(answer.u8(), answer, Map.of()));
+            }
+            return result;
         } catch (IOException gone) {
             TestResult end = end();
             return new TestResult(end.outcome(), "the test " + end.message());
         }
+    }
+
+    private static TestResult result(int kind, Decoder answer, Map<String, TestResult> rows) throws IOException {
+        return new TestResult(
+                outcome(kind), kind == TestProtocol.TRAPPED, answer.text(), answer.text(), answer.i32(), rows);
     }
 
     CheckAnswer check(CheckRequest check) {

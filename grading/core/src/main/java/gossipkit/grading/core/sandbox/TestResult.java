@@ -1,6 +1,8 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.result.Outcome;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * What came of one run of a test.
@@ -10,16 +12,32 @@ import gossipkit.grading.core.result.Outcome;
  * @param message why, if it did not pass: the words of the test's author
  * @param file the source file in which it ended; empty if that is not known
  * @param line the line in it, or 0
+ * @param failedRows the failed rows of a parameterised, repeated or dynamic test, by id; the outcome ignores them
  */
-public record TestResult(Outcome outcome, boolean trapped, String message, String file, int line) {
+public record TestResult(
+        Outcome outcome, boolean trapped, String message, String file, int line, Map<String, TestResult> failedRows) {
 
     /** One that has no place in the sources. */
     public TestResult(Outcome outcome, String message) {
-        this(outcome, false, message, "", 0);
+        this(outcome, false, message, "", 0, Map.of());
     }
 
     /** Whether it neither passed nor failed, since it broke a limit or ended its process. */
     public boolean wasStopped() {
         return outcome == Outcome.TIMED_OUT || outcome == Outcome.CRASHED;
+    }
+
+    /** The result if all rows count but these. */
+    public TestResult ignoring(Set<String> rows) {
+        return failedRows.keySet().stream()
+                .filter(id -> !rows.contains(id) && !trapped && !wasStopped())
+                .map(failedRows::get)
+                .findFirst()
+                .orElse(this);
+    }
+
+    /** The ids of the failed rows, or an empty id if the test has failed as a whole. */
+    public Set<String> failures() {
+        return outcome == Outcome.FAILED ? Set.of("") : failedRows.keySet();
     }
 }

@@ -18,7 +18,7 @@ import java.util.Set;
 record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
 
     /** @param copies why other copies of the used files were passed over, by their paths */
-    FileSelection selection(UsedFiles used, Map<String, String> copies) {
+    FileSelection selection(UsedFiles used, Map<String, String> copies, List<String> remarks) {
         Map<String, String> reasons = new LinkedHashMap<>(copies);
         inventory.problems().forEach((path, why) -> reasons.put(path, why.reason()));
         Optional<Relocation> relocation = Relocation.of(wanted.lab());
@@ -34,7 +34,7 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
         List<PassedOver> passedOver = reasons.entrySet().stream()
                 .map(file -> new PassedOver(file.getKey(), file.getValue()))
                 .toList();
-        return new FileSelection(main.path(), helpers, passedOver, 0, used.notUtf8());
+        return new FileSelection(main.path(), helpers, passedOver, 0, used.notUtf8(), remarks);
     }
 
     /** Nobody expects these to be graded, and in a whole kit they would hide the files that matter. */
@@ -46,7 +46,8 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
 
     private String reason(SourceFile file, Set<String> mentioned, Optional<Relocation> relocation) {
         String own = file.outline().packageName();
-        String expected = main.outline().packageName();
+        String named = main.outline().packageName();
+        String expected = named.isEmpty() ? SubjectPackage.ofLearners(wanted.lab()) : named;
         if (own.equals(wanted.lab().vocabulary()) || own.equals(SubmissionLoader.SHARED)) {
             return "the grader has its own " + own;
         }
@@ -56,7 +57,7 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
         if (SubjectPackage.isProvided(own)) {
             return "it is not in the package " + expected + " or below it";
         }
-        if (!own.equals(expected) && file.outline().types().stream().anyMatch(mentioned::contains)) {
+        if (!own.equals(named) && file.outline().types().stream().anyMatch(mentioned::contains)) {
             return "to be used, it must begin with \"package " + expected + ";\""
                     + (own.isEmpty() ? "" : " or be imported");
         }

@@ -29,7 +29,7 @@ public final class OwnTests {
         try {
             UnpackLimit limit = new UnpackLimit(name);
             TestSearch search = new TestSearch(name, SubjectFinder.tree(name, path, limit), limit);
-            return search.find(lab.orElseGet(() -> labOf(search.labs(), name)));
+            return search.find(lab.isPresent() ? lab.get() : labOf(search.labs(), name));
         } catch (IOException e) {
             throw SourceSearch.unreadable(name, e);
         }

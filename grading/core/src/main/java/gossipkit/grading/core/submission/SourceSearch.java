@@ -62,15 +62,15 @@ final class SourceSearch {
         addOtherClasses(wanted.lab(), main, used);
         used = withBonus(wanted, main, helpers).orElse(used);
         passedOver.putAll(used.passedOver());
-        FileSelection selection = new LeftOutFiles(inventory, wanted, main).selection(used, passedOver);
         SortedMap<String, String> texts = used.texts();
-        return new SubjectSources(
-                name,
+        DefaultPackage moved = DefaultPackage.move(
                 wanted.lab(),
                 Relocation.of(wanted.lab())
                         .map(old -> old.move(texts, SubjectPackage.ofLearners(wanted.lab())))
-                        .orElse(texts),
-                Optional.of(selection));
+                        .orElse(texts));
+        FileSelection selection =
+                new LeftOutFiles(inventory, wanted, main).selection(used, passedOver, moved.remarks());
+        return new SubjectSources(name, wanted.lab(), moved.files(), Optional.of(selection));
     }
 
     /** The labs whose class somebody has worked on, or else those whose class is there. */
@@ -94,7 +94,7 @@ final class SourceSearch {
         inventory.openArchives(wanted::isWrittenIn);
         SourceFile file = rank(wanted).choose();
         requireNoBetterOneUnread(wanted, file);
-        return used(wanted, file, new TypeIndex<>()).texts().get(wanted.file());
+        return used(wanted, file, new TypeIndex<>(wanted.lab())).texts().get(wanted.file());
     }
 
     /** A failure of the disk is nobody's grade. Exceptions name paths of this machine, which are nobody's business. */
@@ -140,7 +140,7 @@ final class SourceSearch {
     private TypeIndex<SourceFile> helpersOf(WantedClass wanted) {
         String below = SubjectPackage.ofLearners(wanted.lab()) + ".";
         Optional<Relocation> relocation = Relocation.of(wanted.lab());
-        TypeIndex<SourceFile> helpers = new TypeIndex<>();
+        TypeIndex<SourceFile> helpers = new TypeIndex<>(wanted.lab());
         inventory.sources().stream()
                 .filter(file ->
                         relocation.filter(old -> old.isCopy(file.outline())).isEmpty())

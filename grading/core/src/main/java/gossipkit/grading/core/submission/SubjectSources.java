@@ -45,7 +45,7 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
         String bonus = lab.bonus().orElseThrow().file();
         TreeMap<String, String> others = new TreeMap<>(files);
         others.remove(bonus);
-        TypeIndex<String> helpers = new TypeIndex<>();
+        TypeIndex<String> helpers = new TypeIndex<>(lab);
         others.forEach((file, text) -> helpers.add(file, Outline.of(text)));
         Set<String> ofBase = helpers.reachedFrom(List.of(lab.exercise().file()), files);
         helpers.reachedFrom(List.of(bonus), files).stream()

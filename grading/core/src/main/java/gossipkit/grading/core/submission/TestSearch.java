@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
@@ -42,10 +43,23 @@ final class TestSearch {
         inventory.openArchives(file -> false);
     }
 
-    /** The labs in whose packages there are files that could be tests. */
-    List<Lab> labs() {
-        return Labs.all().stream()
+    /** The labs in whose packages there could be tests, or else those whose class a file without a package names. */
+    List<Lab> labs() throws IOException, Ungradable {
+        List<Lab> byPackage = Labs.all().stream()
                 .filter(lab -> candidates(lab).stream().anyMatch(file -> isIn(file, lab)))
+                .toList();
+        if (!byPackage.isEmpty()) {
+            return byPackage;
+        }
+        Set<String> words = new TreeSet<>();
+        SourceReader reader = new SourceReader(name);
+        for (SourceFile file : inventory.sources()) {
+            if (file.outline().packageName().isEmpty()) {
+                words.addAll(JavaLexer.tokens(TextFile.decode(reader.bytes(file.tree(), file.path()))));
+            }
+        }
+        return Labs.all().stream()
+                .filter(lab -> words.contains(lab.exercise().className()))
                 .toList();
     }
 
@@ -59,7 +73,7 @@ final class TestSearch {
             texts.put(pathOf(file), TextFile.decode(reader.bytes(file.tree(), file.path())));
         }
         texts.values().removeIf(text -> text.contains(OF_TASKS));
-        SortedMap<String, String> tests = testsAndHelpers(texts);
+        SortedMap<String, String> tests = testsAndHelpers(texts, lab);
         return new SubjectSources(
                 name,
                 lab,
@@ -161,8 +175,8 @@ final class TestSearch {
     }
 
     /** If no file uses a library for tests, all are kept: the compiler or the search for tests will say why. */
-    private static SortedMap<String, String> testsAndHelpers(SortedMap<String, String> texts) {
-        TypeIndex<String> types = new TypeIndex<>();
+    private static SortedMap<String, String> testsAndHelpers(SortedMap<String, String> texts, Lab lab) {
+        TypeIndex<String> types = new TypeIndex<>(lab);
         texts.forEach((path, text) -> types.add(path, Outline.of(text)));
         SortedMap<String, String> needed = new TreeMap<>(texts);
         needed.keySet().retainAll(types.reachedFrom(tests(texts, types), texts));

@@ -40,8 +40,8 @@ final class TestSources {
     /** Leaves out the files that cannot be graded, whether or not they compile. */
     TestSources(SubjectSources sources) {
         this.sources = sources;
-        this.files = new TreeMap<>(sources.files());
-        sources.files().forEach((path, text) -> check(new SourceText(path, text)));
+        this.files = DefaultPackage.move(sources.lab(), sources.files()).files();
+        new TreeMap<>(files).forEach((path, text) -> check(new SourceText(path, text)));
     }
 
     /** What is left, by path. */

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.submission;
 
 import java.util.ArrayDeque;
+import gossipkit.grading.core.lab.Lab;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
@@ -22,6 +23,11 @@ final class TypeIndex<F> {
 
     private final Map<String, List<F>> files = new HashMap<>();
     private final Map<String, TreeMap<String, String>> typesByPackage = new HashMap<>();
+    private final Lab lab;
+
+    TypeIndex(Lab lab) {
+        this.lab = lab;
+    }
 
     void add(F file, Outline outline) {
         for (String type : Set.copyOf(outline.types())) {
@@ -64,6 +70,12 @@ final class TypeIndex<F> {
         SortedSet<String> used = new TreeSet<>(references.qualified());
         used.removeIf(name -> !files.containsKey(name));
         used.addAll(named(ownPackage, names));
+        if (ownPackage.isEmpty()) {
+            // The file will be compiled in the package of its lab, where its other helpers may be.
+            Set<String> missing = new TreeSet<>(names);
+            missing.removeAll(used);
+            used.addAll(named(SubjectPackage.ofLearners(lab), missing));
+        }
         for (String imported : references.importedPackages()) {
             if (!imported.equals(ownPackage) && typesByPackage.containsKey(imported)) {
                 List<String> named = named(imported, names);

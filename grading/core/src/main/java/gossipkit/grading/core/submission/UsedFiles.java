@@ -167,6 +167,10 @@ final class UsedFiles {
     private static String subfolder(SourceFile file, SourceFile main) {
         String own = file.outline().qualified("");
         String base = main.outline().qualified("");
+        if (base.isEmpty()) {
+            // The main file will be compiled in the package of its lab.
+            own = own.replaceFirst("^gossipkit\\.exercise\\.\\w+\\.", "");
+        }
         return (own.startsWith(base) ? own.substring(base.length()) : own).replace('.', '/');
     }
 

@@ -106,4 +106,13 @@ class OwnTestsTest {
         Files.createDirectories(file.getParent());
         Files.writeString(file, "class " + file.getFileName().toString().replace(".java", " {}"));
     }
+
+    @Test
+    void withoutAPackageLineTheClassUnderTestTellsTheLab() throws Ungradable {
+        OutputFolder.writeFile(
+                folder.resolve("ATest.java"), "import org.junit.jupiter.api.*; class ATest { ReplicatedSet set; }");
+
+        assertThat(OwnTests.find(folder.toString(), Optional.empty()).lab().id())
+                .isEqualTo("sets");
+    }
 }

@@ -207,4 +207,19 @@ class UsedFilesTest {
             assertThat(handIn.read().files()).containsOnly(entry("Gate.java", text.toString()));
         }
     }
+
+    @Test
+    void aClassWithoutAPackageLineGetsThatOfItsLabAndKeepsItsLinesAndHelpers() throws Exception {
+        String text = "// mine\npublic class Gate { Slot s; Door d; }\n";
+        handIn.with("Gate.java", text).with("Slot.java", "class Slot {}").with("Door.java", PACKAGE + "class Door {}");
+
+        SubjectSources sources = handIn.read();
+
+        assertThat(sources.files())
+                .containsOnlyKeys("Gate.java", "Slot.java", "Door.java")
+                .containsEntry("Gate.java", PACKAGE.strip() + " " + text);
+        assertThat(sources.selection().orElseThrow().remarks())
+                .hasSize(2)
+                .allMatch(remark -> remark.contains("has no package line"));
+    }
 }

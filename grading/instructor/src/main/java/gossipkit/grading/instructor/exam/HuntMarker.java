@@ -76,7 +76,7 @@ public record HuntMarker(
                 return Optional.empty();
             }
             return results.tests().stream()
-                    .flatMap(test -> test.fault().map(fault -> test.name() + " " + fault.text()).stream())
+                    .flatMap(test -> test.faults().stream().map(fault -> test.name() + " " + fault.text()))
                     .findFirst()
                     .or(() -> results.leftOut().stream().findFirst().map(LeftOut::text))
                     .or(() -> Optional.of("no test fails each time on the class that you got"));

@@ -82,10 +82,8 @@ public final class OwnTestsGrader {
      */
     TestResults run(SubjectSources sources, long seed, IsolatedTests isolated, Progress progress) throws Ungradable {
         if (bench == null) {
-            // Meanwhile, other processes compile the tests and start JUnit. A new thread inherits the class loader of a
-            // course.
-            bench = CompletableFuture.supplyAsync(
-                    () -> implementations.benchOf(known), work -> new Thread(work).start());
+            // Meanwhile, other processes compile the tests and start JUnit.
+            bench = CompletableFuture.supplyAsync(() -> implementations.benchOf(known));
         }
         return TestRunner.run(sources, this::awaitBench, seed, isolated, progress);
     }
@@ -131,7 +129,8 @@ public final class OwnTestsGrader {
                         points.checks(mutant),
                         worth.get(mutant.id()),
                         names(results, test -> test.kills().contains(mutant.id())),
-                        names(results, test -> test.reaches().contains(mutant.id()))))
+                        names(results, test -> test.reaches().contains(mutant.id())),
+                        names(results, test -> test.disputed().contains(mutant.id()))))
                 .toList();
         return new OwnTestsReport(
                 KitVersion.text(),

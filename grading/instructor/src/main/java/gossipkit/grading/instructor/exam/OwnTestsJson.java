@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.owntests.Fault;
 import gossipkit.grading.core.owntests.OwnTest;
 import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
@@ -38,6 +39,9 @@ public final class OwnTestsJson {
         report.results().leftOut().forEach(one -> leftOut.add(tree(one)));
         ArrayNode rules = root.putArray("rules");
         report.rules().forEach(rule -> rules.add(tree(rule)));
+        report.results()
+                .remarks()
+                .forEach(remark -> root.withArrayProperty("remarks").add(remark));
         return JsonText.of(root);
     }
 
@@ -59,16 +63,21 @@ public final class OwnTestsJson {
     private static ObjectNode tree(OwnTest test) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.put("name", test.name());
-        test.fault().ifPresent(fault -> {
-            ObjectNode told = node.putObject("fault");
-            told.put("on", fault.on());
-            told.put("outcome", fault.outcome().name());
-            told.put("message", fault.message());
-            told.put("place", fault.place());
-        });
+        test.fault().ifPresent(fault -> fill(node.putObject("fault"), fault));
         ArrayNode kills = node.putArray("kills");
         test.kills().forEach(kills::add);
+        test.wrongRows().forEach(row -> fill(node.withArrayProperty("wrongRows").addObject(), row));
+        test.contradictedBy()
+                .forEach(name -> node.withArrayProperty("contradictedBy").add(name));
+        test.disputed().forEach(id -> node.withArrayProperty("disputed").add(id));
         return node;
+    }
+
+    private static void fill(ObjectNode node, Fault fault) {
+        node.put("on", fault.on());
+        node.put("outcome", fault.outcome().name());
+        node.put("message", fault.message());
+        node.put("place", fault.place());
     }
 
     private static ObjectNode tree(MutantScore score) {

@@ -51,14 +51,21 @@ public record OwnTestsReport(
      * @param points what it is worth
      * @param killedBy the names of the tests that kill it
      * @param reachedBy those of the other tests to which it gives another answer than the reference
+     * @param disputedIn those of the tests whose kill does not count, because wrong tests contradict them
      */
     public record MutantScore(
-            KnownMutant mutant, OptionalInt checks, Points points, List<String> killedBy, List<String> reachedBy) {
+            KnownMutant mutant,
+            OptionalInt checks,
+            Points points,
+            List<String> killedBy,
+            List<String> reachedBy,
+            List<String> disputedIn) {
 
         /** Copies the lists. */
         public MutantScore {
             killedBy = List.copyOf(killedBy);
             reachedBy = List.copyOf(reachedBy);
+            disputedIn = List.copyOf(disputedIn);
         }
 
         /** Whether its points are earned. */
@@ -68,7 +75,7 @@ public record OwnTestsReport(
 
         /** Whether it survives although a test has got another answer from it. */
         public boolean isOnlyReached() {
-            return !isKilled() && !reachedBy.isEmpty();
+            return !isKilled() && disputedIn.isEmpty() && !reachedBy.isEmpty();
         }
     }
 
@@ -91,7 +98,8 @@ public record OwnTestsReport(
 
         /** Whether any test has got another answer from any of them. */
         public boolean isTouched() {
-            return killed() + onlyReached() > 0;
+            return killed() + onlyReached() > 0
+                    || mutants.stream().anyMatch(one -> !one.disputedIn().isEmpty());
         }
     }
 
@@ -154,15 +162,26 @@ public record OwnTestsReport(
                 String id = rule.rule().id() + "-" + (i + 1);
                 numbers.put(score.mutant().id(), id);
                 KnownMutant nameless = new KnownMutant(lab, id, "", rule.rule().id(), "", "", "", "");
-                numbered.add(
-                        new MutantScore(nameless, score.checks(), score.points(), score.killedBy(), score.reachedBy()));
+                numbered.add(new MutantScore(
+                        nameless,
+                        score.checks(),
+                        score.points(),
+                        score.killedBy(),
+                        score.reachedBy(),
+                        score.disputedIn()));
             }
         }
         UnaryOperator<List<String>> renamed =
                 ids -> ids.stream().map(numbers::get).toList();
         List<OwnTest> tests = tests().stream()
                 .map(test -> new OwnTest(
-                        test.name(), test.fault(), renamed.apply(test.kills()), renamed.apply(test.reaches())))
+                        test.name(),
+                        test.fault(),
+                        renamed.apply(test.kills()),
+                        renamed.apply(test.reaches()),
+                        test.wrongRows(),
+                        test.contradictedBy(),
+                        renamed.apply(test.disputed())))
                 .toList();
         return new OwnTestsReport(
                 kit,
@@ -172,13 +191,25 @@ public record OwnTestsReport(
                 isolation,
                 verdict,
                 reason,
-                new TestResults(tests, results.leftOut()),
+                new TestResults(tests, results.leftOut(), results.remarks()),
                 numbered);
     }
 
     /** How many tests have a fault. */
     public long wrong() {
         return tests().stream().filter(test -> test.fault().isPresent()).count();
+    }
+
+    /** Whether all tests ran on the mutants, and the kit saw the answers. Only then can it call a rule untouched. */
+    public boolean knowsAllAnswers() {
+        return wrong() + results.testsLeftOut() == 0 && !lab.isImported();
+    }
+
+    /** How many mutants are not killed only because tests contradict each other. */
+    public long disputed() {
+        return mutants.stream()
+                .filter(one -> !one.isKilled() && !one.disputedIn().isEmpty())
+                .count();
     }
 
     /** The points of all mutants that are killed. */

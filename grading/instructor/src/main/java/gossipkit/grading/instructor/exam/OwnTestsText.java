@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.owntests.Fault;
 import gossipkit.grading.core.owntests.OwnTest;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
 import gossipkit.grading.instructor.exam.OwnTestsReport.RuleScore;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 public final class OwnTestsText {
 
     private static final int KILLERS_SHOWN = 2;
+    private static final int ROWS_SHOWN = 10;
     private static final int RULE_CHARS_MAX = 96;
     private static final int RESULT_CHARS_MAX = 300;
     private static final String EQUAL_SHARES = "all mutants have equal shares of the 100 points";
@@ -64,11 +66,21 @@ public final class OwnTestsText {
 
     /** What to write next, in sentences. */
     public static List<String> advice(OwnTestsReport report) {
-        List<String> advice = new ArrayList<>();
+        List<String> advice = new ArrayList<>(report.results().remarks());
+        if (report.disputed() > 0) {
+            advice.add("Tests that contradict each other cost you " + report.disputed() + " of the mutants:"
+                    + " the kit cannot tell them from guesses. Fix or delete the wrong tests and rows.");
+        } else if (report.tests().stream().anyMatch(test -> !test.faults().isEmpty())) {
+            advice.add("Fix the wrong tests and rows first: they kill no mutant.");
+        }
         String untouched = ids(report, rule -> !rule.isTouched());
-        if (!untouched.isEmpty() && !report.lab().isImported()) {
+        if (!untouched.isEmpty() && report.knowsAllAnswers()) {
             advice.add("No test touches " + untouched + ": on your calls, their mutants answer like the reference."
                     + " Write tests with other calls.");
+        } else if (!untouched.isEmpty()
+                && !report.lab().isImported()
+                && report.wrong() < report.tests().size()) {
+            advice.add("The tests that count do not touch " + untouched + ".");
         }
         String reached = ids(report, rule -> rule.onlyReached() > 0);
         if (!reached.isEmpty()) {
@@ -149,6 +161,8 @@ public final class OwnTestsText {
     public static String fate(MutantScore score) {
         if (score.isKilled()) {
             return killers(score.killedBy());
+        } else if (!score.disputedIn().isEmpty()) {
+            return "not counted: a wrong test or row contradicts " + killers(score.disputedIn());
         }
         return score.isOnlyReached()
                 ? "survives, but answers differently in " + killers(score.reachedBy())
@@ -158,10 +172,25 @@ public final class OwnTestsText {
     private static String line(OwnTest test, Paint paint) {
         String line = String.format(
                 "  %5s  %s", test.fault().isPresent() ? "-" : test.kills().size(), test.name());
-        return test.fault()
-                        .map(fault -> paint.bad(line + ": scores nothing") + "\n         " + fault.text())
-                        .orElse(line)
-                + "\n";
+        return (test.fault().isPresent() ? paint.bad(line + ": scores nothing") : line) + "\n"
+                + notes(test).stream().map(note -> "         " + note + "\n").collect(Collectors.joining());
+    }
+
+    /** What is wrong with a test or its rows, and which tests contradict it. */
+    public static List<String> notes(OwnTest test) {
+        List<String> notes = new ArrayList<>();
+        test.faults().stream().limit(ROWS_SHOWN).map(Fault::text).forEach(notes::add);
+        if (!test.wrongRows().isEmpty()) {
+            notes.add("wrong rows: " + test.wrongRows().size() + "; any other row is graded");
+        }
+        if (!test.contradictedBy().isEmpty()) {
+            notes.add("contradicted by " + killers(test.contradictedBy())
+                    + ": a test or row there fails on the reference," + " but accepts a mutant that this test rejects. "
+                    + (test.disputed().isEmpty()
+                            ? "This test keeps its kills."
+                            : "Kills lost: " + test.disputed().size()));
+        }
+        return notes;
     }
 
     private static String line(MutantScore score, boolean weighted, Paint paint) {

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.instructor.batch.BatchOrder;
@@ -28,6 +29,9 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
     /** The table of mutants. A batch of classes writes no file of this name. */
     public static final String FOUND = "found.csv";
 
+    /** With so many tests or rows that fail on the reference, the page lists a submission. */
+    public static final int MANY_FAILING = 3;
+
     /**
      * One submission.
      *
@@ -43,6 +47,20 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
         /** Why it was not graded; empty if it was. */
         public String reason() {
             return report.verdict() == Verdict.GRADED ? "" : OwnTestsText.result(report);
+        }
+
+        /** How many of its tests and rows fail on the reference. */
+        public long failing() {
+            return report.tests().stream()
+                    .flatMap(test -> test.faults().stream())
+                    .filter(fault ->
+                            fault.outcome() == Outcome.FAILED && fault.on().equals(Implementations.REFERENCE))
+                    .count();
+        }
+
+        /** Whether the instructor should read these tests, because they may be guesses. */
+        public boolean needsReview() {
+            return failing() >= MANY_FAILING || report.disputed() > 0;
         }
 
         /** Where its report is, from the class report. */

@@ -69,7 +69,7 @@ final class ExampleTestReview {
         List<String> problems = new ArrayList<>();
         results.leftOut().forEach(one -> problems.add("this is not graded: " + one.reason()));
         results.tests().stream()
-                .flatMap(test -> test.fault().stream())
+                .flatMap(test -> test.faults().stream())
                 .forEach(fault -> problems.add("this test fails on " + fault.on() + ": " + fault.message()));
         if (problems.isEmpty()
                 && results.tests().stream().allMatch(test -> test.kills().isEmpty())) {

@@ -74,7 +74,7 @@ class FaultyTestsTest {
                 name + ".java",
                 "package gossipkit.exercise.versions; import gossipkit.net.*; import gossipkit.versions.*;"
                         + " import org.junit.jupiter.api.*; import org.junit.jupiter.api.Order;\n" + text));
-        files.put("Scratch.java", "class Scratch { @org.junit.jupiter.api.Test void test() {} }");
+        files.put("Scratch.java", "package scratch; class Scratch { @org.junit.jupiter.api.Test void test() {} }");
         OwnTestsGrader grader = new OwnTestsGrader(
                 Specimens.KIT,
                 LAB,

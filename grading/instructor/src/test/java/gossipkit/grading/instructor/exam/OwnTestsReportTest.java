@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.owntests.Fault;
 import gossipkit.grading.core.owntests.OwnTest;
@@ -37,16 +38,21 @@ class OwnTestsReportTest {
             Verdict.GRADED,
             Optional.empty(),
             List.of(
-                    new OwnTest("ATest.answers", Optional.empty(), List.of("mute"), List.of()),
                     new OwnTest(
-                            "ATest.wrong",
-                            Optional.of(new Fault(
-                                    "the variant generous", Outcome.FAILED, "expected 1 but was 2", "ATest.java:9")),
+                            "ATest.answers",
+                            Optional.empty(),
+                            List.of("mute"),
                             List.of(),
-                            List.of())),
+                            List.of(),
+                            List.of(),
+                            List.of()),
+                    OwnTest.wrong(
+                            "ATest.wrong",
+                            new Fault("the variant generous", Outcome.FAILED, "expected 1 but was 2", "ATest.java:9"))),
             List.of(
-                    new MutantScore(MUTE, OptionalInt.of(6), new Points(250), List.of("ATest.answers"), List.of()),
-                    new MutantScore(DEAF, OptionalInt.of(1), new Points(750), List.of(), List.of())));
+                    new MutantScore(
+                            MUTE, OptionalInt.of(6), new Points(250), List.of("ATest.answers"), List.of(), List.of()),
+                    new MutantScore(DEAF, OptionalInt.of(1), new Points(750), List.of(), List.of(), List.of())));
 
     private static OwnTestsReport report(
             Verdict verdict, Optional<String> reason, List<OwnTest> tests, List<MutantScore> mutants) {
@@ -58,7 +64,7 @@ class OwnTestsReportTest {
                 Isolation.NONE,
                 verdict,
                 reason,
-                new TestResults(tests, LEFT_OUT),
+                new TestResults(tests, LEFT_OUT, List.of()),
                 mutants);
     }
 
@@ -92,11 +98,11 @@ class OwnTestsReportTest {
 
         assertThat(folder.resolve("tests.txt"))
                 .content()
-                .contains("1 of 1    P3 ", "0 of 1    M1 ", "No test touches M1:")
+                .contains("1 of 1    P3 ", "0 of 1    M1 ", "The tests that count do not touch M1.")
                 .contains("    ATest.java:3, test ATest.old\n      this is <JUnit 4>\n");
         assertThat(folder.resolve("tests.html"))
                 .content()
-                .contains("1 of 1 killed", "no test touches it", "this is &lt;JUnit 4&gt;", "25.0 of 100 points");
+                .contains("1 of 1 killed", "0 of 1 killed", "this is &lt;JUnit 4&gt;", "25.0 of 100 points");
         assertThat(OwnTestsJson.of(REPORT).replaceAll("\\s+", " "))
                 .contains("{ \"id\": \"M1\", \"killed\": 0, \"total\": 1, \"touched\": false }")
                 .contains("{ \"test\": \"ATest.old\", \"file\": \"ATest.java\", \"line\": 3,");
@@ -138,11 +144,33 @@ class OwnTestsReportTest {
         Fault fault = new Fault("the reference", Outcome.FAILED, "\u001b[2J```\n::error::x\n##[error]y", "A.java");
 
         assertThat(fault.message()).isEqualTo("?[2J``` ::error::x #?[error]y");
-        OwnTestsReport report = report(
+        OwnTestsReport report = report(Verdict.GRADED, Optional.empty(), List.of(OwnTest.wrong("a", fault)), List.of());
+        assertThat(OwnTestsText.markdown(report)).containsOnlyOnce("```text\n").doesNotContain("[2J```");
+    }
+
+    @Test
+    void aRuleIsCalledUntouchedIfAllTestsRanOnTheMutants() {
+        TestResults correct = new TestResults(REPORT.tests().subList(0, 1), List.of(), List.of());
+        OwnTestsReport report = new OwnTestsReport(
+                "1.0.0",
+                Swim.LAB,
+                "own",
+                1,
+                Isolation.NONE,
                 Verdict.GRADED,
                 Optional.empty(),
-                List.of(new OwnTest("a", Optional.of(fault), List.of(), List.of())),
-                List.of());
-        assertThat(OwnTestsText.markdown(report)).containsOnlyOnce("```text\n").doesNotContain("[2J```");
+                correct,
+                REPORT.mutants());
+
+        assertThat(OwnTestsText.advice(report)).singleElement().asString().startsWith("No test touches M1:");
+    }
+
+    @Test
+    void cachedResultsWithoutRowsOrRemarksStillOpen() throws Exception {
+        String cached = """
+                {"tests":[{"name":"ATest.answers","fault":null,"kills":["mute"],"reaches":[]}],"leftOut":[]}""";
+
+        assertThat(WireText.read(cached, TestResults.class))
+                .isEqualTo(new TestResults(REPORT.tests().subList(0, 1), List.of(), List.of()));
     }
 }

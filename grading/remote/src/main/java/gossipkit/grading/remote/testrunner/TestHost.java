@@ -66,7 +66,7 @@ public final class TestHost {
                 subject = (LinkedClasses) Codec.of(LinkedClasses.class).read(request);
             case TestProtocol.CHECK ->
                 check((CheckRequest) Codec.of(CheckRequest.class).read(request));
-            default -> run(request.bool(), request.text(), Lists.read(request, Decoder::text));
+            default -> run(request.bool(), request.i32(), request.text(), Lists.read(request, Decoder::text));
         }
         frames.send(answer);
     }
@@ -96,12 +96,13 @@ public final class TestHost {
         });
     }
 
-    private void run(boolean otherOrder, String test, List<String> before) throws InterruptedException {
+    private void run(boolean otherOrder, int failedRowsMax, String test, List<String> before)
+            throws InterruptedException {
         List<UniqueId> earlier = before.stream().map(UniqueId::parse).toList();
         List<UniqueId> all =
                 Stream.concat(earlier.stream(), Stream.of(UniqueId.parse(test))).toList();
         isolated(otherOrder, (loader, pipe) -> {
-            TestOutcome outcome = new TestOutcome(earlier, loader, pipe::close);
+            TestOutcome outcome = new TestOutcome(earlier, failedRowsMax, loader, pipe::close);
             try {
                 engines.execute(
                         all.get(0).getEngineId().orElseThrow(),

@@ -2,6 +2,7 @@ package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.EndlessCall;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,12 +12,16 @@ import org.junit.platform.engine.UniqueId;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** What came of all invocations of one test method: it passed if one did, and none failed. */
+/** The result of one test method. Its failed rows are listed separately: the grader decides which of them count. */
 final class TestOutcome implements TestExecutionListener {
 
     private static final int CHARS_MAX = 2_000;
 
+    private record Row(String id, String message, Optional<StackTraceElement> line) {}
+
     private final List<UniqueId> earlier;
+    private final List<Row> failedRows = new ArrayList<>();
+    private final int failedRowsMax;
     private final TestLoader loader;
     private final Runnable failed;
     private Throwable failure;
@@ -26,10 +31,11 @@ final class TestOutcome implements TestExecutionListener {
 
     /**
      * @param earlier the tests that run before it: their outcomes do not count
-     * @param failed told when the test has failed
+     * @param failed told when the test has failed, or more rows than allowed
      */
-    TestOutcome(List<UniqueId> earlier, TestLoader loader, Runnable failed) {
+    TestOutcome(List<UniqueId> earlier, int failedRowsMax, TestLoader loader, Runnable failed) {
         this.earlier = earlier;
+        this.failedRowsMax = failedRowsMax;
         this.loader = loader;
         this.failed = failed;
     }
@@ -42,7 +48,7 @@ final class TestOutcome implements TestExecutionListener {
         }
         switch (result.getStatus()) {
             case FAILED ->
-                fail(result.getThrowable().orElseGet(() -> new AssertionError("it failed without a reason")));
+                fail(one, result.getThrowable().orElseGet(() -> new AssertionError("it failed without a reason")));
             case ABORTED ->
                 notRun = result.getThrowable().map(TestOutcome::text).orElse("it was aborted");
             case SUCCESSFUL -> succeeded |= one.isTest();
@@ -59,6 +65,19 @@ final class TestOutcome implements TestExecutionListener {
 
     private boolean isEarlier(TestIdentifier one) {
         return earlier.stream().anyMatch(one.getUniqueIdObject()::hasPrefix);
+    }
+
+    /** JUnit numbers the rows of a test as #1, #2 and so on. */
+    private void fail(TestIdentifier one, Throwable thrown) {
+        if (!one.getUniqueId().contains(":#") || thrown instanceof EndlessCall) {
+            fail(thrown);
+        } else if (failedRows.size() <= failedRowsMax) {
+            String message = String.format("row \"%.100s\": %s", one.getDisplayName(), text(thrown));
+            failedRows.add(new Row(one.getUniqueId(), message, lineOf(thrown)));
+        }
+        if (failedRows.size() > failedRowsMax) {
+            failed.run();
+        }
     }
 
     /** The first failure counts. */
@@ -95,6 +114,10 @@ final class TestOutcome implements TestExecutionListener {
             write(answer, TestProtocol.PASSED, "", line);
         } else {
             write(answer, TestProtocol.NOT_RUN, notRun, line);
+        }
+        for (Row row : failedRows) {
+            answer.text(row.id());
+            write(answer, TestProtocol.FAILED, row.message(), row.line());
         }
     }
 

@@ -13,7 +13,7 @@ public final class TestProtocol {
     /** The name of a class follows. The answer lists each {@link TestMethod} of it. */
     public static final int FIND = 1;
 
-    /** Whether sets have the other order, the id of a test, and the ids of the tests to run before it. */
+    /** Whether sets have the other order, how many rows may fail, the id of a test, and those of the tests before it. */
     public static final int RUN = 2;
 
     /** The {@link LinkedClasses} that the tests of an imported lab run on from now on. The answer is empty. */
@@ -22,7 +22,10 @@ public final class TestProtocol {
     /** A {@link CheckRequest} follows. The answer is a {@link CheckAnswer}. */
     public static final int CHECK = 4;
 
-    /** The first byte of an answer to {@link #RUN}: the test held. A message, a file and a line follow each kind. */
+    /**
+     * The first byte of an answer to {@link #RUN}: the test held. A message, a file and a line follow each kind. Then
+     * comes each failed row: its id, and the same four values.
+     */
     public static final int PASSED = 0;
 
     /** It threw. */

@@ -25,6 +25,7 @@ public final class FilesText {
         if (files.morePassedOver() > 0) {
             lines.add("passed over: " + files.morePassedOver() + " more");
         }
+        files.remarks().forEach(remark -> lines.add("remark: " + remark));
         return lines;
     }
 

@@ -61,6 +61,7 @@ public final class JsonReport {
         ArrayNode passedOver = node.putArray("passedOver");
         files.passedOver()
                 .forEach(file -> passedOver.addObject().put("file", file.file()).put("reason", file.reason()));
+        files.remarks().forEach(remark -> node.withArrayProperty("remarks").add(remark));
         if (files.morePassedOver() > 0) {
             node.put("morePassedOver", files.morePassedOver());
         }

@@ -1,0 +1,100 @@
+package gossipkit.grading.core.owntests;
+
+import gossipkit.grading.core.owntests.Rounds.Round;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.sandbox.TestProcess;
+import gossipkit.grading.core.sandbox.TestResult;
+import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.testrunner.TestMethod;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Makes single runs of one learner's tests, within a budget of CPU time. */
+final class Runs {
+
+    /** A run ends when more rows of its test have failed. */
+    static final int FAILED_ROWS_MAX = 1_000;
+
+    /** @param cutOff whether it was stopped at one of the limits of a {@link Session} */
+    record Run(TestResult result, Transcript transcript, int calls, boolean cutOff) {}
+
+    /** @param earlier the tests that run before it, with the same static fields */
+    record Sequence(TestMethod test, List<TestMethod> earlier) {}
+
+    private final TestProcess process;
+    private final Optional<LinkedBench> linked;
+    private final Map<TestMethod, Boolean> endless = new HashMap<>();
+    private Duration deadline;
+
+    /** @param linked present in an imported lab, where no call passes the grader, so that none can be replayed */
+    Runs(TestProcess process, Optional<LinkedBench> linked) {
+        this.process = process;
+        this.linked = linked;
+        renewBudget();
+    }
+
+    void renewBudget() {
+        deadline = computed().plus(Limits.COMPUTING_OF_TESTS);
+    }
+
+    /** The next run is the first in its JVM. */
+    void restart() {
+        process.close();
+    }
+
+    Run run(Sequence tests, Implementation on, Round round) throws Rejected {
+        return run(tests, on, round, Limits.CALLS_OF_TEST, FAILED_ROWS_MAX);
+    }
+
+    Run run(Sequence tests, Implementation on, Round round, int callsMax, int failedRowsMax) throws Rejected {
+        linked.ifPresent(bench -> bench.use(on));
+        Transcript transcript = new Transcript();
+        try (Session session = session(on, round, callsMax)) {
+            TestResult result = process.run(
+                    tests.test(), tests.earlier(), round.otherOrder(), failedRowsMax, transcript.recording(session));
+            TestResult stopped = new TestResult(Outcome.TIMED_OUT, Session.STOPPED);
+            return new Run(session.wasStopped() ? stopped : result, transcript, session.calls(), session.wasStopped());
+        }
+    }
+
+    /** Leaves out the earlier tests that must be stopped, which would stop this test too. */
+    Sequence afterEarlierTests(TestList.Test test, Implementation on, Round round) throws Rejected {
+        List<TestMethod> ending = new ArrayList<>();
+        for (TestMethod next : test.earlier()) {
+            if (!endless.containsKey(next)) {
+                endless.put(
+                        next,
+                        run(new Sequence(next, ending), on, round).result().wasStopped());
+            }
+            if (!endless.get(next)) {
+                ending.add(next);
+            }
+        }
+        return new Sequence(test.method(), ending);
+    }
+
+    /** Whether another implementation is known to give the same answers, so that the test need not run on it. */
+    boolean isRepeated(Run run, Implementation other, Round round) throws Rejected {
+        try (Session session = session(other, round, Limits.CALLS_OF_TEST)) {
+            return linked.isEmpty() && run.transcript().isRepeatedBy(session);
+        }
+    }
+
+    private Session session(Implementation on, Round round, int callsMax) throws Rejected {
+        if (computed().compareTo(deadline) > 0) {
+            String why = "all runs of all tests may take " + Limits.COMPUTING_OF_TESTS.toMinutes()
+                    + " minutes of CPU time, and these are used up";
+            throw new Rejected("the implementations", new TestResult(Outcome.TIMED_OUT, why));
+        }
+        return new Session(on, round.secret(), callsMax, this::computed);
+    }
+
+    private Duration computed() {
+        return process.computed().plusNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
+    }
+}
