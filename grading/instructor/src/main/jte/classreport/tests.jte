@@ -31,8 +31,13 @@
 mutants by contradicting each other. The cause may be a misread rule, or guessing. Read the tests.</p>
 <ul>
 @for(var row : rows.stream().filter(TestsClassReport.Row::needsReview).toList())
-<li class="quoted">@if(named)<a href="${row.link()}">${TestsClassReport.name(row)}</a>@else Submission ${rows.indexOf(row) + 1}@endif: score ${row.score()};
-failing tests and rows: ${row.failing()}; mutants not counted: ${row.report().disputed()}</li>
+<li class="quoted">
+@if(named)
+<a href="${row.link()}">${TestsClassReport.name(row)}</a>:
+@else
+Submission ${rows.indexOf(row) + 1}:
+@endif
+score ${row.score()}; failing tests and rows: ${row.failing()}; mutants not counted: ${row.report().disputed()}</li>
 @endfor
 </ul>
 </section>

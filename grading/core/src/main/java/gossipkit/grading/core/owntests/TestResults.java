@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record TestResults(List<OwnTest> tests, List<LeftOut> leftOut, List<String> remarks) {
 
-    /** Of tests that could not be graded. */
+    /** The results of a submission whose tests could not be graded. */
     public static final TestResults NONE = new TestResults(List.of(), List.of(), List.of());
 
     /** Copies the lists. Older cached grades have no remarks. */

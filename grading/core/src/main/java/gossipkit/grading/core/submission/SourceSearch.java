@@ -63,14 +63,12 @@ final class SourceSearch {
         used = withBonus(wanted, main, helpers).orElse(used);
         passedOver.putAll(used.passedOver());
         SortedMap<String, String> texts = used.texts();
-        DefaultPackage moved = DefaultPackage.move(
-                wanted.lab(),
-                Relocation.of(wanted.lab())
-                        .map(old -> old.move(texts, SubjectPackage.ofLearners(wanted.lab())))
-                        .orElse(texts));
-        FileSelection selection =
-                new LeftOutFiles(inventory, wanted, main).selection(used, passedOver, moved.remarks());
-        return new SubjectSources(name, wanted.lab(), moved.files(), Optional.of(selection));
+        SortedMap<String, String> files = Relocation.of(wanted.lab())
+                .map(old -> old.move(texts, SubjectPackage.ofLearners(wanted.lab())))
+                .orElse(texts);
+        List<String> remarks = DefaultPackage.move(wanted.lab(), files).remarks();
+        FileSelection selection = new LeftOutFiles(inventory, wanted, main).selection(used, passedOver, remarks);
+        return new SubjectSources(name, wanted.lab(), files, Optional.of(selection));
     }
 
     /** The labs whose class somebody has worked on, or else those whose class is there. */

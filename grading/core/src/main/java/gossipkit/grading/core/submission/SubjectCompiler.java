@@ -69,8 +69,9 @@ final class SubjectCompiler {
 
     private CompiledSubject compileOnce(SubjectSources sources, CompilerMessages messages) throws Ungradable {
         AtomicReference<String> packageName = new AtomicReference<>();
+        DefaultPackage moved = DefaultPackage.move(sources.lab(), sources.files());
         SortedMap<String, byte[]> classes = javac.compile(
-                sources,
+                new SubjectSources(sources.name(), sources.lab(), moved.files()),
                 files -> MemoryFiles.vocabularyOnly(files, sources.lab()),
                 // Before the types are resolved: in the wrong package every one of them may be an error.
                 units -> packageName.set(SubjectPackage.of(sources, units)),

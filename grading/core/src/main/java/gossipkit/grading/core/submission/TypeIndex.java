@@ -1,7 +1,7 @@
 package gossipkit.grading.core.submission;
 
-import java.util.ArrayDeque;
 import gossipkit.grading.core.lab.Lab;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.submission;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import gossipkit.grading.core.base.Verdict;
@@ -153,9 +154,17 @@ class SubjectCompilerTest {
         assertNotFound(
                 Sources.subject("package swim;\nclass GossipProtocol extends Nowhere {}"),
                 "GossipProtocol.java is in package swim, not gossipkit.exercise.swim");
-        assertNotFound(
-                Sources.subject("class GossipProtocol {}"),
-                "GossipProtocol.java names no package: begin it with \"package gossipkit.exercise.swim;\"");
+    }
+
+    @Test
+    void aClassWithoutAPackageLineIsCompiledInThatOfItsLabWithTrueLineNumbers() throws Ungradable {
+        assertThat(new SubjectCompiler()
+                        .compile(Sources.subject("class GossipProtocol {}"))
+                        .packageName())
+                .isEqualTo("gossipkit.exercise.swim");
+        assertThatThrownBy(() ->
+                        new SubjectCompiler().compile(Sources.subject("class GossipProtocol {\nNowhere field; }")))
+                .hasMessageContaining("GossipProtocol.java:2:");
     }
 
     @Test

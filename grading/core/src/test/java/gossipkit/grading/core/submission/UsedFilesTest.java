@@ -209,7 +209,7 @@ class UsedFilesTest {
     }
 
     @Test
-    void aClassWithoutAPackageLineGetsThatOfItsLabAndKeepsItsLinesAndHelpers() throws Exception {
+    void aClassWithoutAPackageLineKeepsItsHelpersAndGetsARemark() throws Exception {
         String text = "// mine\npublic class Gate { Slot s; Door d; }\n";
         handIn.with("Gate.java", text).with("Slot.java", "class Slot {}").with("Door.java", PACKAGE + "class Door {}");
 
@@ -217,7 +217,7 @@ class UsedFilesTest {
 
         assertThat(sources.files())
                 .containsOnlyKeys("Gate.java", "Slot.java", "Door.java")
-                .containsEntry("Gate.java", PACKAGE.strip() + " " + text);
+                .containsEntry("Gate.java", text);
         assertThat(sources.selection().orElseThrow().remarks())
                 .hasSize(2)
                 .allMatch(remark -> remark.contains("has no package line"));

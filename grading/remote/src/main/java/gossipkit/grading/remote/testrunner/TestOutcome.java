@@ -143,10 +143,10 @@ final class TestOutcome implements TestExecutionListener {
     /** What was thrown, in the words of its author, who may have written anything, or something that throws. */
     static String text(Throwable thrown) {
         try {
-            String message = String.valueOf(thrown.getMessage()).strip();
+            String message = Objects.requireNonNullElse(thrown.getMessage(), "").strip();
             String text = thrown instanceof AssertionError && !message.isEmpty()
                     ? message
-                    : thrown.getClass().getName() + ": " + message;
+                    : thrown.getClass().getName() + (message.isEmpty() ? "" : ": " + message);
             return text.length() <= CHARS_MAX ? text : text.substring(0, CHARS_MAX);
         } catch (RuntimeException | Error tricky) {
             return thrown.getClass().getName();
