@@ -18,7 +18,6 @@ import gossipkit.grading.remote.testrunner.TestMethod;
 import gossipkit.grading.remote.testrunner.TestProtocol;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -180,21 +179,11 @@ public final class TestProcess implements AutoCloseable {
                 answer = child.exchange(request);
                 kind = answer.u8();
             }
-            Map<String, TestResult> rows = new LinkedHashMap<>();
-            TestResult result = result(kind, answer, rows);
-            while (answer.hasMore()) {
-                rows.put(answer.text(), result(answer.u8(), answer, Map.of()));
-            }
-            return result;
+            return TestResult.read(kind, answer);
         } catch (IOException gone) {
             TestResult end = end();
             return new TestResult(end.outcome(), "the test " + end.message());
         }
-    }
-
-    private static TestResult result(int kind, Decoder answer, Map<String, TestResult> rows) throws IOException {
-        return new TestResult(
-                outcome(kind), kind == TestProtocol.TRAPPED, answer.text(), answer.text(), answer.i32(), rows);
     }
 
     CheckAnswer check(CheckRequest check) {
@@ -219,16 +208,6 @@ public final class TestProcess implements AutoCloseable {
             computed = computed.plusNanos(child.takeComputedNanos());
         }
         return computed;
-    }
-
-    private static Outcome outcome(int kind) throws IOException {
-        return switch (kind) {
-            case TestProtocol.PASSED -> Outcome.PASSED;
-            case TestProtocol.STOPPED -> Outcome.TIMED_OUT;
-            case TestProtocol.FAILED -> Outcome.FAILED;
-            case TestProtocol.NOT_RUN, TestProtocol.TRAPPED -> Outcome.NOT_RUN;
-            default -> throw new IOException("no kind of outcome");
-        };
     }
 
     /** Clears away a process that is of no more use, and says why it is not. */

@@ -1,6 +1,10 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.remote.host.Decoder;
+import gossipkit.grading.remote.testrunner.TestProtocol;
+import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -39,5 +43,30 @@ public record TestResult(
     /** The ids of the failed rows, or an empty id if the test has failed as a whole. */
     public Set<String> failures() {
         return outcome == Outcome.FAILED ? Set.of("") : failedRows.keySet();
+    }
+
+    /** Decodes the rest of an answer to {@link TestProtocol#RUN}. */
+    static TestResult read(int kind, Decoder answer) throws IOException {
+        Map<String, TestResult> rows = new LinkedHashMap<>();
+        TestResult result = read(kind, answer, rows);
+        while (answer.hasMore()) {
+            rows.put(answer.text(), read(answer.u8(), answer, Map.of()));
+        }
+        return result;
+    }
+
+    private static TestResult read(int kind, Decoder answer, Map<String, TestResult> rows) throws IOException {
+        return new TestResult(
+                outcome(kind), kind == TestProtocol.TRAPPED, answer.text(), answer.text(), answer.i32(), rows);
+    }
+
+    private static Outcome outcome(int kind) throws IOException {
+        return switch (kind) {
+            case TestProtocol.PASSED -> Outcome.PASSED;
+            case TestProtocol.STOPPED -> Outcome.TIMED_OUT;
+            case TestProtocol.FAILED -> Outcome.FAILED;
+            case TestProtocol.NOT_RUN, TestProtocol.TRAPPED -> Outcome.NOT_RUN;
+            default -> throw new IOException("no kind of outcome");
+        };
     }
 }
