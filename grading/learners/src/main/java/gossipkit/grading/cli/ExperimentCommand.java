@@ -109,7 +109,7 @@ final class ExperimentCommand implements Callable<Integer> {
     private ExitStatus showFailure(Subject subject, Failure failure) {
         PrintWriter err = spec.commandLine().getErr();
         err.println("kit: the experiment ended early: " + failure.found());
-        err.println("It needs a finished code. To see what is missing, run: " + KitCommand.of("grade", subject.lab()));
+        err.println("It needs finished code. To see what is missing, run: " + KitCommand.of("grade", subject.lab()));
         return ExitStatus.BELOW;
     }
 }
