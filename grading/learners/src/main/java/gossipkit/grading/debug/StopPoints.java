@@ -3,10 +3,6 @@ package gossipkit.grading.debug;
 import gossipkit.grading.core.submission.CompiledBonus;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.host.DebugStop;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -29,24 +25,17 @@ import org.objectweb.asm.tree.TypeInsnNode;
 final class StopPoints {
 
     private static final String STOP = Type.getInternalName(DebugStop.class);
-    private static final int STACK_NEEDED = 2;
 
     private StopPoints() {}
 
     static CompiledSubject in(CompiledSubject subject) {
-        SortedMap<String, byte[]> classes = new TreeMap<>(subject.classes());
-        classes.replaceAll((name, classFile) -> in(classFile));
         CompiledBonus bonus = subject.bonus();
-        return subject.with(classes).with(new CompiledBonus(bonus.subject().map(StopPoints::in), bonus.problem()));
+        return subject.rewritten(StopPoints::addTo)
+                .with(new CompiledBonus(bonus.subject().map(StopPoints::in), bonus.problem()));
     }
 
-    private static byte[] in(byte[] classFile) {
-        ClassNode type = new ClassNode();
-        new ClassReader(classFile).accept(type, 0);
+    private static void addTo(ClassNode type) {
         type.methods.stream().filter(StopPoints::isEntry).forEach(StopPoints::insert);
-        ClassWriter writer = new ClassWriter(0);
-        type.accept(writer);
-        return writer.toByteArray();
     }
 
     private static boolean isEntry(MethodNode method) {
@@ -74,7 +63,6 @@ final class StopPoints {
         stop.add(new FrameNode(Opcodes.F_SAME, 0, null, 0, null));
         insertAtFirstLine(method, stop);
         method.tryCatchBlocks.add(0, new TryCatchBlockNode(thrown, caught, caught, STOP));
-        method.maxStack = Math.max(method.maxStack, STACK_NEEDED);
     }
 
     /**

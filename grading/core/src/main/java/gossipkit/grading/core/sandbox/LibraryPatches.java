@@ -1,5 +1,6 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.remote.testrunner.LibraryGuards;
@@ -16,8 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -66,7 +65,7 @@ final class LibraryPatches {
             try (FileSystem jar = FileSystems.newFileSystem(folder.resolve(ofJar.getKey()))) {
                 for (Patch patch : ofJar.getValue()) {
                     Path file = jar.getPath(patch.className().replace('.', '/') + ".class");
-                    Files.write(file, patched(Files.readAllBytes(file), patch));
+                    Files.write(file, ClassFiles.edited(Files.readAllBytes(file), type -> apply(patch, type)));
                 }
             }
         }
@@ -81,9 +80,7 @@ final class LibraryPatches {
         }
     }
 
-    private static byte[] patched(byte[] classFile, Patch patch) {
-        ClassNode type = new ClassNode();
-        new ClassReader(classFile).accept(type, 0);
+    private static void apply(Patch patch, ClassNode type) {
         boolean found = false;
         for (MethodNode method : type.methods) {
             if (method.name.matches(patch.methods()) && (method.access & Opcodes.ACC_STATIC) != 0) {
@@ -93,9 +90,6 @@ final class LibraryPatches {
         if (!found) {
             throw unknownVersion(patch);
         }
-        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        type.accept(writer);
-        return writer.toByteArray();
     }
 
     private static boolean guardParameter(MethodNode method, Patch patch) {

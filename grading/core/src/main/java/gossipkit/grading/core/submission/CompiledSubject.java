@@ -1,10 +1,13 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.objectweb.asm.tree.ClassNode;
 
 /**
  * A subject as javac made it; nothing of it has run.
@@ -36,6 +39,17 @@ public record CompiledSubject(
     /** The same with other class files. */
     public CompiledSubject with(SortedMap<String, byte[]> rewritten) {
         return new CompiledSubject(name, lab, packageName, rewritten, bonus);
+    }
+
+    /**
+     * The same with that change made to each class. The change need not track the size of the stack.
+     *
+     * @throws org.objectweb.asm.MethodTooLargeException if a method has no room for it
+     */
+    public CompiledSubject rewritten(Consumer<ClassNode> change) {
+        SortedMap<String, byte[]> changed = new TreeMap<>(classes);
+        changed.replaceAll((className, bytes) -> ClassFiles.edited(bytes, change));
+        return with(changed);
     }
 
     /** The full name that its class for that part of the lab must have. */

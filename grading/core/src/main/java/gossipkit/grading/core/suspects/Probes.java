@@ -10,11 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassTooLargeException;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -35,25 +31,23 @@ public record Probes(CompiledSubject subject, List<Place> places, Map<Place, Str
     public static Optional<Probes> in(CompiledSubject compiled, Set<String> files) {
         List<Place> places = new ArrayList<>();
         Map<Place, String> methods = new HashMap<>();
-        SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
         try {
-            classes.replaceAll((name, bytes) -> probed(bytes, compiled.packageName(), files, places, methods));
+            CompiledSubject probed =
+                    compiled.rewritten(type -> insert(type, compiled.packageName(), files, places, methods));
+            return places.size() > Coverage.PROBES_MAX
+                    ? Optional.empty()
+                    : Optional.of(new Probes(probed, List.copyOf(places), methods));
         } catch (MethodTooLargeException | ClassTooLargeException tooLarge) {
             return Optional.empty();
         }
-        return places.size() > Coverage.PROBES_MAX
-                ? Optional.empty()
-                : Optional.of(new Probes(compiled.with(classes), List.copyOf(places), methods));
     }
 
-    private static byte[] probed(
-            byte[] classFile, String topPackage, Set<String> files, List<Place> places, Map<Place, String> methods) {
-        ClassNode type = new ClassNode();
-        new ClassReader(classFile).accept(type, 0);
+    private static void insert(
+            ClassNode type, String topPackage, Set<String> files, List<Place> places, Map<Place, String> methods) {
         String folder = type.name.substring(0, type.name.lastIndexOf('/') + 1);
         String file = folder.substring(Math.min(folder.length(), topPackage.length() + 1)) + type.sourceFile;
         if (!files.contains(file) || places.size() > Coverage.PROBES_MAX) {
-            return classFile;
+            return;
         }
         for (MethodNode method : type.methods) {
             String name = name(type.name.substring(folder.length()), method.name);
@@ -64,9 +58,6 @@ public record Probes(CompiledSubject subject, List<Place> places, Map<Place, Str
                     })
                     .insert();
         }
-        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        type.accept(writer);
-        return writer.toByteArray();
     }
 
     /** A method as its author knows it. A lambda belongs to the method around it, and an anonymous class has no name. */

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.submission.CompiledBonus;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -9,12 +10,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassTooLargeException;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -45,13 +43,12 @@ final class Conditions {
 
     /** @throws Ungradable if a method has no room left */
     Conditions(SubjectSources sources, CompiledSubject compiled) throws Ungradable {
-        SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
         try {
-            classes.replaceAll((name, bytes) -> prepare(bytes, sources, compiled.packageName()));
+            prepared =
+                    compiled.with(CompiledBonus.NONE).rewritten(type -> prepare(type, sources, compiled.packageName()));
         } catch (MethodTooLargeException | ClassTooLargeException e) {
             throw new Ungradable(Verdict.NOT_COMPILED, sources.name(), e.getMessage());
         }
-        prepared = new CompiledSubject(compiled.name(), compiled.lab(), compiled.packageName(), classes);
     }
 
     CompiledSubject prepared() {
@@ -63,17 +60,12 @@ final class Conditions {
         return byLine;
     }
 
-    private byte[] prepare(byte[] classFile, SubjectSources sources, String packageName) {
-        ClassNode type = new ClassNode();
-        new ClassReader(classFile).accept(type, 0);
+    private void prepare(ClassNode type, SubjectSources sources, String packageName) {
         String file = subfolderOf(type, packageName) + type.sourceFile;
         List<String> lines = sources.files().getOrDefault(file, "").lines().toList();
         type.methods.stream()
                 .filter(method -> !method.name.equals("<clinit>"))
                 .forEach(method -> prepare(method.instructions, file, lines));
-        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        type.accept(writer);
-        return writer.toByteArray();
     }
 
     /** A class file names its source without the folder of its sub-package. */

@@ -15,12 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -132,16 +129,7 @@ final class PitMutants {
 
     /** The unchanged classes, with a probe of {@link Coverage} for each mutation, under its number. */
     CompiledSubject probed() {
-        SortedMap<String, byte[]> classes = new TreeMap<>(original.classes());
-        classes.replaceAll((name, bytes) -> {
-            ClassNode type = new ClassNode();
-            new ClassReader(bytes).accept(type, ClassReader.EXPAND_FRAMES);
-            type.methods.forEach(method -> addProbes(name, method));
-            ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-            type.accept(writer);
-            return writer.toByteArray();
-        });
-        return original.with(classes);
+        return original.rewritten(type -> type.methods.forEach(method -> addProbes(type.name, method)));
     }
 
     private void addProbes(String className, MethodNode method) {
