@@ -1,9 +1,7 @@
 package gossipkit.grading.debug;
 
 import gossipkit.grading.core.lab.Part;
-import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Instances;
-import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.CallName;
 import java.lang.reflect.InvocationHandler;
 import java.util.ArrayList;
@@ -36,21 +34,8 @@ final class CallLog {
         this.beforeCall = beforeCall;
     }
 
-    /** Wraps the subject so that its calls are logged. */
-    LoadedSubject observe(LoadedSubject subject) {
-        Optional<Instances> bonus = subject.bonus()
-                .instances()
-                .map(instances -> observe(instances, subject.lab().bonus().orElseThrow()));
-        return new LoadedSubject(
-                subject.name(),
-                subject.lab(),
-                subject.isolation(),
-                observe(subject.instances(), subject.lab().exercise()),
-                new Bonus(bonus, subject.bonus().problem()),
-                subject.budget());
-    }
-
-    private Instances observe(Instances instances, Part part) {
+    /** Wraps one part of a subject so that its calls are logged. */
+    Instances observe(Instances instances, Part part) {
         return arguments -> {
             String object = CallName.nameOf(arguments);
             InvocationHandler made = log(object, part.constructorCall(), false, () -> instances.make(arguments));

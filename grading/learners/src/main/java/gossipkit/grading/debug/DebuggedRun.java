@@ -73,8 +73,7 @@ public final class DebuggedRun {
 
     private CheckResult replay(CallLog log) throws Ungradable {
         try (LoadedSubject loaded = subjects.load(compiled)) {
-            return new Replay(checks, new KillSwitch(KillSwitch.limit()))
-                    .run(loaded.lab().isImported() ? loaded : log.observe(loaded), token);
+            return new Replay(checks, new KillSwitch(KillSwitch.limit())).run(loaded.wrapped(log::observe), token);
         }
     }
 }

@@ -65,9 +65,7 @@ public final class Binding implements Subject.Maker {
                 .filter(one -> one.type() == type)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(type + " is no interface of " + subject.lab()));
-        Instances instances = part == subject.lab().exercise()
-                ? subject.instances()
-                : subject.bonus().instances().orElseThrow();
+        Instances instances = subject.instancesOf(part);
         String name = CallName.nameOf(arguments);
         InvocationHandler object;
         try {

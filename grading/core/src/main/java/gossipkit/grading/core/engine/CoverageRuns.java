@@ -2,7 +2,6 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.Outcome;
-import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.Coverage;
@@ -29,11 +28,7 @@ final class CoverageRuns {
         this.copy = copy;
         this.seed = seed;
         this.killSwitch = killSwitch;
-        Bonus bonus = new Bonus(copy.bonus().instances().map(CoverageRuns::recorded), Optional.empty());
-        this.recorded = copy.lab().isImported()
-                ? copy
-                : new LoadedSubject(
-                        copy.name(), copy.lab(), copy.isolation(), recorded(copy.instances()), bonus, copy.budget());
+        this.recorded = copy.wrapped((instances, part) -> recorded(instances));
     }
 
     /** The probes that the run reaches; empty if it has another outcome this time. */

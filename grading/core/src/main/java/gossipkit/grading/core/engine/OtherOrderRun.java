@@ -27,7 +27,7 @@ public final class OtherOrderRun {
         this.killSwitch = killSwitch;
         this.part = subject.lab().parts().stream()
                 .filter(one -> checks.stream().anyMatch(check -> isNamed(check, one)))
-                .filter(one -> instances(one).inOtherOrder().isPresent())
+                .filter(one -> subject.instancesOf(one).inOtherOrder().isPresent())
                 .findFirst();
         this.sample = new CallSample(part.isPresent());
     }
@@ -55,14 +55,8 @@ public final class OtherOrderRun {
                 .isPresent();
     }
 
-    private Instances instances(Part one) {
-        return one == subject.lab().exercise()
-                ? subject.instances()
-                : subject.bonus().instances().orElseThrow();
-    }
-
     private Optional<Failure> firstDifference(Part one) {
-        Instances instances = instances(one);
+        Instances instances = subject.instancesOf(one);
         if (!instances.observations().usedOrder()) {
             return Optional.empty();
         }

@@ -1,6 +1,5 @@
 package gossipkit.grading.core.engine;
 
-import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.CallName;
@@ -9,7 +8,6 @@ import gossipkit.grading.remote.host.Steps;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -59,19 +57,7 @@ final class Shadow {
     record Difference(long number, String member, String call, Answer original, Answer mutant) {}
 
     Shadow(LoadedSubject mutant, LoadedSubject original) {
-        Optional<Instances> bonus = mutant.bonus()
-                .instances()
-                .map(own -> pairs(own, original.bonus().instances().orElseThrow()));
-        // The tests of an imported lab call the mutant directly, so no answers are compared.
-        this.subject = mutant.lab().isImported()
-                ? mutant
-                : new LoadedSubject(
-                        mutant.name(),
-                        mutant.lab(),
-                        mutant.isolation(),
-                        pairs(mutant.instances(), original.instances()),
-                        new Bonus(bonus, Optional.empty()),
-                        mutant.budget());
+        this.subject = mutant.wrapped((own, part) -> pairs(own, original.instancesOf(part)));
     }
 
     /** What the checks are to be bound to. */

@@ -2,7 +2,9 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Part;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * A subject that was found, compiled, found free of forbidden uses, and loaded.
@@ -46,6 +48,22 @@ public record LoadedSubject(
                 loaded.bonus,
                 loaded.budget,
                 Optional.of(origin));
+    }
+
+    /** What makes the objects of that part. Ask for the bonus only if the subject has a usable one. */
+    public Instances instancesOf(Part part) {
+        return part == lab.exercise() ? instances : bonus.instances().orElseThrow();
+    }
+
+    /** The same subject with a wrapper around each part; none in an imported lab, whose tests call it directly. */
+    public LoadedSubject wrapped(BiFunction<Instances, Part, Instances> wrapper) {
+        if (lab.isImported()) {
+            return this;
+        }
+        Optional<Instances> ofBonus =
+                bonus.instances().map(own -> wrapper.apply(own, lab.bonus().orElseThrow()));
+        Instances ofBase = wrapper.apply(instances, lab.exercise());
+        return new LoadedSubject(name, lab, isolation, ofBase, new Bonus(ofBonus, bonus.problem()), budget);
     }
 
     /** How many round trips through a pipe it has cost so far, with its bonus. */
