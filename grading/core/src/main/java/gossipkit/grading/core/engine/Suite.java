@@ -126,17 +126,16 @@ public final class Suite {
         OtherOrderRun otherOrder = new OtherOrderRun(subject, checks, killSwitch);
         SuiteRun run = new SuiteRun(checks, settings, progress, subject::endRun, otherOrder.sample());
         Binding binding = Binding.bind(subject, seed, otherOrder.sample());
-        SuccessListener successes = new SuccessListener();
-        run.during(() -> launch(subject, checks, run, successes));
+        run.during(() -> launch(subject, checks, run));
         binding.requireNoFault();
         List<CheckResult> results = checks.stream()
-                .map(check -> result(subject, seed, check, run.runOf(check), successes.has(check)))
+                .map(check -> result(subject, seed, check, run.runOf(check), run.wasSuccessful(check)))
                 .toList();
         return new SuiteResult(otherOrder.judge(results), "", run.passed());
     }
 
     /** A check that hangs takes its thread, and jqwik on it, out of use: the others go on in a new launch. */
-    private void launch(LoadedSubject subject, List<CheckInfo> checks, SuiteRun run, SuccessListener successes) {
+    private void launch(LoadedSubject subject, List<CheckInfo> checks, SuiteRun run) {
         for (boolean over = checks.isEmpty(); !over; ) {
             List<MethodSelector> rest = run.notOver(checks).stream()
                     .map(check -> DiscoverySelectors.selectMethod(check.type(), check.method()))
@@ -144,7 +143,7 @@ public final class Suite {
             try {
                 over = killSwitch.watch(
                         () -> {
-                            Engines.SHARED.execute("jqwik", rest, successes);
+                            Engines.SHARED.execute("jqwik", rest, run);
                             return true;
                         },
                         run.begin());

@@ -6,14 +6,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.PropertyExecutor;
+import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
 
 /**
  * The suite that is running now. jqwik makes its hooks itself, so this is where they find what they work for; it is one
  * at a time in a JVM, as jqwik is.
  */
-final class SuiteRun {
+final class SuiteRun implements TestExecutionListener {
 
     private static volatile SuiteRun current;
 
@@ -22,6 +32,7 @@ final class SuiteRun {
     private final Runnable afterEachTry;
     private final CallSample calls;
     private final Map<Method, CheckRun> runs = new LinkedHashMap<>();
+    private final Set<Method> successful = ConcurrentHashMap.newKeySet();
     private volatile CheckRun underWay;
     private Stopwatch stopwatch;
     private int done;
@@ -59,7 +70,17 @@ final class SuiteRun {
         return checks.stream().filter(check -> !runOf(check).isOver()).toList();
     }
 
-    TryExecutionResult tryOnce(CheckRun check, TryExecutor executor, List<Object> sample) {
+    /** Runs one check, and keeps its result with the smallest sample that fails. */
+    PropertyExecutionResult execute(PropertyLifecycleContext context, PropertyExecutor property) {
+        context.attributes().setShrinking(settings.shrinkTriesMax() > 0 ? ShrinkingMode.FULL : ShrinkingMode.OFF);
+        PropertyExecutionResult result = property.execute();
+        runs.get(context.targetMethod()).ended(result);
+        oneMoreDone();
+        return result;
+    }
+
+    TryExecutionResult tryOnce(Method method, TryExecutor executor, List<Object> sample) {
+        CheckRun check = runs.get(method);
         underWay = check;
         // Tries after a failure only shrink it, and how many there are depends on the settings.
         calls.beginTry(check.check(), check.failure().isEmpty());
@@ -75,13 +96,9 @@ final class SuiteRun {
         oneMoreDone();
     }
 
-    /** Empty unless a suite of the grader runs: in any other use of the checks the hooks do nothing. */
-    static Optional<SuiteRun> current() {
-        return Optional.ofNullable(current);
-    }
-
-    Optional<CheckRun> runOf(Method method) {
-        return Optional.ofNullable(runs.get(method));
+    /** Empty unless a suite of the grader runs that check: in any other use of the checks the hooks do nothing. */
+    static Optional<SuiteRun> running(Method check) {
+        return Optional.ofNullable(current).filter(suite -> suite.runs.containsKey(check));
     }
 
     CheckRun runOf(CheckInfo check) {
@@ -92,11 +109,20 @@ final class SuiteRun {
         return runs.values().stream().flatMap(run -> run.passed().stream()).toList();
     }
 
-    boolean shrinks() {
-        return settings.shrinkTriesMax() > 0;
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        if (result.getStatus() == TestExecutionResult.Status.SUCCESSFUL
+                && test.getSource().orElse(null) instanceof MethodSource source) {
+            successful.add(source.getJavaMethod());
+        }
     }
 
-    void oneMoreDone() {
+    /** Whether the engine has reported a success: not for a check that is skipped, aborted or never reported. */
+    boolean wasSuccessful(CheckInfo check) {
+        return successful.contains(check.method());
+    }
+
+    private void oneMoreDone() {
         progress.ended(++done, runs.size());
     }
 }

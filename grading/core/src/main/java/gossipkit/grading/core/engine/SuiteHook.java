@@ -1,0 +1,50 @@
+package gossipkit.grading.core.engine;
+
+import java.util.List;
+import java.util.Optional;
+import net.jqwik.api.lifecycle.AroundPropertyHook;
+import net.jqwik.api.lifecycle.AroundTryHook;
+import net.jqwik.api.lifecycle.PropagationMode;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.PropertyExecutor;
+import net.jqwik.api.lifecycle.PropertyLifecycleContext;
+import net.jqwik.api.lifecycle.TryExecutionResult;
+import net.jqwik.api.lifecycle.TryExecutor;
+import net.jqwik.api.lifecycle.TryLifecycleContext;
+
+/** Hands each property and each try to the run that is under way. Outside the grader it does nothing. */
+public final class SuiteHook implements AroundPropertyHook, AroundTryHook {
+
+    /** The kill switch times a try as close to the check's method as it can. */
+    private static final int INNERMOST = 1_000;
+
+    @Override
+    public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
+        PlainRun.current().ifPresent(run -> run.prepare(context.attributes()));
+        return SuiteRun.running(context.targetMethod())
+                .map(suite -> suite.execute(context, property))
+                .orElseGet(property::execute);
+    }
+
+    @Override
+    public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor executor, List<Object> sample) {
+        Optional<PlainRun> plain = PlainRun.current();
+        if (plain.isPresent()) {
+            return plain.get().tryOnce(executor, sample);
+        }
+        Optional<SuiteRun> suite = SuiteRun.running(context.targetMethod());
+        return suite.isEmpty()
+                ? executor.execute(sample)
+                : suite.get().tryOnce(context.targetMethod(), executor, sample);
+    }
+
+    @Override
+    public int aroundTryProximity() {
+        return INNERMOST;
+    }
+
+    @Override
+    public PropagationMode propagateTo() {
+        return PropagationMode.ALL_DESCENDANTS;
+    }
+}
