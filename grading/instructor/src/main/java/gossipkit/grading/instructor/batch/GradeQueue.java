@@ -8,12 +8,15 @@ import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.UsageError;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
@@ -132,8 +135,31 @@ public final class GradeQueue implements AutoCloseable {
         return database;
     }
 
+    /** Runs a statement, and returns the rows of its result, if it has one. */
+    public List<List<String>> execute(String sql, Object... values) throws SQLException {
+        try (Connection connection = database.getConnection();
+                PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int index = 0; index < values.length; index++) {
+                statement.setObject(index + 1, values[index]);
+            }
+            return statement.execute() ? rows(statement.getResultSet()) : List.of();
+        }
+    }
+
+    private static List<List<String>> rows(ResultSet result) throws SQLException {
+        List<List<String>> rows = new ArrayList<>();
+        while (result.next()) {
+            List<String> row = new ArrayList<>();
+            for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
+                row.add(result.getString(column));
+            }
+            rows.add(row);
+        }
+        return rows;
+    }
+
     GradeTable grades() {
-        return new GradeTable(database);
+        return new GradeTable(this);
     }
 
     /** The database's: those of the machines may differ, and who is dead is told by the time. */

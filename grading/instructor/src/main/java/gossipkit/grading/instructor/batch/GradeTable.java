@@ -3,9 +3,6 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.Checksummed;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.Ungradable;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javax.sql.DataSource;
 
 /** The table of what became of the jobs: what is set down first for a key stays, whoever else has graded it too. */
 final class GradeTable {
@@ -32,10 +28,10 @@ final class GradeTable {
             order by graded_at, submission_hash
             """;
 
-    private final DataSource database;
+    private final GradeQueue queue;
 
-    GradeTable(DataSource database) {
-        this.database = database;
+    GradeTable(GradeQueue queue) {
+        this.queue = queue;
     }
 
     /** Sets down a report. */
@@ -64,12 +60,8 @@ final class GradeTable {
                 }
             }
         });
-        if (unusable.isEmpty()) {
-            return;
-        }
-        try (Connection connection = database.getConnection();
-                PreparedStatement forget = about(connection, FORGET, unusable)) {
-            forget.executeUpdate();
+        if (!unusable.isEmpty()) {
+            execute(FORGET, unusable);
         }
     }
 
@@ -101,43 +93,21 @@ final class GradeTable {
         }
         GradeKey any = keys.iterator().next();
         Class<? extends JobResult> type = jobs.get(any).kind().resultType();
-        try (Connection connection = database.getConnection();
-                PreparedStatement find = about(connection, FIND, keys);
-                ResultSet rows = find.executeQuery()) {
-            while (rows.next()) {
-                GradeKey key = new GradeKey(rows.getString(1), any.suite(), any.seed(), any.isolation());
-                Optional<JobResult> graded = Optional.ofNullable(rows.getString(2))
-                        .flatMap(line -> Checksummed.read(key.fileName(), line, type));
-                action.accept(new Row(key, graded, Optional.ofNullable(rows.getString(3))));
-            }
+        for (List<String> row : execute(FIND, keys)) {
+            GradeKey key = new GradeKey(row.get(0), any.suite(), any.seed(), any.isolation());
+            Optional<JobResult> graded =
+                    Optional.ofNullable(row.get(1)).flatMap(line -> Checksummed.read(key.fileName(), line, type));
+            action.accept(new Row(key, graded, Optional.ofNullable(row.get(2))));
         }
     }
 
     private void insert(GradeKey key, String report, String fault, String by) throws SQLException {
-        try (Connection connection = database.getConnection();
-                PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            set(insert, key.sources(), key.suite(), key.seed().toString(), key.isolation(), report, fault, by);
-            insert.executeUpdate();
-        }
+        queue.execute(INSERT, key.sources(), key.suite(), key.seed().toString(), key.isolation(), report, fault, by);
     }
 
-    private static PreparedStatement about(Connection connection, String sql, Collection<GradeKey> keys)
-            throws SQLException {
+    private List<List<String>> execute(String sql, Collection<GradeKey> keys) throws SQLException {
         GradeKey any = keys.iterator().next();
-        Object[] sources = keys.stream().map(GradeKey::sources).toArray();
-        PreparedStatement statement = connection.prepareStatement(sql);
-        set(
-                statement,
-                connection.createArrayOf("text", sources),
-                any.suite(),
-                any.seed().toString(),
-                any.isolation());
-        return statement;
-    }
-
-    private static void set(PreparedStatement statement, Object... values) throws SQLException {
-        for (int i = 0; i < values.length; i++) {
-            statement.setObject(i + 1, values[i]);
-        }
+        String[] sources = keys.stream().map(GradeKey::sources).toArray(String[]::new);
+        return queue.execute(sql, sources, any.suite(), any.seed().toString(), any.isolation());
     }
 }

@@ -19,11 +19,7 @@ import gossipkit.grading.instructor.batch.Graders;
 import gossipkit.grading.instructor.batch.Job;
 import gossipkit.grading.instructor.batch.JobKind;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -78,8 +74,8 @@ public final class EarlierQueue {
     private void tellOfGrades(List<Job> jobs) throws SQLException {
         String[] hashes = jobs.stream().map(job -> job.key().sources()).toArray(String[]::new);
         for (String table : List.of(FIRST_TABLE, "gossipkit_reports")) {
-            if (!execute(IS_READABLE, table).isEmpty()
-                    && !execute(OUTDATED.formatted(table), suite, suite, hashes, suite)
+            if (!queue.execute(IS_READABLE, table).isEmpty()
+                    && !queue.execute(OUTDATED.formatted(table), suite, suite, hashes, suite)
                             .isEmpty()) {
                 notices.accept("the table " + table + " has grades from another version of the kit or of its checks:"
                         + " grading the submissions again");
@@ -114,11 +110,11 @@ public final class EarlierQueue {
     }
 
     private List<List<String>> waiting() throws SQLException {
-        return execute(WAITING, GradeQueue.taskName(suite, Optional.empty(), JavaRelease.DEFAULT) + "%");
+        return queue.execute(WAITING, GradeQueue.taskName(suite, Optional.empty(), JavaRelease.DEFAULT) + "%");
     }
 
     private boolean adopt(String task, String instance) throws SQLException {
-        Optional<GradeRequest> request = execute(DATA, task, instance).stream()
+        Optional<GradeRequest> request = queue.execute(DATA, task, instance).stream()
                 .findFirst()
                 .map(row -> row.get(0))
                 .flatMap(this::request);
@@ -130,7 +126,7 @@ public final class EarlierQueue {
         byte[] data = WireText.of(request.get()).getBytes(StandardCharsets.UTF_8);
         String kind = GradeQueue.taskName(
                 suite, key.seed().fingerprint(), request.get().java());
-        execute(REPLACE, task, instance, kind, key.fileName(), data);
+        queue.execute(REPLACE, task, instance, kind, key.fileName(), data);
         return true;
     }
 
@@ -165,28 +161,5 @@ public final class EarlierQueue {
         GradeKey key =
                 new GradeKey(sources, suite, seed, job.at("/key/isolation").asText());
         return Optional.of(new GradeRequest(key, lab, files, mutants, dropped, java));
-    }
-
-    /** The rows of the result, if the statement has one. */
-    private List<List<String>> execute(String sql, Object... values) throws SQLException {
-        try (Connection connection = queue.database().getConnection();
-                PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int index = 0; index < values.length; index++) {
-                statement.setObject(index + 1, values[index]);
-            }
-            return statement.execute() ? rows(statement.getResultSet()) : List.of();
-        }
-    }
-
-    private static List<List<String>> rows(ResultSet result) throws SQLException {
-        List<List<String>> rows = new ArrayList<>();
-        while (result.next()) {
-            List<String> row = new ArrayList<>();
-            for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
-                row.add(result.getString(column));
-            }
-            rows.add(row);
-        }
-        return rows;
     }
 }
