@@ -1,12 +1,12 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.compat.EarlierRun;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.Subject;
 import java.io.PrintWriter;
@@ -92,13 +92,9 @@ record LabChoice(Equipment equipment, PrintWriter err) {
     }
 
     private boolean fits(Token token, Lab lab) {
-        try {
-            return check(lab, token.checkId())
-                    .map(check -> SampleJson.read(token.sample(), check))
-                    .isPresent();
-        } catch (UsageError otherArguments) {
-            return false;
-        }
+        return check(lab, token.checkId())
+                .filter(check -> EarlierRun.fits(token, check))
+                .isPresent();
     }
 
     private Optional<Lab> lastGraded(List<Lab> labs, Predicate<LastGrades.Grade> wanted) {

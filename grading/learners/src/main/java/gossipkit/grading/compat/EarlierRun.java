@@ -60,7 +60,8 @@ public record EarlierRun(String run, Optional<Long> seed, String notice) {
         return new EarlierRun(id, token.map(Token::seed), why + ": running " + id + seed + " instead");
     }
 
-    private static boolean fits(Token token, CheckInfo check) {
+    /** Whether the check takes the arguments of that token. */
+    public static boolean fits(Token token, CheckInfo check) {
         try {
             SampleJson.read(token.sample(), check);
             return true;

@@ -70,11 +70,16 @@ public record Failure(
 
     /** The subject threw. */
     public static Failure thrown(String found, Optional<Todo> todo, Optional<Place> place) {
+        return withoutRule(found, Optional.empty(), todo, place);
+    }
+
+    private static Failure withoutRule(
+            String found, Optional<String> about, Optional<Todo> todo, Optional<Place> place) {
         return new Failure(
                 Optional.empty(),
                 Optional.empty(),
                 found,
-                Optional.empty(),
+                about,
                 todo,
                 place,
                 0,
@@ -102,18 +107,7 @@ public record Failure(
 
     /** A guarantee is broken, as those figures show. */
     public static Failure ofGuarantee(String figures, Optional<String> about) {
-        return new Failure(
-                Optional.empty(),
-                Optional.empty(),
-                figures,
-                about,
-                Optional.empty(),
-                Optional.empty(),
-                0,
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                List.of());
+        return withoutRule(figures, about, Optional.empty(), Optional.empty());
     }
 
     /** This, as the symptom of a classic mistake. */

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.OwnerOnly;
 import gossipkit.grading.core.base.TemporaryFolder;
 import java.io.IOException;
@@ -15,18 +16,12 @@ final class HostFolder {
 
     private HostFolder() {}
 
-    /** Fills a folder. */
-    @FunctionalInterface
-    interface Content {
-        void writeTo(Path folder) throws IOException;
-    }
-
     /**
      * Makes one.
      *
      * @throws GraderFault if there is no room for temporary files
      */
-    static TemporaryFolder with(Content content) {
+    static TemporaryFolder with(OutputFolder.Content content) {
         TemporaryFolder folder = TemporaryFolder.createForAll("host");
         try {
             content.writeTo(folder.path());

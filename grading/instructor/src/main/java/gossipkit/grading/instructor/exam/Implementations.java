@@ -79,11 +79,7 @@ public final class Implementations {
     }
 
     private SubjectSources sourcesOf(KnownMutant mutant) {
-        try {
-            return subjects.mutant(mutant).sources();
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
+        return Ungradable.orFault(() -> subjects.mutant(mutant).sources());
     }
 
     /** Changes whenever a right implementation or one of those mutants does. */

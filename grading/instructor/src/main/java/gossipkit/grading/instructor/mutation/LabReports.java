@@ -30,11 +30,7 @@ public final class LabReports {
     public InstructorReport of(Lab lab, MutantRun run, PitFindings pit, Progress progress) {
         SubjectSources reference = PitTarget.reference(lab, kit).sources();
         KillMatrix matrix = matrix(reference, KnownMutants.of(lab, mutants.list()), run, progress);
-        try {
-            return InstructorReport.of(matrix, pit, reference, mutants);
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
+        return Ungradable.orFault(() -> InstructorReport.of(matrix, pit, reference, mutants));
     }
 
     KillMatrix matrix(SubjectSources reference, List<KnownMutant> known, MutantRun run, Progress progress) {

@@ -13,8 +13,6 @@ import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Subject;
-import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.ArrayList;
@@ -146,12 +144,13 @@ public final class MutantRun {
     /** The hash of the reference with that mistake in it. */
     String codeHash(KnownMutant mutant) {
         return hashes.computeIfAbsent(
-                mutant, any -> sources(subjects.mutant(mutant)).codeHash());
+                mutant,
+                any -> Ungradable.orFault(subjects.mutant(mutant)::sources).codeHash());
     }
 
     /** Empty if it does not compile. */
     private <T> Optional<T> withLoaded(KnownMutant mutant, Function<LoadedSubject, T> use) {
-        try (LoadedSubject subject = subjects.load(sources(subjects.mutant(mutant)))) {
+        try (LoadedSubject subject = subjects.load(Ungradable.orFault(subjects.mutant(mutant)::sources))) {
             return Optional.of(use.apply(subject));
         } catch (Ungradable why) {
             if (why.verdict() != Verdict.NOT_COMPILED) {
@@ -161,21 +160,14 @@ public final class MutantRun {
         }
     }
 
-    private static SubjectSources sources(Subject subject) {
-        try {
-            return subject.sources();
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
-    }
-
     MutantFailures failures(GradeReport report, LoadedSubject mutant) {
         List<Place> suspects = report.diagnosis().suspects().lines();
         boolean lineFound = !suspects.isEmpty()
                 && !Collections.disjoint(
                         suspects,
                         ChangedLines.of(
-                                sources(subjects.reference(grader.lab())).files(),
+                                Ungradable.orFault(subjects.reference(grader.lab())::sources)
+                                        .files(),
                                 mutant.origin().orElseThrow()));
         return MutantFailures.of(
                 report.allFailures(),

@@ -40,11 +40,7 @@ final class PitCache {
     }
 
     private Optional<PitResults> moved(PitResults results, PitTarget target) {
-        try {
-            return results.movedTo(new PitRun(new Subjects(kit), target.sources()).mutations());
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
+        return Ungradable.orFault(() -> results.movedTo(new PitRun(new Subjects(kit), target.sources()).mutations()));
     }
 
     private static String text(PitTarget target) {

@@ -25,11 +25,8 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
     private static final String EXCLUSIONS = "equivalent-mutations.txt";
 
     static PitTarget reference(Lab lab, KitFolder kit) {
-        try {
-            return new PitTarget(true, new Subjects(kit).find(kit.solution(lab)), kit.rootOf(lab));
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
+        return Ungradable.orFault(
+                () -> new PitTarget(true, new Subjects(kit).find(kit.solution(lab)), kit.rootOf(lab)));
     }
 
     static List<PitTarget> variants(Lab lab, KitFolder kit) {

@@ -38,15 +38,11 @@ public final class Samples {
     /** The reference and its variants, named for a reader. */
     public static List<SubjectSources> right(Lab lab, KitFolder kit) {
         Subjects subjects = new Subjects(kit);
-        try {
-            return Stream.concat(
-                            Stream.of(subjects.find(kit.solution(lab)).named("the reference")),
-                            variants(lab, kit, subjects).stream()
-                                    .map(variant -> variant.named("the variant " + variant.name())))
-                    .toList();
-        } catch (Ungradable why) {
-            throw why.asFault();
-        }
+        SubjectSources reference = Ungradable.orFault(() -> subjects.find(kit.solution(lab)));
+        Stream<SubjectSources> variants =
+                variants(lab, kit, subjects).stream().map(variant -> variant.named("the variant " + variant.name()));
+        return Stream.concat(Stream.of(reference.named("the reference")), variants)
+                .toList();
     }
 
     private static List<SubjectSources> in(Path samples, Subjects subjects) {

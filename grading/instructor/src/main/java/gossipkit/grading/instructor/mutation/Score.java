@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
+import gossipkit.grading.report.html.Share;
 
 /**
  * A mutation score.
@@ -11,15 +10,9 @@ import java.math.RoundingMode;
  */
 public record Score(int killed, int of) {
 
-    private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
-
     /** In percent with one decimal, rounded down: only all is 100.0. */
     public String percent() {
-        return of == 0
-                ? "0.0"
-                : HUNDRED.multiply(BigDecimal.valueOf(killed))
-                        .divide(BigDecimal.valueOf(of), 1, RoundingMode.DOWN)
-                        .toPlainString();
+        return of == 0 ? "0.0" : Share.percent(killed, of);
     }
 
     /** With both numbers: {@code 52 / 52 = 100.0 %}. */
