@@ -14,7 +14,6 @@ import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,9 +21,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code kit archive}: makes the {@link ClassArchives}, for {@code grading/kit}. */
 @Command(name = "archive", hidden = true, description = "Write archives of loaded classes, for faster starts.")
-final class ArchiveCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
+final class ArchiveCommand extends Subcommand {
 
     @Parameters(paramLabel = "DIR", description = "An empty folder.")
     private Path folder;
@@ -32,12 +29,8 @@ final class ArchiveCommand implements Callable<Integer> {
     @Option(names = "--train", description = "Be the run that is recorded.")
     private boolean train;
 
-    ArchiveCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected ExitStatus execute() throws IOException, InterruptedException {
         KitFolder kit = equipment.kit();
         Lab lab = Labs.flagship();
         Subjects subjects = equipment.subjects();
@@ -45,17 +38,17 @@ final class ArchiveCommand implements Callable<Integer> {
         Path sources = kit.isLearners() ? kit.exercise(lab) : kit.solution(lab);
         if (train) {
             Stream.of(sources, kit.exercise(lab)).distinct().forEach(this::grade);
-            return ExitStatus.OK.code();
+            return ExitStatus.OK;
         }
         try {
             HostArchive.write(folder, subjects.compile(subjects.find(sources).base()), this::runSomeChecks);
         } catch (Ungradable notYet) {
-            return ExitStatus.UNGRADABLE.code();
+            return ExitStatus.UNGRADABLE;
         }
         ClassArchives.write(
                 folder,
                 List.of("-D" + KitFolder.HOME + "=" + kit.root(), Kit.class.getName(), "archive", "--train", "."));
-        return ExitStatus.OK.code();
+        return ExitStatus.OK;
     }
 
     private void runSomeChecks(LoadedSubject subject) {

@@ -2,7 +2,6 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import java.io.PrintWriter;
 import java.util.List;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -10,7 +9,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit completion}. */
 @Command(
@@ -20,34 +18,24 @@ import picocli.CommandLine.Spec;
             "Put this line into ~/.bashrc or ~/.zshrc: source <(kit completion)",
             "That starts Java with each shell. Or save the output in a file, and again after an upgrade."
         })
-final class CompletionCommand implements Runnable {
+final class CompletionCommand extends Subcommand {
 
     private enum Shell {
         BASH,
         ZSH
     }
 
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(paramLabel = "SHELL", arity = "0..1", description = "bash or zsh. One script serves both.")
     private Shell shell;
 
-    CompletionCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public void run() {
+    protected ExitStatus execute() {
         // The command line that is running knows only this command.
         CommandLine kit = Kit.commandLine(equipment);
         List<String> labs = Labs.all().stream().map(Lab::id).toList();
         kit.getSubcommands().values().forEach(command -> offerLabs(command.getCommandSpec(), labs));
-        PrintWriter screen = spec.commandLine().getOut();
-        screen.print(AutoComplete.bash("kit", kit));
-        screen.flush();
+        terminal.print(AutoComplete.bash("kit", kit));
+        return ExitStatus.OK;
     }
 
     private static void offerLabs(CommandSpec command, List<String> labs) {

@@ -10,17 +10,13 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.tests.Experiments.Experiment;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit experiment}. */
 @Command(
@@ -33,16 +29,11 @@ import picocli.CommandLine.Spec;
             "3:the subject cannot be loaded",
             "4:the grader itself failed"
         })
-final class ExperimentCommand implements Callable<Integer> {
+final class ExperimentCommand extends Subcommand {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final long SEED = 1;
     private static final int LINE_CHARS_MAX = 300;
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "SUBJECT", description = "The name of the lab, or any SUBJECT of kit grade.")
     private String argument;
@@ -53,24 +44,15 @@ final class ExperimentCommand implements Callable<Integer> {
     @Mixin
     private IsolationOption isolation;
 
-    ExperimentCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
+    protected ExitStatus execute() throws Ungradable {
         Subject subject = equipment.subjects().parse(argument);
-        SubjectChoice choice = new SubjectChoice(
-                equipment, isolation, Optional.of(subject), spec.commandLine().getErr());
-        try {
-            // A path tells its lab only once it is read.
-            Experiment experiment = experiment(new Debrief(subject.sources().lab()));
-            List<String> lines = new CopyOnWriteArrayList<>();
-            Optional<Failure> failure = choice.with(subject, loaded -> run(experiment, loaded, lines));
-            return (failure.isEmpty() ? show(experiment, lines) : showFailure(subject, failure.get())).code();
-        } catch (Ungradable why) {
-            return NotLoaded.tell(spec, why).code();
-        }
+        SubjectChoice choice = new SubjectChoice(equipment, isolation, Optional.of(subject), terminal.err());
+        // A path tells its lab only once it is read.
+        Experiment experiment = experiment(new Debrief(subject.sources().lab()));
+        List<String> lines = new CopyOnWriteArrayList<>();
+        Optional<Failure> failure = choice.with(subject, loaded -> run(experiment, loaded, lines));
+        return failure.isEmpty() ? show(experiment, lines) : showFailure(subject, failure.get());
     }
 
     private Experiment experiment(Debrief debrief) {
@@ -99,17 +81,16 @@ final class ExperimentCommand implements Callable<Integer> {
     }
 
     private ExitStatus show(Experiment experiment, List<String> lines) {
-        PrintWriter screen = spec.commandLine().getOut();
-        screen.print(Terminal.paint(spec).strong("Experiment " + number + ": " + experiment.title()) + "\n\n");
-        lines.forEach(line -> screen.print("  " + Harmless.line(line, LINE_CHARS_MAX) + "\n"));
-        screen.flush();
+        terminal.print(terminal.paint().strong("Experiment " + number + ": " + experiment.title()) + "\n\n");
+        lines.forEach(line -> terminal.print("  " + Harmless.line(line, LINE_CHARS_MAX) + "\n"));
         return ExitStatus.OK;
     }
 
     private ExitStatus showFailure(Subject subject, Failure failure) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println("kit: the experiment ended early: " + failure.found());
-        err.println("It needs finished code. To see what is missing, run: " + KitCommand.of("grade", subject.lab()));
+        terminal.notice("the experiment ended early: " + failure.found());
+        terminal.err()
+                .println("It needs finished code. To see what is missing, run: "
+                        + KitCommand.of("grade", subject.lab()));
         return ExitStatus.BELOW;
     }
 }

@@ -23,19 +23,15 @@ import gossipkit.grading.report.text.JsonReport;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.TextReport;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit grade}. */
 @Command(
@@ -48,13 +44,9 @@ import picocli.CommandLine.Spec;
             "3:cannot be graded: score 0 or no score, with the reason",
             "4:the grader or the machine failed, so there is no score"
         })
-final class GradeCommand implements Callable<Integer> {
+final class GradeCommand extends Subcommand {
 
-    private final Equipment equipment;
     private Predicate<Item> hasTodo = task -> false;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(
             paramLabel = "SUBJECT",
@@ -99,13 +91,9 @@ final class GradeCommand implements Callable<Integer> {
     @Mixin
     private Options.ShowHidden hidden;
 
-    GradeCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() throws Ungradable {
-        LabChoice labs = new LabChoice(equipment, spec.commandLine().getErr());
+    protected ExitStatus execute() throws Ungradable {
+        LabChoice labs = new LabChoice(equipment, terminal.err());
         Subject subject = argument.map(equipment.subjects()::parse)
                 .orElseGet(() -> itemId == null ? labs.usual() : labs.forItem(itemId));
         Lab lab = subject.lab();
@@ -129,15 +117,13 @@ final class GradeCommand implements Callable<Integer> {
                 files -> ReportFiles.of(report, subject.atHome(), hintSteps).forEach(files::write));
         show(json ? report : local, subject, hintSteps);
         if (subject instanceof Subject.Starter && !json) {
-            spec.commandLine().getOut().print(new Starters(equipment.kit()).pointer(report));
-            spec.commandLine().getOut().print(item.isEmpty() ? new Debrief(lab).pointer(equipment.kit(), report) : "");
-            spec.commandLine().getOut().flush();
+            terminal.print(new Starters(equipment.kit()).pointer(report));
+            terminal.print(item.isEmpty() ? new Debrief(lab).pointer(equipment.kit(), report) : "");
         }
         if (argument.isEmpty() && item.isEmpty() && !json) {
-            spec.commandLine().getOut().print(labs.begunInstead(lab));
-            spec.commandLine().getOut().flush();
+            terminal.print(labs.begunInstead(lab));
         }
-        return ExitStatus.of(report).code();
+        return ExitStatus.of(report);
     }
 
     private static Item item(Lab lab, String id) {
@@ -160,7 +146,7 @@ final class GradeCommand implements Callable<Integer> {
             long seed,
             Optional<Item> item) {
         Optional<FileSelection> files = Optional.empty();
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "checks")) {
+        try (ProgressLine progress = terminal.progress("checks")) {
             SubjectSources sources = subject.sources();
             hasTodo = sources::hasTodo;
             if (!(subject instanceof Subject.Reference)) {
@@ -178,20 +164,18 @@ final class GradeCommand implements Callable<Integer> {
     }
 
     private void show(GradeReport report, Subject subject, int hintSteps) {
-        PrintWriter screen = spec.commandLine().getOut();
-        Paint paint = Terminal.paint(spec);
+        Paint paint = terminal.paint();
         if (json) {
-            screen.print(JsonReport.of(report));
+            terminal.print(JsonReport.of(report));
         } else if (report.verdict() == Verdict.GRADED) {
-            screen.print(
+            terminal.print(
                     allFailures
                             ? TextReport.withAllFailures(report, paint, subject.argument(), hintSteps)
                             : TextReport.focused(report, paint, subject.argument(), hintSteps, hasTodo));
         }
-        screen.flush();
         if (report.verdict() != Verdict.GRADED) {
-            spec.commandLine().getErr().println("kit: " + NotGraded.text(report));
-            TextReport.files(report).lines().forEach(spec.commandLine().getErr()::println);
+            terminal.notice(NotGraded.text(report));
+            TextReport.files(report).lines().forEach(terminal.err()::println);
         }
     }
 }

@@ -84,7 +84,7 @@ public final class Kit implements Runnable {
         return commandLine(commands(equipment), equipment.kit());
     }
 
-    private static CommandLine commandLine(List<Object> commands, KitFolder folder) {
+    private static CommandLine commandLine(List<Subcommand> commands, KitFolder folder) {
         CommandLine kit = with(commands);
         KitHelp.addTo(kit, folder);
         hide(
@@ -124,25 +124,26 @@ public final class Kit implements Runnable {
     }
 
     /** A new command for learners is one more line here. */
-    private static List<Object> commands(Equipment equipment) {
-        Stream<Object> ofLearners = Stream.of(
-                new GradeCommand(equipment),
-                new LabsCommand(equipment),
-                new ExperimentCommand(equipment),
-                new QuizCommand(equipment),
-                new WatchCommand(equipment),
-                new ReplayCommand(equipment),
-                new SurvivorsCommand(equipment),
-                new TestsAtHomeCommand(equipment),
-                new NodeCommand(equipment),
-                new SimulateCommand(equipment),
-                new UpgradeCommand(equipment),
-                new DoctorCommand(equipment),
-                new CompletionCommand(equipment),
-                new ArchiveCommand(equipment));
+    private static List<Subcommand> commands(Equipment equipment) {
+        Stream<Subcommand> ofLearners = Stream.of(
+                new GradeCommand(),
+                new LabsCommand(),
+                new ExperimentCommand(),
+                new QuizCommand(),
+                new WatchCommand(),
+                new ReplayCommand(),
+                new SurvivorsCommand(),
+                new TestsAtHomeCommand(),
+                new NodeCommand(),
+                new SimulateCommand(),
+                new UpgradeCommand(),
+                new DoctorCommand(),
+                new CompletionCommand(),
+                new ArchiveCommand());
         // An instructor's command takes the place of the learners' one with the same name.
-        Map<String, Object> byName = new LinkedHashMap<>();
-        Stream.concat(ofLearners, MoreCommands.all(equipment)).forEach(command -> byName.put(nameOf(command), command));
+        Map<String, Subcommand> byName = new LinkedHashMap<>();
+        Stream.concat(ofLearners, MoreCommands.all(equipment))
+                .forEach(command -> byName.put(nameOf(command), command.using(equipment)));
         return List.copyOf(byName.values());
     }
 
@@ -150,7 +151,7 @@ public final class Kit implements Runnable {
         return command.getClass().getAnnotation(Command.class).name();
     }
 
-    private static CommandLine with(List<Object> commands) {
+    private static CommandLine with(List<Subcommand> commands) {
         CommandLine kit = new CommandLine(new Kit());
         commands.forEach(kit::addSubcommand);
         Optional.ofNullable(kit.getSubcommands().get("simulate")).ifPresent(SimulateCommand::addKeys);
@@ -195,9 +196,9 @@ public final class Kit implements Runnable {
         }
         Equipment equipment = Equipment.ofKit();
         CourseLaunch.check(equipment, List.of(arguments));
-        List<Object> all = commands(equipment);
+        List<Subcommand> all = commands(equipment);
         // Reading the options of all commands takes half a second.
-        List<Object> named = all.stream()
+        List<Subcommand> named = all.stream()
                 .filter(command -> arguments.length > 0 && nameOf(command).equals(arguments[0]))
                 .toList();
         return commandLine(named.isEmpty() ? all : named, equipment.kit());

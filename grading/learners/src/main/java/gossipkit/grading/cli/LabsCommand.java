@@ -7,33 +7,18 @@ import gossipkit.grading.report.text.Columns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code kit labs}. */
 @Command(
         name = "labs",
         description = "List the labs of this kit, with your last score in each.",
         exitCodeList = {"0:done", "2:wrong usage", "4:the grader itself failed"})
-final class LabsCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
-
-    LabsCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
+final class LabsCommand extends Subcommand {
 
     @Override
-    public Integer call() {
-        Labs.flagship()
-                .terms()
-                .course()
-                .ifPresent(name -> spec.commandLine().getOut().println(name + "\n"));
+    protected ExitStatus execute() {
+        Labs.flagship().terms().course().ifPresent(name -> terminal.println(name + "\n"));
         List<List<String>> rows = new ArrayList<>(List.of(List.of("lab", "hours", "last score", "about", "")));
         for (Lab lab : Labs.all()) {
             rows.add(List.of(
@@ -53,8 +38,7 @@ final class LabsCommand implements Callable<Integer> {
                                     .toString()
                             : "exercise/" + lab + "/README.md"));
         }
-        spec.commandLine().getOut().print(new Columns(Set.of()).text(rows));
-        spec.commandLine().getOut().flush();
-        return ExitStatus.OK.code();
+        terminal.print(new Columns(Set.of()).text(rows));
+        return ExitStatus.OK;
     }
 }

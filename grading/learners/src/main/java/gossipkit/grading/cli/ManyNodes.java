@@ -13,14 +13,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** A cluster of nodes on this machine, each in a process of its own. */
 final class ManyNodes {
 
     private static final int MEMBERS_MAX = 20;
 
-    private final CommandSpec spec;
+    private final Terminal terminal;
     private final Equipment equipment;
     private final Subject subject;
     private final boolean chaos;
@@ -30,8 +29,8 @@ final class ManyNodes {
      * @param chaos whether things are to go wrong there
      * @param memberOptions passed on to each member
      */
-    ManyNodes(CommandSpec spec, Equipment equipment, Subject subject, boolean chaos, List<String> memberOptions) {
-        this.spec = spec;
+    ManyNodes(Terminal terminal, Equipment equipment, Subject subject, boolean chaos, List<String> memberOptions) {
+        this.terminal = terminal;
         this.equipment = equipment;
         this.subject = subject;
         this.chaos = chaos;
@@ -47,25 +46,20 @@ final class ManyNodes {
                         "--cluster: " + least + " to " + MEMBERS_MAX + " members" + (chaos ? " for --chaos" : "")));
         // What cannot be loaded is told once, and not by each member.
         equipment.loader().load(subject.sources()).close();
-        say(members + " members of " + subject.argument() + ", each in a process of its own; this takes "
+        terminal.println(members + " members of " + subject.argument() + ", each in a process of its own; this takes "
                 + (chaos ? "about a minute" : "a few seconds"));
         try (LocalCluster cluster = new LocalCluster(members, ownCommand());
                 ShutdownHook stopped = new ShutdownHook(cluster::close)) {
             if (chaos) {
-                return new ChaosTrial(cluster, stranger, this::say).run() ? ExitStatus.OK : ExitStatus.BELOW;
+                return new ChaosTrial(cluster, stranger, terminal::println).run() ? ExitStatus.OK : ExitStatus.BELOW;
             }
             boolean agreed = LocalCluster.await(cluster::agrees).isPresent();
-            say(cluster.pages()
+            terminal.println(cluster.pages()
                     + (agreed ? "They all hold each other ALIVE." : "They do not agree.")
                     + " Ctrl-C ends them.");
             new CountDownLatch(1).await();
             return ExitStatus.OK;
         }
-    }
-
-    private void say(String text) {
-        spec.commandLine().getOut().println(text);
-        spec.commandLine().getOut().flush();
     }
 
     /** Starts a single node with the same subject, by the program that runs now. */

@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** Many runs at once: one scenario with several values of a key, or the claims about gossip. */
 final class ManySimulations {
@@ -40,13 +39,13 @@ final class ManySimulations {
     private static final JsonMapper JSON =
             JsonMapper.builder().addModule(new Jdk8Module()).build();
 
-    private final CommandSpec spec;
+    private final Terminal terminal;
     private final SubjectChoice subject;
     private final boolean json;
     private final Optional<Integer> seeds;
 
-    ManySimulations(CommandSpec spec, SubjectChoice subject, boolean json, Optional<Integer> seeds) {
-        this.spec = spec;
+    ManySimulations(Terminal terminal, SubjectChoice subject, boolean json, Optional<Integer> seeds) {
+        this.terminal = terminal;
         this.subject = subject;
         this.json = json;
         this.seeds = seeds;
@@ -71,13 +70,13 @@ final class ManySimulations {
                 Optional.of(Strategy.PUSH.lab()),
                 (members, done) -> comparison.run(members, json, done),
                 comparison.runs(),
-                this::print);
+                terminal::print);
     }
 
     private void show(String key, List<ComparedRow> rows) {
         ObjectNode document = JSON.createObjectNode().put("schema", SCHEMA).put("key", key);
         document.set("rows", JSON.valueToTree(rows));
-        print(json ? JsonText.of(document) : ComparedText.of(key, rows));
+        terminal.print(json ? JsonText.of(document) : ComparedText.of(key, rows));
     }
 
     /**
@@ -110,11 +109,11 @@ final class ManySimulations {
     private void show(List<ClaimResult> results, boolean write) {
         ObjectNode document = JSON.createObjectNode().put("schema", SCHEMA);
         document.set("claims", JSON.valueToTree(results));
-        print(json ? JsonText.of(document) : ClaimsText.of(results));
+        terminal.print(json ? JsonText.of(document) : ClaimsText.of(results));
         if (write) {
             Path page = subject.equipment().kit().numbers();
             OutputFolder.writeFile(page, NumbersPage.of(results));
-            (json ? spec.commandLine().getErr() : spec.commandLine().getOut()).println("\nwritten: " + page);
+            (json ? terminal.err() : terminal.out()).println("\nwritten: " + page);
         }
     }
 
@@ -130,20 +129,15 @@ final class ManySimulations {
         T result;
         try {
             result = subject.with(usual, other, members -> {
-                try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "runs")) {
+                try (ProgressLine progress = terminal.progress("runs")) {
                     return measurement.of(members, done -> progress.ended(done, total));
                 }
             });
         } catch (EndedEarly why) {
-            spec.commandLine().getErr().println("kit: " + why.getMessage());
+            terminal.notice(why.getMessage());
             return ExitStatus.BELOW;
         }
         show.accept(result);
         return ExitStatus.OK;
-    }
-
-    private void print(String text) {
-        spec.commandLine().getOut().print(text);
-        spec.commandLine().getOut().flush();
     }
 }

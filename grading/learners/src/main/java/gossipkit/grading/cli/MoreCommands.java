@@ -7,8 +7,7 @@ import java.util.stream.Stream;
 /** Commands beyond those that learners need. A {@link ServiceLoader} finds them where there are any. */
 public interface MoreCommands {
 
-    /** Each is an object that picocli can run. */
-    List<Object> commands(Equipment equipment);
+    List<Subcommand> commands(Equipment equipment);
 
     /** Refuses a course that has a mistake, before that command line runs. Learners never have a course folder. */
     void checkCourse(Equipment equipment, List<String> arguments);
@@ -19,7 +18,7 @@ public interface MoreCommands {
     }
 
     /** All that there are in this kit. */
-    static Stream<Object> all(Equipment equipment) {
+    static Stream<Subcommand> all(Equipment equipment) {
         return ServiceLoader.load(MoreCommands.class).stream()
                 .flatMap(source -> source.get().commands(equipment).stream());
     }

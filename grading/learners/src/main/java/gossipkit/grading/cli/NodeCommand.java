@@ -16,6 +16,7 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.MemberId;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -24,13 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit node}. */
 @Command(
@@ -48,12 +46,7 @@ import picocli.CommandLine.Spec;
             "4:the grader itself failed",
             "130, 143:stopped, after it has left"
         })
-final class NodeCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class NodeCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "SUBJECT",
@@ -113,12 +106,8 @@ final class NodeCommand implements Callable<Integer> {
 
     private Subject subject;
 
-    NodeCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() throws Exception {
+    protected ExitStatus execute() throws Ungradable, IOException, InterruptedException {
         if (!SubjectFinder.isOfKit(argument)) {
             throw new UsageError(
                     "a node has no sandbox, so it only runs your own class: put it into the exercise folder");
@@ -129,27 +118,22 @@ final class NodeCommand implements Callable<Integer> {
         if (!subject.lab().id().equals(Labs.FLAGSHIP)) {
             throw new UsageError("only members of the lab " + Labs.FLAGSHIP + " can join a real cluster");
         }
-        try {
-            if (clusterSize != null) {
-                tls.flatMap(own -> own.flaw(InetAddress.getLoopbackAddress(), Instant.now()))
-                        .ifPresent(flaw -> {
-                            throw new UsageError("--tls-cert: the members would refuse each other, since " + flaw);
-                        });
-            }
-            return clusterSize != null || chaos
-                    ? new ManyNodes(spec, equipment, subject, chaos, admission.arguments())
-                            .start(Optional.ofNullable(clusterSize), tls.map(own -> new Stranger(envelope, own)))
-                            .code()
-                    : one(settings(envelope, tls)).code();
-        } catch (Ungradable why) {
-            return NotLoaded.tell(spec, why).code();
+        if (clusterSize != null) {
+            tls.flatMap(own -> own.flaw(InetAddress.getLoopbackAddress(), Instant.now()))
+                    .ifPresent(flaw -> {
+                        throw new UsageError("--tls-cert: the members would refuse each other, since " + flaw);
+                    });
         }
+        return clusterSize != null || chaos
+                ? new ManyNodes(terminal, equipment, subject, chaos, admission.arguments())
+                        .start(Optional.ofNullable(clusterSize), tls.map(own -> new Stranger(envelope, own)))
+                : one(settings(envelope, tls));
     }
 
     private ExitStatus one(NodeSettings settings) throws InterruptedException, Ungradable {
         Optional<Address> pages = Optional.ofNullable(http).map(text -> address("--http", text));
         try (LoadedSubject loaded = equipment.loader().load(subject.sources())) {
-            return new OneNode(spec, settings, pages, Optional.ofNullable(traceFile)).run(loaded);
+            return new OneNode(terminal, settings, pages, Optional.ofNullable(traceFile)).run(loaded);
         }
     }
 

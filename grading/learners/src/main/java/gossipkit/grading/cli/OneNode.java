@@ -29,14 +29,13 @@ import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** One node, from its start to its end, told on the screen. */
 final class OneNode {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
-    private final CommandSpec spec;
+    private final Terminal terminal;
     private final NodeSettings settings;
     private final Optional<Address> pages;
     private final Optional<Path> traceFile;
@@ -45,8 +44,8 @@ final class OneNode {
      * @param pages where it shows what it knows by HTTP
      * @param traceFile where a page goes at the end that plays it all
      */
-    OneNode(CommandSpec spec, NodeSettings settings, Optional<Address> pages, Optional<Path> traceFile) {
-        this.spec = spec;
+    OneNode(Terminal terminal, NodeSettings settings, Optional<Address> pages, Optional<Path> traceFile) {
+        this.terminal = terminal;
         this.settings = settings;
         this.pages = pages;
         this.traceFile = traceFile;
@@ -121,7 +120,7 @@ final class OneNode {
     /** Says what happens, with the time. */
     private final class Screen implements Node.Listener {
 
-        private final PrintWriter out = spec.commandLine().getOut();
+        private final PrintWriter out = terminal.out();
         private final CountDownLatch end;
         private volatile Optional<NodeServer> server = Optional.empty();
         private volatile Throwable fault;

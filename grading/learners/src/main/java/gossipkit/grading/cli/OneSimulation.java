@@ -15,18 +15,16 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.tests.simulation.SimulatedLab;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** One run, told as its user asked for it. */
 final class OneSimulation {
 
     private static final int MILLIS_PER_SECOND = 1_000;
 
-    private final CommandSpec spec;
+    private final Terminal terminal;
     private final SubjectChoice subject;
     private final Optional<Lab> other;
     private final Scenario scenario;
@@ -37,8 +35,8 @@ final class OneSimulation {
      * @param html where a page goes that plays it
      */
     OneSimulation(
-            CommandSpec spec, SubjectChoice subject, Optional<Lab> other, Scenario scenario, Optional<Path> html) {
-        this.spec = spec;
+            Terminal terminal, SubjectChoice subject, Optional<Lab> other, Scenario scenario, Optional<Path> html) {
+        this.terminal = terminal;
         this.subject = subject;
         this.other = other;
         this.scenario = scenario;
@@ -47,14 +45,12 @@ final class OneSimulation {
 
     ExitStatus show(boolean json, boolean csv) throws Ungradable {
         ClusterRun run = subject.with(subject.starter(Labs.flagship()), other, members -> run(members, scenario.lab()));
-        PrintWriter screen = spec.commandLine().getOut();
-        screen.print(
+        terminal.print(
                 json
                         ? SimulationJson.of(run, Strategy.jsonSettings(scenario))
-                        : csv ? SimulationCsv.of(run) : SimulationText.of(run, Terminal.paint(spec)));
-        html.ifPresent(file -> (json || csv ? spec.commandLine().getErr() : screen).println("\nwritten: " + file));
-        screen.flush();
-        run.failureText().ifPresent(why -> spec.commandLine().getErr().println("kit: " + why));
+                        : csv ? SimulationCsv.of(run) : SimulationText.of(run, terminal.paint()));
+        html.ifPresent(file -> (json || csv ? terminal.err() : terminal.out()).println("\nwritten: " + file));
+        run.failureText().ifPresent(terminal::notice);
         return run.failure().isEmpty() ? ExitStatus.OK : ExitStatus.BELOW;
     }
 
@@ -62,7 +58,7 @@ final class OneSimulation {
         Optional<Recording<P>> recording = html.map(file ->
                 new Recording<>(lab, ClusterRunner.names(scenario.settings().members())));
         ClusterRun run;
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "virtual seconds")) {
+        try (ProgressLine progress = terminal.progress("virtual seconds")) {
             int length = (int) scenario.length().toSeconds();
             run = new ClusterRunner<>(members, scenario, lab, recording)
                     .run(now -> progress.ended((int) (now / MILLIS_PER_SECOND), length));

@@ -10,12 +10,9 @@ import gossipkit.grading.quiz.QuizReport;
 import gossipkit.grading.quiz.QuizText;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit quiz}. */
 @Command(
@@ -30,12 +27,7 @@ import picocli.CommandLine.Spec;
             "2:wrong usage, or a line that is not an answer",
             "4:the grader itself failed"
         })
-final class QuizCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class QuizCommand extends Subcommand {
 
     @Parameters(
             index = "0",
@@ -54,17 +46,12 @@ final class QuizCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print only JSON.")
     private boolean json;
 
-    QuizCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         QuizReport report = grade();
-        spec.commandLine().getOut().print(json ? QuizJson.of(report) : QuizText.of(report, Terminal.paint(spec)));
-        spec.commandLine().getOut().flush();
+        terminal.print(json ? QuizJson.of(report) : QuizText.of(report, terminal.paint()));
         boolean fine = report.isMarked() ? report.passed() : report.open().isEmpty();
-        return (fine ? ExitStatus.OK : ExitStatus.BELOW).code();
+        return fine ? ExitStatus.OK : ExitStatus.BELOW;
     }
 
     private QuizReport grade() {

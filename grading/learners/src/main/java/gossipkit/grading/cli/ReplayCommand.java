@@ -22,18 +22,14 @@ import gossipkit.grading.report.html.ReplayPage;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.PrintedText;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit replay}. */
 @Command(
@@ -46,12 +42,7 @@ import picocli.CommandLine.Spec;
             "3:the subject cannot be loaded",
             "4:the grader itself failed"
         })
-final class ReplayCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class ReplayCommand extends Subcommand {
 
     @Parameters(
             index = "0",
@@ -92,15 +83,11 @@ final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private Options.Hint hint;
 
-    ReplayCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
+    protected ExitStatus execute() throws Ungradable {
         Seed chosen = seed.seed();
         target = ReplayTarget.of(
-                new LabChoice(equipment, spec.commandLine().getErr()),
+                new LabChoice(equipment, terminal.err()),
                 run,
                 argument.map(equipment.subjects()::parse),
                 seed.isGiven());
@@ -110,24 +97,17 @@ final class ReplayCommand implements Callable<Integer> {
         IsolationOption.Use<List<Told>> replay = target.check()
                 .map(check -> play(check, target.seed().map(Seed::of).orElse(chosen)))
                 .orElseGet(() -> repeat(target.tokens(), false));
-        try {
-            List<Told> runs = isolation.with(equipment, subject, replay);
-            Told told = runs.stream()
-                    .filter(one -> !one.result().passed())
-                    .findFirst()
-                    .orElse(runs.get(0));
-            if (html != null) {
-                OutputFolder.writeFile(
-                        html,
-                        ReplayHtml.of(
-                                subject.argument(), told.result(), told.seedIsHidden(), hintSteps, Token.isOld(run)));
-            }
-            show(told, runs, hintSteps);
-            debugger.ifPresent(session -> debug(session, told.result()));
-            return (told.result().passed() ? ExitStatus.OK : ExitStatus.BELOW).code();
-        } catch (Ungradable why) {
-            return NotLoaded.tell(spec, why).code();
+        List<Told> runs = isolation.with(equipment, subject, replay);
+        Told told =
+                runs.stream().filter(one -> !one.result().passed()).findFirst().orElse(runs.get(0));
+        if (html != null) {
+            OutputFolder.writeFile(
+                    html,
+                    ReplayHtml.of(subject.argument(), told.result(), told.seedIsHidden(), hintSteps, Token.isOld(run)));
         }
+        show(told, runs, hintSteps);
+        debugger.ifPresent(session -> debug(session, told.result()));
+        return told.result().passed() ? ExitStatus.OK : ExitStatus.BELOW;
     }
 
     private record Told(CheckResult result, String printed, boolean seedIsHidden) {}
@@ -146,7 +126,7 @@ final class ReplayCommand implements Callable<Integer> {
         Token token = result.token()
                 .orElseThrow(() -> new UsageError(
                         "nothing to debug: no run of " + result.check().id() + " fails"));
-        session.run(equipment.kit(), subject, token, spec.commandLine().getOut());
+        session.run(equipment.kit(), subject, token, terminal.out());
     }
 
     /** A check without arguments has one run. Of the others, it takes a grade to find one that fails. */
@@ -181,33 +161,31 @@ final class ReplayCommand implements Callable<Integer> {
 
     private void show(Told told, List<Told> runs, int hintSteps) {
         CheckResult result = told.result();
-        PrintWriter screen = spec.commandLine().getOut();
-        Paint paint = Terminal.paint(spec);
+        Paint paint = terminal.paint();
         FailureText text = new FailureText(paint, subject.argument(), hintSteps);
         CheckReport full = CheckReport.of(result);
         CheckReport check =
                 told.seedIsHidden() ? full.withoutSeed() : target.remembered() ? full.replayedByName() : full;
-        subject.lab().terms().heading().ifPresent(screen::println);
+        subject.lab().terms().heading().ifPresent(terminal::println);
         if (result.passed() && Token.isOld(run)) {
-            screen.println("  " + check.id() + "  " + paint.strong(ReplayPage.NOTHING));
-            screen.println(
+            terminal.println("  " + check.id() + "  " + paint.strong(ReplayPage.NOTHING));
+            terminal.println(
                     "  The token is from an earlier release, whose checks were different: the mistake may still be there.");
-            screen.println("  To find out, run " + KitCommand.of("grade", subject.argument()));
+            terminal.println("  To find out, run " + KitCommand.of("grade", subject.argument()));
         } else if (result.passed()) {
-            screen.println("  " + check.id() + "  " + paint.good("PASSED") + ": " + FailureText.whatHeld(check));
-            text.drawing(check).forEach(screen::println);
+            terminal.println("  " + check.id() + "  " + paint.good("PASSED") + ": " + FailureText.whatHeld(check));
+            text.drawing(check).forEach(terminal::println);
         } else {
-            screen.print(text.full(check));
-            text.furtherHints(List.of(check)).ifPresent(screen::println);
+            terminal.print(text.full(check));
+            text.furtherHints(List.of(check)).ifPresent(terminal::println);
         }
-        screen.print(PrintedText.of(check.showsPrinted() ? "" : told.printed()));
+        terminal.print(PrintedText.of(check.showsPrinted() ? "" : told.printed()));
         if (runs.size() > 1) {
-            screen.print(summary(runs, paint));
+            terminal.print(summary(runs, paint));
         }
         if (html != null) {
-            screen.println("written: " + html);
+            terminal.println("written: " + html);
         }
-        screen.flush();
     }
 
     private static String summary(List<Told> runs, Paint paint) {

@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -33,7 +32,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit simulate}. */
 @Command(
@@ -47,12 +45,7 @@ import picocli.CommandLine.Spec;
             "3:the subject cannot be loaded",
             "4:the grader itself failed"
         })
-final class SimulateCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class SimulateCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "SUBJECT",
@@ -110,10 +103,6 @@ final class SimulateCommand implements Callable<Integer> {
     @Mixin
     private IsolationOption isolation;
 
-    SimulateCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     /** Gives the command an option for each {@link Key}. */
     static void addKeys(CommandLine command) {
         ScenarioOptions.addTo(command.getCommandSpec());
@@ -130,7 +119,7 @@ final class SimulateCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    protected ExitStatus execute() throws Ungradable {
         boolean compare = compared.isPresent();
         exclude(json && csv, "--json or --csv");
         exclude(compare && claims, "--compare or --claims");
@@ -144,23 +133,19 @@ final class SimulateCommand implements Callable<Integer> {
         }
         SubjectChoice choice = choice();
         Lab lab = choice.chosen().map(Subject::lab).orElseGet(Labs::flagship);
-        try {
-            return (claims ? many(choice).claims(lab, write) : simulate(choice, lab, said())).code();
-        } catch (Ungradable why) {
-            return NotLoaded.tell(spec, why).code();
-        }
+        return claims ? many(choice).claims(lab, write) : simulate(choice, lab, said());
     }
 
     private ExitStatus simulate(SubjectChoice choice, Lab lab, List<Said> said) throws Ungradable {
         Optional<StrategyChoice> named = StrategyChoice.of(said, choice.chosen(), choice::starter, choice::reference);
         if (!SiteKey.SITES.isIn(said) && StrategyComparison.isAskedFor(compared, lab, stack != null)) {
-            notice(StrategyComparison.NOTICE);
+            terminal.notice(StrategyComparison.NOTICE);
             return many(choice).compareStrategies(said);
         }
         if (named.isEmpty()) {
             return run(choice, lab, said);
         }
-        notice(named.get().notice());
+        terminal.notice(named.get().notice());
         Subject subject = named.get().subject();
         return run(choice.choosing(subject), subject.lab(), named.get().said());
     }
@@ -172,7 +157,7 @@ final class SimulateCommand implements Callable<Integer> {
         Optional<Lab> other =
                 layers.stream().filter(layer -> !layer.equals(lab)).findFirst();
         if (compared.isEmpty()) {
-            return new OneSimulation(spec, choice, other, scenario(simulated, said), Optional.ofNullable(html))
+            return new OneSimulation(terminal, choice, other, scenario(simulated, said), Optional.ofNullable(html))
                     .show(json, csv);
         }
         String values = compared.get().isEmpty() && SiteKey.SITES.isIn(said) ? Comparison.TOPOLOGIES : compared.get();
@@ -210,13 +195,13 @@ final class SimulateCommand implements Callable<Integer> {
     }
 
     private ManySimulations many(SubjectChoice choice) {
-        return new ManySimulations(spec, choice, json, seeds);
+        return new ManySimulations(terminal, choice, json, seeds);
     }
 
     private SubjectChoice choice() {
         // Both streams are asked for before anything takes what the subject prints on them.
-        PrintWriter err = spec.commandLine().getErr();
-        spec.commandLine().getOut().flush();
+        PrintWriter err = terminal.err();
+        terminal.out().flush();
         return new SubjectChoice(equipment, isolation, argument.map(equipment.subjects()::parse), err);
     }
 
@@ -224,15 +209,11 @@ final class SimulateCommand implements Callable<Integer> {
     private List<Said> said() {
         List<Said> said = new ArrayList<>();
         if (file != null) {
-            said.addAll(ScenarioFile.read(OldPlace.scenario(file, this::notice), Strategy.KEY));
+            said.addAll(ScenarioFile.read(OldPlace.scenario(file, terminal::notice), Strategy.KEY));
         }
         strategy.ifPresent(name -> said.add(new Said(Strategy.KEY, name, "--strategy")));
         said.addAll(ScenarioOptions.said(spec));
         return said;
-    }
-
-    private void notice(String text) {
-        ErrorLine.notice(text, spec.commandLine().getErr());
     }
 
     private static void exclude(boolean both, String names) {

@@ -1,15 +1,46 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.report.text.Paint;
+import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** What a command may do where its user reads it. */
+/** The output of a command. Its methods flush, so the two streams keep their order on a screen. */
 public final class Terminal {
 
-    private Terminal() {}
+    private final CommandSpec command;
+
+    Terminal(CommandSpec command) {
+        this.command = command;
+    }
+
+    public PrintWriter out() {
+        return command.commandLine().getOut();
+    }
+
+    public PrintWriter err() {
+        return command.commandLine().getErr();
+    }
+
+    public void print(String text) {
+        out().append(text).flush();
+    }
+
+    public void println(Object line) {
+        print(line + System.lineSeparator());
+    }
+
+    /** Prints a message of the kit on standard error. */
+    public void notice(String text) {
+        ErrorLine.notice(text, err());
+    }
+
+    /** A line that counts those things until it is closed. */
+    public ProgressLine progress(String what) {
+        return new ProgressLine(err(), what);
+    }
 
     /** Colours where picocli sees a terminal that shows them, and nobody has asked for none. */
-    public static Paint paint(CommandSpec spec) {
-        return Paint.onTerminal(spec.commandLine().getColorScheme().ansi().enabled());
+    public Paint paint() {
+        return Paint.onTerminal(command.commandLine().getColorScheme().ansi().enabled());
     }
 }

@@ -22,12 +22,9 @@ import gossipkit.grading.watch.WatchedSubject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit watch}. */
 @Command(
@@ -42,12 +39,7 @@ import picocli.CommandLine.Spec;
             "4:the grader itself failed",
             "130, 143:stopped"
         })
-final class WatchCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class WatchCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "SUBJECT",
@@ -62,12 +54,8 @@ final class WatchCommand implements Callable<Integer> {
     @Mixin
     private IsolationOption isolation;
 
-    WatchCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() throws Ungradable {
+    protected ExitStatus execute() throws Ungradable {
         Subject subject = equipment.subjects().parse(argument);
         if (subject instanceof Subject.Mutant
                 || argument.toLowerCase(Locale.ROOT).endsWith(".zip")) {
@@ -86,7 +74,7 @@ final class WatchCommand implements Callable<Integer> {
         }
     }
 
-    private int watch(Subject subject, SubjectLoader loader, Isolation where) {
+    private ExitStatus watch(Subject subject, SubjectLoader loader, Isolation where) {
         try (WatchedSubject watched =
                 new WatchedSubject(argument, equipment.subjects(), loader, where, equipment.isolated())) {
             WatchedCourse course = new WatchedCourse(
@@ -113,22 +101,21 @@ final class WatchCommand implements Callable<Integer> {
     }
 
     /** Closes the display whatever happens: a fault that is printed on the full screen is gone with it. */
-    static int run(Watch watch, Display opened) {
+    static ExitStatus run(Watch watch, Display opened) {
         try (Display display = opened;
                 ShutdownHook end = new ShutdownHook(display::close)) {
             watch.run(display);
-            return ExitStatus.OK.code();
+            return ExitStatus.OK;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return ExitStatus.FAULT.code();
+            return ExitStatus.FAULT;
         }
     }
 
     private Display display(Watch watch) {
-        Paint paint = Terminal.paint(spec);
-        Optional<TerminalDisplay> terminal = TerminalDisplay.ofProcess(argument, paint);
-        terminal.ifPresent(display -> display.listen(watch::tell));
-        return terminal.<Display>map(display -> display)
-                .orElseGet(() -> new Transcript(spec.commandLine().getOut(), argument, paint));
+        Paint paint = terminal.paint();
+        Optional<TerminalDisplay> screen = TerminalDisplay.ofProcess(argument, paint);
+        screen.ifPresent(display -> display.listen(watch::tell));
+        return screen.<Display>map(display -> display).orElseGet(() -> new Transcript(terminal.out(), argument, paint));
     }
 }

@@ -84,7 +84,7 @@ class SurvivorsCommandTest {
         Subjects subjects = new Subjects(new KitFolder(kit));
         Equipment equipment = new Equipment(
                 subjects, subjects, IsolatedSubjects::start, CheckCatalogue::of, SuiteSettings.explaining(), List::of);
-        new CommandLine(new SurvivorsCommand(equipment))
+        new CommandLine(new SurvivorsCommand().using(equipment))
                 .setOut(new PrintWriter(said))
                 .setExecutionExceptionHandler((error, command, parsed) -> {
                     said.append(error.getMessage());

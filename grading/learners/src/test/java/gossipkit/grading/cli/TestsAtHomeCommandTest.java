@@ -60,7 +60,7 @@ class TestsAtHomeCommandTest {
         Subjects subjects = new Subjects(new KitFolder(root));
         Equipment equipment = new Equipment(
                 subjects, subjects, IsolatedSubjects::start, CheckCatalogue::of, SuiteSettings.explaining(), List::of);
-        return new CommandLine(new TestsAtHomeCommand(equipment))
+        return new CommandLine(new TestsAtHomeCommand().using(equipment))
                 .setOut(new PrintWriter(said, true))
                 .setErr(new PrintWriter(said, true))
                 .execute(LAB.id());

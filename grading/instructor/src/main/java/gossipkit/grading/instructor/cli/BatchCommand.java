@@ -1,10 +1,10 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
@@ -32,20 +32,15 @@ import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.SubmittedLab;
 import gossipkit.grading.instructor.compat.ClassSchema;
 import gossipkit.grading.instructor.compat.EarlierQueue;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit batch}. */
 @Command(
@@ -61,15 +56,10 @@ import picocli.CommandLine.Spec;
             "2:wrong usage",
             "4:the grader itself failed on some submissions: run the command again"
         })
-final class BatchCommand implements Callable<Integer> {
+final class BatchCommand extends Subcommand {
 
     private static final String OUT_SUFFIX = "-grades";
     private static final String TESTS_OUT_SUFFIX = "-test-grades";
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "DIR", description = "The folder with the submissions, or a platform's zip of them.")
     private Path folder;
@@ -123,33 +113,29 @@ final class BatchCommand implements Callable<Integer> {
             description = "Format of class.json and similar.csv: 1 or 2 (default: the one in the folder, or else 2).")
     private Optional<Integer> schema = Optional.empty();
 
-    BatchCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         try (Unpacked unpacked = new Unpacked()) {
             return grade(unpacked.folderOf(folder), unpacked);
         }
     }
 
-    private int grade(Path handedIn, Unpacked unpacked) {
+    private ExitStatus grade(Path handedIn, Unpacked unpacked) {
         BatchOfTests.requireOwnFolder(out(), tests);
         Optional<QueueAddress> address = workers.queue();
         if (address.isPresent() && (workers.isCountGiven() || isolation.insideGrader())) {
             throw new UsageError("with --queue, kit worker does the grading: give --jobs to kit worker, and"
                     + " leave out --isolation none");
         }
-        KeptTerms kept = new KeptTerms(out(), this::notice);
+        KeptTerms kept = new KeptTerms(out(), terminal::notice);
         BatchOrder order = order(kept.seed(seedOption), lab(handedIn));
         // A wrong file is reported before anything slow begins.
         GradebookOptions.Opened opened = course.open(
                 order, tests ? MarkingScheme.Work.TESTS : MarkingScheme.Work.CODE, kept, handedIn, unpacked);
-        ToIntFunction<Graders> checked = batch(order, opened);
-        ToIntFunction<Graders> batch = graders -> {
+        Function<Graders, ExitStatus> checked = batch(order, opened);
+        Function<Graders, ExitStatus> batch = graders -> {
             opened.keep();
-            return checked.applyAsInt(graders);
+            return checked.apply(graders);
         };
         try {
             if (address.isPresent()) {
@@ -159,20 +145,20 @@ final class BatchCommand implements Callable<Integer> {
                 isolation.unsafe().start(equipment.isolated(), true).close();
             }
             int count = workers.count();
-            return batch.applyAsInt((jobs, answers) -> gradeHere(jobs, answers, count));
+            return batch.apply((jobs, answers) -> gradeHere(jobs, answers, count));
         } catch (StoppedException signalled) {
-            return ExitStatus.FAULT.code();
+            return ExitStatus.FAULT;
         }
     }
 
-    private ToIntFunction<Graders> batch(BatchOrder order, GradebookOptions.Opened opened) {
+    private Function<Graders, ExitStatus> batch(BatchOrder order, GradebookOptions.Opened opened) {
         boolean testsPart = opened.gradebook().scheme().hasTestsPart();
         BatchOfTests.requireOwnOptions(spec.commandLine(), tests, testsPart, isolation);
         if (tests) {
             return ofTests(order, opened)::run;
         }
         Course known = course(order, opened);
-        ToIntFunction<Graders> code = graders -> run(graders, order, known);
+        Function<Graders, ExitStatus> code = graders -> run(graders, order, known);
         if (!testsPart) {
             return code;
         }
@@ -181,7 +167,7 @@ final class BatchCommand implements Callable<Integer> {
     }
 
     private BatchOfTests ofTests(BatchOrder order, GradebookOptions.Opened opened) {
-        return new BatchOfTests(spec.commandLine(), equipment.kit(), order, opened, hideMutants.isGiven());
+        return new BatchOfTests(terminal, equipment.kit(), order, opened, hideMutants.isGiven());
     }
 
     private BatchOrder order(Seed seed, Lab graded) {
@@ -212,16 +198,16 @@ final class BatchCommand implements Callable<Integer> {
         return BatchWorkerCommand.commandLine(temporary, BatchWorkerCommand.mode(isolation), isolation.unsafe());
     }
 
-    private int leaveToOthers(QueueAddress address, BatchOrder order, ToIntFunction<Graders> batch) {
+    private ExitStatus leaveToOthers(QueueAddress address, BatchOrder order, Function<Graders, ExitStatus> batch) {
         try (GradeQueue open = GradeQueue.open(address, 1)) {
-            EarlierQueue earlier = new EarlierQueue(open, this::notice);
+            EarlierQueue earlier = new EarlierQueue(open, terminal::notice);
             earlier.tellOfJobs();
             Graders queued = new QueuedGraders(
                     open,
-                    jobs -> notice(
+                    jobs -> terminal.notice(
                             waiting(jobs, address, order.seed(), order.lab().java())),
                     this::tellOfInterruption);
-            return batch.applyAsInt(earlier.announcing(queued));
+            return batch.apply(earlier.announcing(queued));
         }
     }
 
@@ -232,10 +218,10 @@ final class BatchCommand implements Callable<Integer> {
                 + (seed.hidden() ? " with the same --hidden-seed (" + seed + ")" : "");
     }
 
-    private int run(Graders graders, BatchOrder order, Course known) {
-        try (ProgressLine submissions = new ProgressLine(spec.commandLine().getErr(), "submissions");
-                ProgressLine mutants = new ProgressLine(spec.commandLine().getErr(), "mutants")) {
-            ClassSchema format = ClassSchema.choose(schema, order.out(), this::notice);
+    private ExitStatus run(Graders graders, BatchOrder order, Course known) {
+        try (ProgressLine submissions = terminal.progress("submissions");
+                ProgressLine mutants = terminal.progress("mutants")) {
+            ClassSchema format = ClassSchema.choose(schema, order.out(), terminal::notice);
             Batch batch = new Batch(
                     order,
                     known,
@@ -244,11 +230,11 @@ final class BatchCommand implements Callable<Integer> {
                     mistakes(order, mutants),
                     format::files);
             BatchResult result = batch.run(
-                    graders, progress -> submissions.show(progress.text(submissions.elapsed())), this::notice);
+                    graders, progress -> submissions.show(progress.text(submissions.elapsed())), terminal::notice);
             submissions.close();
             mutants.close();
             show(result, order);
-            return (result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT).code();
+            return result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT;
         }
     }
 
@@ -264,7 +250,7 @@ final class BatchCommand implements Callable<Integer> {
     private Function<List<List<String>>, KnownMistakes> mistakes(BatchOrder order, Progress progress) {
         return withoutMutants
                 ? failures -> KnownMistakes.absent("the batch ran with --no-mutants")
-                : new MutantComparison(equipment, order, progress, this::notice)::mistakes;
+                : new MutantComparison(equipment, order, progress, terminal::notice)::mistakes;
     }
 
     private Path out() {
@@ -281,23 +267,15 @@ final class BatchCommand implements Callable<Integer> {
                 .normalize();
     }
 
-    private void notice(String text) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println("kit: " + text);
-        err.flush();
-    }
-
     private void tellOfInterruption() {
-        spec.commandLine().getErr().println();
-        notice("stopped. All grades so far are saved: run the same command to resume");
+        terminal.err().println();
+        terminal.notice("stopped. All grades so far are saved: run the same command to resume");
     }
 
     private void show(BatchResult result, BatchOrder order) {
-        PrintWriter screen = spec.commandLine().getOut();
-        screen.print(result.summary(order));
-        screen.flush();
+        terminal.print(result.summary(order));
         if (result.faults() > 0) {
-            notice("the grader itself failed on " + result.faults()
+            terminal.notice("the grader itself failed on " + result.faults()
                     + " submissions: see GRADER_ERROR in grades.csv, and run the command again");
         }
     }

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.cli;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.cli.Terminal;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.KitFolder;
@@ -12,11 +13,10 @@ import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
 import gossipkit.grading.instructor.exam.TestsClassReport;
 import gossipkit.grading.instructor.exam.TestsReports;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -27,15 +27,15 @@ final class BatchOfTests {
     private static final List<String> FOR_CLASSES_ONLY =
             List.of("--hint", "--show-hidden", "--comments", "--earlier", "--no-mutants");
 
-    private final CommandLine command;
+    private final Terminal terminal;
     private final BatchOrder order;
     private final GradebookOptions.Opened opened;
     private final TestsReports reports;
 
     /** @throws UsageError if the lab has no mutants */
     BatchOfTests(
-            CommandLine command, KitFolder kit, BatchOrder order, GradebookOptions.Opened opened, boolean hideMutants) {
-        this.command = command;
+            Terminal terminal, KitFolder kit, BatchOrder order, GradebookOptions.Opened opened, boolean hideMutants) {
+        this.terminal = terminal;
         this.order = order;
         this.opened = opened;
         this.reports = new TestsReports(order, new OwnTestsGrader(kit, order.lab()), opened.gradebook(), hideMutants);
@@ -64,27 +64,27 @@ final class BatchOfTests {
         }
     }
 
-    /** Grades the tests as a part of the mark, and then runs the batch of the code. Returns the exit code. */
-    int runBefore(ToIntFunction<Graders> code, Graders graders) {
+    /** Grades the tests as a part of the mark, and then runs the batch of the code. */
+    ExitStatus runBefore(Function<Graders, ExitStatus> code, Graders graders) {
         int gradedNow;
-        try (ProgressLine line = new ProgressLine(command.getErr(), "submissions' tests");
+        try (ProgressLine line = terminal.progress("submissions' tests");
                 Pipeline pipeline = pipeline(line)) {
             gradedNow = pipeline.run(reports.kind(), opened.submissions().all(), graders);
         }
-        command.getOut().println("tests graded now: " + gradedNow);
-        int status = code.applyAsInt(graders);
+        terminal.println("tests graded now: " + gradedNow);
+        ExitStatus status = code.apply(graders);
         if (reports.faults() == 0) {
             return status;
         }
-        warn("the grader itself failed on the tests of " + reports.faults() + " submissions: run the command again");
-        return ExitStatus.FAULT.code();
+        terminal.notice(
+                "the grader itself failed on the tests of " + reports.faults() + " submissions: run the command again");
+        return ExitStatus.FAULT;
     }
 
-    /** Returns the exit status. */
-    int run(Graders graders) {
+    ExitStatus run(Graders graders) {
         TestsClassReport report;
         int gradedNow;
-        try (ProgressLine line = new ProgressLine(command.getErr(), "submissions");
+        try (ProgressLine line = terminal.progress("submissions");
                 Pipeline pipeline = pipeline(line)) {
             gradedNow = pipeline.run(reports.kind(), opened.submissions().all(), graders);
             report = reports.finish(pipeline.out());
@@ -94,36 +94,29 @@ final class BatchOfTests {
         show(report, gradedNow);
         long faults = report.count(Verdict.GRADER_ERROR);
         if (faults > 0) {
-            warn("the grader itself failed on " + faults
+            terminal.notice("the grader itself failed on " + faults
                     + " submissions: see GRADER_ERROR in grades.csv, and run the command again");
         }
-        return (faults == 0 ? ExitStatus.OK : ExitStatus.FAULT).code();
+        return faults == 0 ? ExitStatus.OK : ExitStatus.FAULT;
     }
 
     private Pipeline pipeline(ProgressLine line) {
-        return new Pipeline(order, reports, progress -> line.show(progress.text(line.elapsed())), this::warn);
+        return new Pipeline(order, reports, progress -> line.show(progress.text(line.elapsed())), terminal::notice);
     }
 
     private void show(TestsClassReport report, int gradedNow) {
-        PrintWriter screen = command.getOut();
         String counts = Stream.of(Verdict.values())
                 .filter(verdict -> report.count(verdict) > 0)
                 .map(verdict -> report.count(verdict) + " " + (verdict == Verdict.GRADED ? "graded" : verdict))
                 .collect(Collectors.joining(", "));
-        screen.println("tests of " + report.rows().size() + " submissions, lab " + order.lab() + ": " + counts);
-        order.lab().terms().heading().ifPresent(screen::println);
-        screen.println(opened.submissions().naming());
-        screen.println("graded now: " + gradedNow
+        terminal.println("tests of " + report.rows().size() + " submissions, lab " + order.lab() + ": " + counts);
+        order.lab().terms().heading().ifPresent(terminal::println);
+        terminal.println(opened.submissions().naming());
+        terminal.println("graded now: " + gradedNow
                 + "; the others were graded before, are identical to another one, or could not be read");
-        screen.println("grades: " + order.out().resolve("grades.csv"));
-        screen.println("cohort report: " + order.out().resolve("class.html"));
-        screen.println("reports: " + order.out().resolve("reports") + ", a folder for each");
-        screen.print(opened.gradebook().summary(order.out()));
-        screen.flush();
-    }
-
-    private void warn(String text) {
-        command.getErr().println("kit: " + text);
-        command.getErr().flush();
+        terminal.println("grades: " + order.out().resolve("grades.csv"));
+        terminal.println("cohort report: " + order.out().resolve("class.html"));
+        terminal.println("reports: " + order.out().resolve("reports") + ", a folder for each");
+        terminal.print(opened.gradebook().summary(order.out()));
     }
 }

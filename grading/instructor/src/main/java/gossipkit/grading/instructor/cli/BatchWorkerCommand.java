@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.IsolationOption;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.engine.Grader;
@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,19 +27,13 @@ import picocli.CommandLine.Parameters;
 
 /** {@code kit batch-worker}: one grading process of {@code kit batch}. */
 @Command(name = "batch-worker", hidden = true, description = "Grade what standard input says, for kit batch.")
-final class BatchWorkerCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
+final class BatchWorkerCommand extends Subcommand {
 
     @Parameters(paramLabel = "DIR", description = "For temporary files; deleted at the end.")
     private Path temporary;
 
     @Mixin
     private IsolationOption isolation;
-
-    BatchWorkerCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
 
     /**
      * The command line of such a process.
@@ -69,10 +62,10 @@ final class BatchWorkerCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected ExitStatus execute() throws IOException, InterruptedException {
         WorkerPipe pipe = new WorkerPipe(temporary);
         worker().serve(pipe);
-        return ExitStatus.OK.code();
+        return ExitStatus.OK;
     }
 
     private IsolatedTests sandboxForTests() {

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -11,34 +11,21 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.instructor.authoring.CourseSummary;
 import gossipkit.grading.instructor.authoring.NewCourse;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit course}. */
 @Command(
         name = "course",
         description = "Write or check the folder of your course: its points, deadlines, hidden checks and mutants.",
         exitCodeList = {"0:done", "2:wrong usage, or a mistake in the course", "4:the grader itself failed"})
-final class CourseCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
-
-    CourseCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
+final class CourseCommand extends Subcommand {
 
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         throw new UsageError(KitCommand.of("course", "new", "DIR") + " writes a course, and "
                 + KitCommand.of("course", "check") + " checks one");
     }
@@ -49,11 +36,9 @@ final class CourseCommand implements Callable<Integer> {
     int write(@Parameters(paramLabel = "DIR", description = "A new or empty folder outside the kit.") Path folder) {
         CourseFolder course = new CourseFolder(folder);
         NewCourse.write(course, equipment.kit());
-        PrintWriter out = spec.commandLine().getOut();
-        out.println("course: " + folder);
-        out.println("Next: edit " + course.settings() + ", and run "
+        terminal.println("course: " + folder);
+        terminal.println("Next: edit " + course.settings() + ", and run "
                 + KitCommand.of("course", "check", "--course", folder));
-        out.flush();
         return ExitStatus.OK.code();
     }
 
@@ -62,25 +47,23 @@ final class CourseCommand implements Callable<Integer> {
     int check() {
         CourseFolder course = ActiveCourse.folder()
                 .orElseThrow(() -> new UsageError("name the course with --course DIR, or in GOSSIPKIT_COURSE"));
-        PrintWriter out = spec.commandLine().getOut();
-        out.println("course: " + Labs.flagship().terms().course().orElse("no name") + ", in " + course.root());
+        terminal.println("course: " + Labs.flagship().terms().course().orElse("no name") + ", in " + course.root());
         List<String> unchanged = new ArrayList<>();
         for (Lab lab : Labs.all()) {
             List<String> lines = describe(course, lab);
             if (lines.isEmpty()) {
                 unchanged.add(lab.id());
             } else {
-                out.println("\n" + lab + ", fingerprint " + Fingerprint.of(lab));
-                lines.forEach(line -> out.println("  " + line));
+                terminal.println("\n" + lab + ", fingerprint " + Fingerprint.of(lab));
+                lines.forEach(line -> terminal.println("  " + line));
             }
         }
         if (!unchanged.isEmpty()) {
-            out.println("\nas the kit has them: " + String.join(", ", unchanged));
+            terminal.println("\nas the kit has them: " + String.join(", ", unchanged));
         }
         CourseFolder.entries(course.drafts())
                 .forEach(draft ->
-                        out.println("not a mutant yet: " + course.root().relativize(draft)));
-        out.flush();
+                        terminal.println("not a mutant yet: " + course.root().relativize(draft)));
         return ExitStatus.OK.code();
     }
 

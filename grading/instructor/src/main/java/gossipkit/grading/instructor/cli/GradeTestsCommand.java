@@ -1,11 +1,10 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
-import gossipkit.grading.cli.Terminal;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
@@ -25,13 +24,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit grade-tests}. */
 @Command(
@@ -44,12 +40,7 @@ import picocli.CommandLine.Spec;
             "3:cannot be graded: there is no test that can run",
             "4:the grader itself failed"
         })
-final class GradeTestsCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class GradeTestsCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "PATH",
@@ -86,18 +77,13 @@ final class GradeTestsCommand implements Callable<Integer> {
     @Mixin
     private IsolationOption.Unsafe unsafe;
 
-    GradeTestsCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
         OwnTestsReport report = hideMutants.isGiven() ? report().withoutMutantNames() : report();
         folder.ifPresent(files -> OwnTestsFiles.write(report, List.of(), files));
         show(report);
-        return ExitStatus.of(report.verdict(), report.score().compareTo(Points.ZERO) > 0)
-                .code();
+        return ExitStatus.of(report.verdict(), report.score().compareTo(Points.ZERO) > 0);
     }
 
     private OwnTestsReport report() {
@@ -107,7 +93,7 @@ final class GradeTestsCommand implements Callable<Integer> {
         boolean namesLab = path != null && Labs.has(path) && !lab.isGiven() && Files.notExists(Path.of(path));
         boolean atHome = path == null || namesLab;
         Lab named = namesLab ? Labs.of(path) : lab.one();
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "tests");
+        try (ProgressLine progress = terminal.progress("tests");
                 IsolatedTests isolated = IsolatedTests.start()) {
             unsafe.check(isolated.box(), !atHome);
             try {
@@ -123,13 +109,12 @@ final class GradeTestsCommand implements Callable<Integer> {
 
     private void show(OwnTestsReport report) {
         if (json) {
-            spec.commandLine().getOut().print(OwnTestsJson.of(report));
+            terminal.print(OwnTestsJson.of(report));
         } else if (report.verdict() == Verdict.GRADED) {
-            spec.commandLine().getOut().print(OwnTestsText.of(report, Terminal.paint(spec)));
+            terminal.print(OwnTestsText.of(report, terminal.paint()));
         }
-        spec.commandLine().getOut().flush();
         if (report.verdict() != Verdict.GRADED) {
-            spec.commandLine().getErr().println("kit: " + OwnTestsText.notGraded(report));
+            terminal.notice(OwnTestsText.notGraded(report));
         }
     }
 }

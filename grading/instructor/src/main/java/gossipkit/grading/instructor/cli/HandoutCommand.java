@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -19,18 +19,14 @@ import gossipkit.grading.instructor.publish.Handout;
 import gossipkit.grading.instructor.publish.HandoutRepository;
 import gossipkit.grading.instructor.publish.KitSecrets;
 import gossipkit.grading.instructor.publish.Secrets;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit handout}. */
 @Command(
@@ -45,12 +41,7 @@ import picocli.CommandLine.Spec;
             "2:wrong usage, or it would reveal part of the solution",
             "4:the grader itself failed"
         })
-final class HandoutCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class HandoutCommand extends Subcommand {
 
     @Parameters(paramLabel = "DIR", description = "A new or empty folder; with --update, a handout.")
     private Path folder;
@@ -68,34 +59,28 @@ final class HandoutCommand implements Callable<Integer> {
             description = "Commit this kit on top of the handout in DIR. Files that learners edit stay as they are.")
     private boolean update;
 
-    HandoutCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
-        PrintWriter screen = spec.commandLine().getOut();
+    protected ExitStatus execute() {
         if (update) {
-            update(screen);
+            update();
         } else {
-            write(screen);
+            write();
         }
-        screen.flush();
-        return ExitStatus.OK.code();
+        return ExitStatus.OK;
     }
 
-    private void write(PrintWriter screen) {
+    private void write() {
         List<Lab> labs = names.isEmpty() ? List.of(Labs.flagship()) : namedLabs();
         Handout handout = handout(labs);
         labs.forEach(this::requireStarter);
         Handout.Written written = handout.write(folder);
-        screen.println("handout: " + folder + ", " + written.files() + " files");
-        screen.println(written.commit()
+        terminal.println("handout: " + folder + ", " + written.files() + " files");
+        terminal.println(written.commit()
                 .map(commit -> "commit: " + commit)
                 .orElse("no commit: git is not installed, so this is a plain folder and not a repository"));
     }
 
-    private void update(PrintWriter screen) {
+    private void update() {
         HandoutRepository earlier = new HandoutRepository(folder);
         if (earlier.hasCourse() && ActiveCourse.folder().isEmpty()) {
             throw new UsageError(folder + " was not updated: it has the settings of a course, which it would lose."
@@ -109,15 +94,15 @@ final class HandoutCommand implements Callable<Integer> {
         added.forEach(this::requireStarter);
         HandoutRepository.Update done = handout.update(earlier);
         String changed = done.changed() + (done.changed() == 1 ? " file changed" : " files changed");
-        screen.println("handout: " + folder + ", " + (done.commit().isPresent() ? changed : "already up to date"));
-        screen.println("labs: "
+        terminal.println("handout: " + folder + ", " + (done.commit().isPresent() ? changed : "already up to date"));
+        terminal.println("labs: "
                 + labs.stream()
                         .map(lab -> lab + (added.contains(lab) ? " (new)" : ""))
                         .collect(Collectors.joining(", ")));
-        done.kept().forEach(path -> screen.println("not updated, because learners edit it: " + path));
+        done.kept().forEach(path -> terminal.println("not updated, because learners edit it: " + path));
         done.commit().ifPresent(commit -> {
-            screen.println("commit: " + commit);
-            screen.println("Next: git push there. Learners get the update with git pull --no-rebase.");
+            terminal.println("commit: " + commit);
+            terminal.println("Next: git push there. Learners get the update with git pull --no-rebase.");
         });
     }
 
@@ -125,7 +110,7 @@ final class HandoutCommand implements Callable<Integer> {
         for (Lab lab : labs) {
             new CourseSummary(lab, Labs.whole(lab.id()))
                     .consequences()
-                    .forEach(note -> spec.commandLine().getOut().println("note on " + lab + ": " + note));
+                    .forEach(note -> terminal.println("note on " + lab + ": " + note));
         }
         KitFolder kit = equipment.kit();
         return new Handout(kit.root(), labs, () -> secrets(kit));
@@ -143,7 +128,7 @@ final class HandoutCommand implements Callable<Integer> {
 
     /** Whoever tries the exercise in this kit must not hand out the answer. */
     private void requireStarter(Lab lab) {
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "checks of the starter");
+        try (ProgressLine progress = terminal.progress("checks of the starter");
                 LoadedSubject exercise = equipment
                         .loader()
                         .load(equipment.subjects().starter(lab).sources())) {

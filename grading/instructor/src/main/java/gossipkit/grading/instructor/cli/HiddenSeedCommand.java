@@ -1,47 +1,42 @@
 package gossipkit.grading.instructor.cli;
 
+import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.OwnerOnly;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code kit hidden-seed}. */
 @Command(
         name = "hidden-seed",
         description = "Create a hidden seed, for grading with runs that learners cannot predict.")
-final class HiddenSeedCommand implements Runnable {
+final class HiddenSeedCommand extends Subcommand {
 
     private static final int BYTES = 16;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--out", paramLabel = "FILE", description = "Do not print it: write it into a new, private file.")
     private Path out;
 
     @Override
-    public void run() {
+    protected ExitStatus execute() {
         byte[] random = new byte[BYTES];
         new SecureRandom().nextBytes(random);
-        PrintWriter screen = spec.commandLine().getOut();
         String secret = HexFormat.of().formatHex(random);
         if (out == null) {
-            screen.println(secret);
+            terminal.println(secret);
         } else {
             write(secret);
-            screen.println("written: " + out);
+            terminal.println("written: " + out);
         }
-        screen.flush();
+        return ExitStatus.OK;
     }
 
     private void write(String secret) {

@@ -1,10 +1,10 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.HiddenSeedOption;
 import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.Options;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
@@ -30,13 +30,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit hunt}. */
 @Command(
@@ -46,12 +43,7 @@ import picocli.CommandLine.Spec;
             "With --mark, mark what they have handed in. A new hunt without --lab is about " + Labs.FLAGSHIP + "."
         },
         exitCodeList = {"0:done", "2:wrong usage", "4:the grader itself failed"})
-final class HuntCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class HuntCommand extends Subcommand {
 
     @Parameters(paramLabel = "DIR", description = "The folder of the hunt: what learners get, and their marks.")
     private Path folder;
@@ -74,18 +66,14 @@ final class HuntCommand implements Callable<Integer> {
     @Mixin
     private IsolationOption.Unsafe unsafe;
 
-    HuntCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         gradebook.requireRoster();
         Seed seed = secret.seed()
                 .orElseThrow(() ->
                         new UsageError("a hunt needs --hidden-seed FILE. Make one: " + HiddenSeedOption.HOW_TO_MAKE));
         Hunt hunt = new Hunt(folder, Optional.of(named.one()).filter(any -> named.isGiven()), equipment.kit());
-        return (submissions == null ? deal(hunt, gradebook.roster(this::warn), seed) : mark(hunt, seed)).code();
+        return submissions == null ? deal(hunt, gradebook.roster(terminal::notice), seed) : mark(hunt, seed);
     }
 
     private ExitStatus deal(Hunt hunt, Roster roster, Seed seed) {
@@ -95,7 +83,7 @@ final class HuntCommand implements Callable<Integer> {
             throw new UsageError("the lab " + lab + " has no mutants, so there are no bugs to deal out");
         }
         if (Files.notExists(equipment.kit().bugs(lab))) {
-            warn("there is no " + equipment.kit().bugs(lab) + ", so the bugs are in the reference:"
+            terminal.notice("there is no " + equipment.kit().bugs(lab) + ", so the bugs are in the reference:"
                     + " whoever has seen the reference finds them by comparing");
         }
         int now = hunt.deal(roster, bugs, seed.value());
@@ -113,7 +101,7 @@ final class HuntCommand implements Callable<Integer> {
         }
         Lab lab = hunt.task().lab();
         GradebookOptions.Opened opened =
-                gradebook.open(lab, MarkingScheme.Work.HUNT, submissions, new KeptTerms(folder, this::warn));
+                gradebook.open(lab, MarkingScheme.Work.HUNT, submissions, new KeptTerms(folder, terminal::notice));
         opened.keep();
         Submissions handedIn = opened.submissions();
         Gradebook marks = opened.gradebook();
@@ -167,13 +155,7 @@ final class HuntCommand implements Callable<Integer> {
         }
     }
 
-    private void warn(String text) {
-        spec.commandLine().getErr().println("kit: " + text);
-        spec.commandLine().getErr().flush();
-    }
-
     private void say(String line) {
-        spec.commandLine().getOut().println(Harmless.line(line, Harmless.CHARS_MAX));
-        spec.commandLine().getOut().flush();
+        terminal.println(Harmless.line(line, Harmless.CHARS_MAX));
     }
 }

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.MoreCommands;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.instructor.compat.BenchCommand;
 import gossipkit.grading.instructor.review.CourseReview;
@@ -21,26 +22,26 @@ public final class InstructorCommands implements MoreCommands {
     }
 
     @Override
-    public List<Object> commands(Equipment equipment) {
+    public List<Subcommand> commands(Equipment equipment) {
         return List.of(
-                new CourseCommand(equipment),
-                new BatchCommand(equipment),
+                new CourseCommand(),
+                new BatchCommand(),
                 new CompareCommand(),
-                new VivaCommand(equipment),
-                new HuntCommand(equipment),
-                new ReportCommand(equipment),
-                new LabCommand(equipment),
-                new MutantsCommand(equipment),
-                new GradeTestsCommand(equipment),
-                new VerifyCommand(equipment),
-                new HandoutCommand(equipment),
-                new PackageCommand(equipment),
-                new PackCommand(equipment),
+                new VivaCommand(),
+                new HuntCommand(),
+                new ReportCommand(),
+                new LabCommand(),
+                new MutantsCommand(),
+                new GradeTestsCommand(),
+                new VerifyCommand(),
+                new HandoutCommand(),
+                new PackageCommand(),
+                new PackCommand(),
                 new HiddenSeedCommand(),
-                new SoakCommand(equipment),
-                new PitCommand(equipment),
+                new SoakCommand(),
+                new PitCommand(),
                 new BenchCommand(equipment.kit()),
                 new WorkerCommand(),
-                new BatchWorkerCommand(equipment));
+                new BatchWorkerCommand());
     }
 }

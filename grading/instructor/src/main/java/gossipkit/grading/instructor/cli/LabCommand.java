@@ -1,9 +1,9 @@
 package gossipkit.grading.instructor.cli;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -18,36 +18,23 @@ import gossipkit.grading.instructor.importing.ImportOptions;
 import gossipkit.grading.instructor.importing.LabImport;
 import gossipkit.grading.instructor.importing.LabTrial;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit lab new} and {@code kit lab import}. */
 @Command(
         name = "lab",
         description = "Add a lab: kit lab import NAME DIR takes your own exercise, kit lab new NAME writes a new one.",
         exitCodeList = {"0:written", "2:wrong usage", "4:the grader itself failed"})
-final class LabCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
-
-    LabCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
+final class LabCommand extends Subcommand {
 
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         throw new UsageError("what about a lab? " + KitCommand.of("lab", "import", "NAME", "DIR")
                 + " takes your own exercise, and " + KitCommand.of("lab", "new", "NAME") + " writes a new one");
     }
@@ -95,12 +82,10 @@ final class LabCommand implements Callable<Integer> {
                 starter,
                 includeDisabled);
         String summary;
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), name)) {
+        try (ProgressLine progress = terminal.progress(name)) {
             summary = new LabImport(course, name, progress::show).from(folder, options);
         }
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(summary + "\nNext: " + KitCommand.of("verify", "--lab", name));
-        out.flush();
+        terminal.println(summary + "\nNext: " + KitCommand.of("verify", "--lab", name));
         return ExitStatus.OK.code();
     }
 
@@ -147,10 +132,9 @@ final class LabCommand implements Callable<Integer> {
         if (kit.isLearners()) {
             throw new UsageError("this kit has no solution, so it cannot hold a new lab");
         }
-        PrintWriter out = spec.commandLine().getOut();
-        new NewLab(kit.root(), name, className, template).write().forEach(out::println);
-        out.println("\nNext: " + KitCommand.of("verify", "--lab", name) + ", and then grading/docs/WRITING-A-LAB.md");
-        out.flush();
+        new NewLab(kit.root(), name, className, template).write().forEach(terminal::println);
+        terminal.println(
+                "\nNext: " + KitCommand.of("verify", "--lab", name) + ", and then grading/docs/WRITING-A-LAB.md");
         return ExitStatus.OK.code();
     }
 }

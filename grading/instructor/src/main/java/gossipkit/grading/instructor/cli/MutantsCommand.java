@@ -1,10 +1,9 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
-import gossipkit.grading.cli.Terminal;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -17,18 +16,14 @@ import gossipkit.grading.instructor.mutation.KillMatrix;
 import gossipkit.grading.instructor.mutation.MatrixJson;
 import gossipkit.grading.instructor.mutation.MatrixText;
 import gossipkit.grading.report.text.Paint;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code kit mutants}. */
 @Command(
@@ -43,12 +38,7 @@ import picocli.CommandLine.Spec;
             "2:wrong usage",
             "4:the grader itself failed"
         })
-final class MutantsCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class MutantsCommand extends Subcommand {
 
     @Option(names = "--only", paramLabel = "ID", split = ",", description = "Only these mutants.")
     private List<String> only = List.of();
@@ -81,21 +71,17 @@ final class MutantsCommand implements Callable<Integer> {
             description = "Update mutants/failures, which saves kit batch and kit report from grading the mutants.")
     private boolean record;
 
-    MutantsCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         seeds.requireOne();
         if (record) {
-            return record().code();
+            return record();
         }
         if ((newId != null || refresh) && ActiveCourse.folder().isEmpty()) {
             equipment.kit().requireCheckout(refresh ? "mutants --refresh" : "mutants --new");
         }
         if (newId != null) {
-            return desk(lab.one()).openOrWrite(newId).code();
+            return desk(lab.one()).openOrWrite(newId);
         }
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
         List<KnownMutant> mutants = chosen(equipment.mutants().get());
@@ -114,7 +100,7 @@ final class MutantsCommand implements Callable<Integer> {
                 asDeclared &= matrix.isAsDeclared();
             }
         }
-        return (asDeclared ? ExitStatus.OK : ExitStatus.BELOW).code();
+        return asDeclared ? ExitStatus.OK : ExitStatus.BELOW;
     }
 
     private ExitStatus record() {
@@ -135,14 +121,12 @@ final class MutantsCommand implements Callable<Integer> {
     private void record(Lab one) {
         List<KnownMutant> mutants = KnownMutants.of(one, equipment.mutants().get());
         int graded;
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "mutants of " + one)) {
+        try (ProgressLine progress = terminal.progress("mutants of " + one)) {
             graded = FailureRecord.committed(equipment.kit().failures(one), seeds.explainedRun(equipment, one))
                     .update(mutants, progress);
         }
-        PrintWriter screen = spec.commandLine().getOut();
-        screen.println(
+        terminal.println(
                 "mutants/failures/" + one + ".txt: " + (mutants.size() - graded) + " unchanged, " + graded + " graded");
-        screen.flush();
     }
 
     /** The files of the flagship have no lab in their names. */
@@ -153,11 +137,11 @@ final class MutantsCommand implements Callable<Integer> {
     }
 
     private MutantDesk desk(Lab one) {
-        return new MutantDesk(spec.commandLine().getOut(), equipment.kit(), one);
+        return new MutantDesk(terminal.out(), equipment.kit(), one);
     }
 
     private ExitStatus refresh(Lab one, List<KnownMutant> mutants) {
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "new mutants")) {
+        try (ProgressLine progress = terminal.progress("new mutants")) {
             return desk(one).refresh(mutants, seeds.run(equipment, one), progress);
         }
     }
@@ -173,14 +157,13 @@ final class MutantsCommand implements Callable<Integer> {
     }
 
     private KillMatrix run(Lab one, List<KnownMutant> mutants) {
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "mutants")) {
+        try (ProgressLine progress = terminal.progress("mutants")) {
             return seeds.run(equipment, one).run(mutants, progress);
         }
     }
 
     private void show(KillMatrix matrix) {
-        Paint paint = Terminal.paint(spec);
-        spec.commandLine().getOut().print(json ? MatrixJson.of(matrix) : MatrixText.of(matrix, paint));
-        spec.commandLine().getOut().flush();
+        Paint paint = terminal.paint();
+        terminal.print(json ? MatrixJson.of(matrix) : MatrixText.of(matrix, paint));
     }
 }

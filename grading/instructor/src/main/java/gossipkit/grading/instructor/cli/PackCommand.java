@@ -1,18 +1,15 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.Options;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.instructor.publish.Card;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code kit pack}. */
 @Command(
@@ -22,12 +19,7 @@ import picocli.CommandLine.Spec;
             "kit verify --pack FILE checks that the card is true."
         },
         exitCodeList = {"0:done", "2:wrong usage, or a handout: it has no mutants", "4:the grader itself failed"})
-final class PackCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class PackCommand extends Subcommand {
 
     @Mixin
     private Options.WhichLab lab;
@@ -35,20 +27,15 @@ final class PackCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "FILE", description = "Write it to that file instead.")
     private Path out;
 
-    PackCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         String card = JsonText.of(
                 Card.of(equipment.kit(), lab.one(), equipment.mutants().get()));
         if (out == null) {
-            spec.commandLine().getOut().print(card);
-            spec.commandLine().getOut().flush();
+            terminal.print(card);
         } else {
             OutputFolder.writeFile(out, card);
         }
-        return ExitStatus.OK.code();
+        return ExitStatus.OK;
     }
 }

@@ -1,20 +1,16 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.HiddenSeedOption;
 import gossipkit.grading.cli.Options;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.instructor.publish.Platform;
-import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit package}. */
 @Command(
@@ -22,12 +18,7 @@ import picocli.CommandLine.Spec;
         description = "Write the files that a course platform needs to grade with this kit.",
         footer = "How to install them: see grading/docs/PLATFORMS.md.",
         exitCodeList = {"0:written", "2:wrong usage", "4:the kit itself failed"})
-final class PackageCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class PackageCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "PLATFORM",
@@ -43,22 +34,16 @@ final class PackageCommand implements Callable<Integer> {
     @Mixin
     private Options.WhichLab lab;
 
-    PackageCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         Platform chosen = Platform.of(platform)
                 .orElseThrow(() -> new UsageError("no such platform: " + platform + "; choose from " + Platform.ids()));
         if (hiddenSeed.isGiven() && !chosen.keepsSecrets()) {
             throw new UsageError("learners could read a hidden seed on " + platform + ": grade with kit"
                     + " batch --hidden-seed instead");
         }
-        PrintWriter screen = spec.commandLine().getOut();
         chosen.write(equipment.kit(), out, lab.one(), hiddenSeed.secret())
-                .forEach(file -> screen.println(out.resolve(file)));
-        screen.flush();
-        return ExitStatus.OK.code();
+                .forEach(file -> terminal.println(out.resolve(file)));
+        return ExitStatus.OK;
     }
 }

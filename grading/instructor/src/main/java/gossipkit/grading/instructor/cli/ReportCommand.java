@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -13,18 +13,14 @@ import gossipkit.grading.instructor.mutation.InstructorReport;
 import gossipkit.grading.instructor.mutation.LabReports;
 import gossipkit.grading.instructor.mutation.MinimumScore;
 import gossipkit.grading.instructor.mutation.PitLookup;
-import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code kit report}. */
 @Command(
@@ -39,12 +35,7 @@ import picocli.CommandLine.Spec;
             "2:wrong usage",
             "4:the grader itself failed"
         })
-final class ReportCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class ReportCommand extends Subcommand {
 
     @Option(
             names = "--out",
@@ -78,23 +69,19 @@ final class ReportCommand implements Callable<Integer> {
                     + " reference, or if results are stale. It judges the scores without excluded mutants.")
     private BigDecimal minScore;
 
-    ReportCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         // Whatever is wrong with an option or a file is said before anybody has to wait.
         seeds.requireOne();
         Optional<MinimumScore> minimum = Optional.ofNullable(minScore).map(MinimumScore::new);
         List<Lab> labs = labs();
         KitFolder kit = equipment.kit();
         LabReports labReports = new LabReports(kit);
-        PitLookup pit = new PitLookup(kit, pitFiles, spec.commandLine().getErr()::println);
+        PitLookup pit = new PitLookup(kit, pitFiles, terminal.err()::println);
         InstructorFolder folder = new InstructorFolder(out);
 
         if (withPit) {
-            try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "PIT")) {
+            try (ProgressLine progress = terminal.progress("PIT")) {
                 pit.update(labs.stream().map(equipment.checks()).toList(), progress::show);
             }
         }
@@ -113,7 +100,7 @@ final class ReportCommand implements Callable<Integer> {
         boolean refuted = reports.stream()
                 .flatMap(report -> report.pit().problems().stream())
                 .anyMatch(ExclusionProblem::isError);
-        return (shortfalls.isEmpty() && !refuted ? ExitStatus.OK : ExitStatus.BELOW).code();
+        return shortfalls.isEmpty() && !refuted ? ExitStatus.OK : ExitStatus.BELOW;
     }
 
     private List<Lab> labs() {
@@ -125,7 +112,7 @@ final class ReportCommand implements Callable<Integer> {
 
     private InstructorReport report(Lab lab, LabReports labReports, PitLookup pit, String heading) {
         CheckCatalogue checks = equipment.checks().apply(lab);
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), heading)) {
+        try (ProgressLine progress = terminal.progress(heading)) {
             return labReports.of(
                     lab,
                     seeds.explainedRun(equipment, lab),
@@ -135,30 +122,26 @@ final class ReportCommand implements Callable<Integer> {
     }
 
     private void show(InstructorReport report) {
-        PrintWriter screen = spec.commandLine().getOut();
-        screen.println(report.lab());
-        screen.println("  known mutants killed: " + report.score());
-        screen.println("  PIT on the reference: " + report.pit().reference().text());
-        screen.println("  PIT on the variants:  " + report.pit().variantsText());
-        report.pit().problems().forEach(problem -> screen.println("  " + problem));
-        screen.flush();
+        terminal.println(report.lab());
+        terminal.println("  known mutants killed: " + report.score());
+        terminal.println("  PIT on the reference: " + report.pit().reference().text());
+        terminal.println("  PIT on the variants:  " + report.pit().variantsText());
+        report.pit().problems().forEach(problem -> terminal.println("  " + problem));
     }
 
     private void showEnd(List<InstructorReport> reports, List<String> shortfalls) {
-        PrintWriter screen = spec.commandLine().getOut();
-        InstructorReport.headline(reports).forEach(screen::println);
+        InstructorReport.headline(reports).forEach(terminal::println);
         if (reports.stream().anyMatch(report -> report.pit().isStale())) {
-            screen.println("stale: the code or the checks have changed since PIT ran.");
+            terminal.println("stale: the code or the checks have changed since PIT ran.");
         }
         if (!reports.stream().allMatch(report -> report.pit().isComplete())) {
-            screen.println("To run PIT, add --with-pit.");
+            terminal.println("To run PIT, add --with-pit.");
         }
-        Labs.settings().terms().course().ifPresent(name -> screen.println("course: " + name));
-        screen.println("report: " + out.resolve(reports.size() == 1 ? "report.html" : InstructorFolder.INDEX));
+        Labs.settings().terms().course().ifPresent(name -> terminal.println("course: " + name));
+        terminal.println("report: " + out.resolve(reports.size() == 1 ? "report.html" : InstructorFolder.INDEX));
         if (minScore != null) {
-            screen.println(shortfalls.isEmpty() ? "--min-score is reached." : "--min-score is not reached:");
-            shortfalls.forEach(reason -> screen.println("  " + reason));
+            terminal.println(shortfalls.isEmpty() ? "--min-score is reached." : "--min-score is not reached:");
+            shortfalls.forEach(reason -> terminal.println("  " + reason));
         }
-        screen.flush();
     }
 }

@@ -1,26 +1,17 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.instructor.authoring.Soak;
-import java.io.PrintWriter;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit soak}: one worker of {@code kit verify --seeds}. It prints a line for each seed. */
 @Command(name = "soak", hidden = true, description = "Grade the reference with some seeds, for kit verify.")
-final class SoakCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class SoakCommand extends Subcommand {
 
     @Parameters(index = "0", paramLabel = "LAB", description = "The lab.")
     private String lab;
@@ -34,18 +25,10 @@ final class SoakCommand implements Callable<Integer> {
     @Option(names = "--variant", paramLabel = "NAME", description = "Grade this correct variant instead.")
     private Optional<String> variant = Optional.empty();
 
-    SoakCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         Soak soak = new Soak(Labs.of(lab), variant);
-        PrintWriter out = spec.commandLine().getOut();
-        soak.here(equipment.subjects(), equipment.outcomes(soak.lab()), first, count, line -> {
-            out.println(line);
-            out.flush();
-        });
-        return ExitStatus.OK.code();
+        soak.here(equipment.subjects(), equipment.outcomes(soak.lab()), first, count, terminal::println);
+        return ExitStatus.OK;
     }
 }

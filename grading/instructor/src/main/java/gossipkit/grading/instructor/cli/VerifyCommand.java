@@ -1,11 +1,10 @@
 package gossipkit.grading.instructor.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
-import gossipkit.grading.cli.Terminal;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
@@ -16,13 +15,10 @@ import gossipkit.grading.instructor.review.LabReview;
 import gossipkit.grading.report.text.Paint;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code kit verify}. */
 @Command(
@@ -30,14 +26,9 @@ import picocli.CommandLine.Spec;
         description =
                 "Check the labs: the reference gets 100 points, each mutant is caught, the instructions fit, and more.",
         exitCodeList = {"0:everything is ok", "1:something is BROKEN", "2:wrong usage", "4:the grader itself failed"})
-final class VerifyCommand implements Callable<Integer> {
+final class VerifyCommand extends Subcommand {
 
     private static final String FLAW_INDENT = " ".repeat(10);
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(
             names = "--seeds",
@@ -61,35 +52,29 @@ final class VerifyCommand implements Callable<Integer> {
             description = "Instead, check that an exercise card from kit pack is true.")
     private Path card;
 
-    VerifyCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         if (seeds.orElse(1) < 1) {
             throw new UsageError("--seeds must be at least 1: " + seeds.get());
         }
-        return (card == null ? verifyKit() : verifyCard()) ? ExitStatus.OK.code() : ExitStatus.BELOW.code();
+        return (card == null ? verifyKit() : verifyCard()) ? ExitStatus.OK : ExitStatus.BELOW;
     }
 
     private boolean verifyKit() {
         boolean kept = true;
         for (Lab one : lab.all()) {
-            spec.commandLine().getOut().println(one + ": " + one.title());
+            terminal.println(one + ": " + one.title());
             kept &= verify(one);
         }
         try (IsolatedSubjects isolated = equipment.isolated().get()) {
-            spec.commandLine()
-                    .getOut()
-                    .println("On this machine, submissions run in a separate process "
-                            + isolated.box().text());
+            terminal.println("On this machine, submissions run in a separate process "
+                    + isolated.box().text());
         }
         return kept;
     }
 
     private boolean verify(Lab one) {
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), one.id())) {
+        try (ProgressLine progress = terminal.progress(one.id())) {
             LabReview review = new LabReview(equipment, one, showAfter(progress), progress::show);
             return quick ? review.runQuickly(seeds.orElse(1)) : review.run(seeds.orElse(20));
         }
@@ -99,7 +84,7 @@ final class VerifyCommand implements Callable<Integer> {
         JsonNode document = Card.read(card);
         CardVerification verification = new CardVerification(
                 equipment.kit(), equipment.mutants().get(), equipment.outcomes(Card.labOf(document)));
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "mutants")) {
+        try (ProgressLine progress = terminal.progress("mutants")) {
             return verification.run(document, showAfter(progress), progress);
         }
     }
@@ -112,14 +97,12 @@ final class VerifyCommand implements Callable<Integer> {
     }
 
     private void show(Finding finding) {
-        Paint paint = Terminal.paint(spec);
+        Paint paint = terminal.paint();
         String mark =
                 finding.isAdvice() ? paint.weak("advice") : finding.kept() ? paint.good("ok    ") : paint.bad("BROKEN");
-        spec.commandLine().getOut().println(mark + "  " + finding.promise() + ": " + finding.detail());
+        terminal.println(mark + "  " + finding.promise() + ": " + finding.detail());
         finding.flaws()
-                .forEach(flaw -> spec.commandLine()
-                        .getOut()
-                        .println(FLAW_INDENT + flaw.describe(equipment.kit().root())));
-        spec.commandLine().getOut().flush();
+                .forEach(flaw -> terminal.println(
+                        FLAW_INDENT + flaw.describe(equipment.kit().root())));
     }
 }

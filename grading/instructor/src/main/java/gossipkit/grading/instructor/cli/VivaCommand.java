@@ -1,10 +1,10 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
@@ -21,7 +21,6 @@ import gossipkit.grading.instructor.exam.Reply;
 import gossipkit.grading.instructor.exam.Viva;
 import gossipkit.grading.instructor.exam.VivaMarks;
 import gossipkit.grading.instructor.exam.VivaText;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,13 +28,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kit viva}. */
 @Command(
@@ -51,12 +47,7 @@ import picocli.CommandLine.Spec;
             "3:a submission cannot be run, or too little of it works",
             "4:the grader itself failed"
         })
-final class VivaCommand implements Callable<Integer> {
-
-    private final Equipment equipment;
-
-    @Spec
-    private CommandSpec spec;
+final class VivaCommand extends Subcommand {
 
     @Parameters(paramLabel = "SUBMISSION", description = "As for kit grade. With --class: a folder, as for kit batch.")
     private String subject;
@@ -88,22 +79,16 @@ final class VivaCommand implements Callable<Integer> {
     private final Map<String, Viva> byFolder = new LinkedHashMap<>();
     private final List<Gradebook.Problem> without = new ArrayList<>();
 
-    VivaCommand(Equipment equipment) {
-        this.equipment = equipment;
-    }
-
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         if (wholeClass && out == null) {
             throw new UsageError("--class needs --out: a folder for the questions and marks");
         }
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
-        Optional<Set<Reply>> replies =
-                Optional.ofNullable(answers).map(place -> Reply.allIn(place, why -> warn("skipped: " + why)));
+        Optional<Set<Reply>> replies = Optional.ofNullable(answers)
+                .map(place -> Reply.allIn(place, why -> terminal.notice("skipped: " + why)));
         examine(seed.seed().value());
-        ExitStatus status = replies.isPresent() ? mark(replies.get(), folder) : ask();
-        spec.commandLine().getOut().flush();
-        return status.code();
+        return replies.isPresent() ? mark(replies.get(), folder) : ask();
     }
 
     private void examine(long number) {
@@ -112,7 +97,7 @@ final class VivaCommand implements Callable<Integer> {
                 ? Optional.empty()
                 : Optional.of(equipment.subjects().parse(subject));
         Lab asked = named.map(Subject::lab).orElseGet(lab::one);
-        try (ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), "submissions");
+        try (ProgressLine progress = terminal.progress("submissions");
                 IsolatedSubjects isolated = unsafe.start(equipment.isolated(), !isOfKit())) {
             Examiner examiner = new Examiner(asked, equipment.mutants().get(), equipment.subjects(), isolated);
             for (Submission one : all) {
@@ -131,7 +116,7 @@ final class VivaCommand implements Callable<Integer> {
 
     private List<Submission> ofClass() {
         Submissions found = Submissions.in(Path.of(subject), out);
-        spec.commandLine().getOut().println(found.naming());
+        terminal.println(found.naming());
         return found.all();
     }
 
@@ -140,17 +125,16 @@ final class VivaCommand implements Callable<Integer> {
     }
 
     private ExitStatus ask() {
-        PrintWriter screen = spec.commandLine().getOut();
         if (out == null) {
-            byFolder.values().forEach(viva -> screen.print(VivaText.forExaminer(viva)));
+            byFolder.values().forEach(viva -> terminal.print(VivaText.forExaminer(viva)));
         } else if (!byFolder.isEmpty()) {
             byFolder.forEach(this::write);
-            screen.print(Labs.settings().terms().headingLine());
-            screen.println("vivas: " + byFolder.size());
-            screen.println("for learners: " + out.resolve("learners") + ", a folder for each");
-            screen.println("with the answers, only for you: " + out.resolve("private"));
+            terminal.print(Labs.settings().terms().headingLine());
+            terminal.println("vivas: " + byFolder.size());
+            terminal.println("for learners: " + out.resolve("learners") + ", a folder for each");
+            terminal.println("with the answers, only for you: " + out.resolve("private"));
         }
-        without.forEach(problem -> warn("no viva for " + problem));
+        without.forEach(problem -> terminal.notice("no viva for " + problem));
         return without.isEmpty() ? ExitStatus.OK : ExitStatus.UNGRADABLE;
     }
 
@@ -167,11 +151,7 @@ final class VivaCommand implements Callable<Integer> {
         byFolder.values().forEach(marks::add);
         without.forEach(problem -> marks.addWithoutMark(problem.name(), "no viva: " + problem.reason()));
         folder.ifPresent(files -> files.write("viva.csv", marks.csv()));
-        spec.commandLine().getOut().print(Labs.settings().terms().headingLine() + marks.text());
+        terminal.print(Labs.settings().terms().headingLine() + marks.text());
         return marks.allPassed() ? ExitStatus.OK : ExitStatus.BELOW;
-    }
-
-    private void warn(String line) {
-        spec.commandLine().getErr().println("kit: " + line);
     }
 }

@@ -4,6 +4,7 @@ import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.HiddenSeedOption;
 import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
@@ -12,16 +13,12 @@ import gossipkit.grading.instructor.batch.LocalGraders;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueueWorker;
 import gossipkit.grading.instructor.compat.EarlierQueue;
-import java.io.PrintWriter;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code kit worker}. */
 @Command(
@@ -32,13 +29,10 @@ import picocli.CommandLine.Spec;
             "Another worker then grades what it has not finished."
         },
         exitCodeList = {"2:wrong usage, or there is no such database", "130, 143:stopped"})
-final class WorkerCommand implements Callable<Integer> {
+final class WorkerCommand extends Subcommand {
 
     /** For the scheduler itself: it looks for work, says that it is alive, and looks for those that are not. */
     private static final int CONNECTIONS_BESIDE = 3;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private InstructorOptions.Workers workers;
@@ -55,46 +49,38 @@ final class WorkerCommand implements Callable<Integer> {
     private boolean adopt;
 
     @Override
-    public Integer call() throws InterruptedException {
+    protected ExitStatus execute() throws InterruptedException {
         QueueAddress address = workers.queue().orElseThrow(() -> new UsageError("--queue JDBC-URL is missing"));
         Optional<Seed> hidden = hiddenSeed.seed();
         unsafe.start(IsolatedSubjects::start, true).close();
         AtomicInteger graded = new AtomicInteger();
-        PrintWriter err = spec.commandLine().getErr();
         try (GradeQueue open = GradeQueue.open(address, workers.count() + CONNECTIONS_BESIDE);
-                ProgressLine progress = new ProgressLine(err, "graded");
+                ProgressLine progress = terminal.progress("graded");
                 LocalGraders pool = new LocalGraders(
                         folder -> BatchWorkerCommand.commandLine(folder, "process", unsafe),
                         workers.count(),
                         LocalGraders.LIMIT,
                         () -> tellOfEnd(graded.get()));
                 QueueWorker worker = new QueueWorker(
-                        open,
-                        pool,
-                        hidden,
-                        report -> progress.show("" + graded.incrementAndGet()),
-                        notice -> err.println("kit: " + notice))) {
-            err.println("kit: waiting for submissions at " + address + ", parallel graders: " + workers.count()
+                        open, pool, hidden, report -> progress.show("" + graded.incrementAndGet()), terminal::notice)) {
+            terminal.notice("waiting for submissions at " + address + ", parallel graders: " + workers.count()
                     + "; stop with Ctrl-C");
-            err.println("kit: it grades batches with public seeds"
+            terminal.notice("it grades batches with public seeds"
                     + hidden.map(seed -> " and with the seed " + seed)
                             .orElse("; batches with a hidden seed need --hidden-seed"));
-            EarlierQueue earlier = new EarlierQueue(open, notice -> err.println("kit: " + notice));
+            EarlierQueue earlier = new EarlierQueue(open, terminal::notice);
             if (adopt) {
                 earlier.adoptJobs();
             } else {
                 earlier.tellOfJobs();
             }
-            err.flush();
             new CountDownLatch(1).await();
-            return ExitStatus.OK.code();
+            return ExitStatus.OK;
         }
     }
 
     private void tellOfEnd(int graded) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println();
-        err.println("kit: stopped after " + graded + " grades");
-        err.flush();
+        terminal.err().println();
+        terminal.notice("stopped after " + graded + " grades");
     }
 }

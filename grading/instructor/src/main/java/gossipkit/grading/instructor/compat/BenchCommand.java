@@ -1,23 +1,20 @@
 package gossipkit.grading.instructor.compat;
 
 import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code kit bench}: runs one of the benchmarks of the Maven profile {@code bench}. */
 @Command(
@@ -25,13 +22,10 @@ import picocli.CommandLine.Spec;
         hidden = true,
         description = "Measure what a grade costs. Needs the kit's sources and Maven, and takes some minutes.",
         exitCodeList = {"0:measured", "2:wrong usage", "4:it could not be measured"})
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends Subcommand {
 
     private final KitFolder kit;
     private final String maven;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--batch", description = "Instead, measure how many submissions a minute kit batch grades.")
     private boolean batch;
@@ -53,20 +47,18 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    protected ExitStatus execute() {
         List<String> arguments = List.of("-q", "test", "-Pbench", "-Dtest=" + benchmark());
         String newWay = "mvn " + String.join(" ", arguments);
         if (!Files.isDirectory(kit.root().resolve("grading/src/test"))) {
             throw new UsageError("bench needs the kit's sources: in a clone of its repository, run " + newWay);
         }
-        PrintWriter err = spec.commandLine().getErr();
-        err.println("kit: bench is deprecated: use " + newWay);
-        err.flush();
+        terminal.notice("bench is deprecated: use " + newWay);
         int status = run(arguments);
         if (status != 0) {
             throw new GraderFault(newWay + " ended with status " + status);
         }
-        return ExitStatus.OK.code();
+        return ExitStatus.OK;
     }
 
     private String benchmark() {
@@ -85,13 +77,11 @@ public final class BenchCommand implements Callable<Integer> {
     private int run(List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(maven, "-B"));
         command.addAll(arguments);
-        PrintWriter out = spec.commandLine().getOut();
         try {
             int status = new Program(command)
                     .in(kit.root())
                     .mergingErrors()
-                    .relay(Charset.forName(System.getProperty("native.encoding")), out::println);
-            out.flush();
+                    .relay(Charset.forName(System.getProperty("native.encoding")), terminal::println);
             return status;
         } catch (IOException e) {
             throw new UsageError("bench cannot run " + maven + ": install Maven 3.8 or newer", e);

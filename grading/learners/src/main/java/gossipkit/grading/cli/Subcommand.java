@@ -1,0 +1,45 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.submission.Ungradable;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** A command of the kit. picocli fills in the options of the subclass, and then calls it. */
+public abstract class Subcommand implements Callable<Integer> {
+
+    protected Equipment equipment;
+    protected CommandSpec spec;
+    protected Terminal terminal;
+
+    @Spec
+    private void setSpec(CommandSpec own) {
+        spec = own;
+        terminal = new Terminal(own);
+    }
+
+    /** Gives the command what it works with, before it is called. */
+    final Subcommand using(Equipment ofKit) {
+        equipment = ofKit;
+        return this;
+    }
+
+    /**
+     * Does the work of the command.
+     *
+     * @throws Ungradable if it needs a subject that cannot be loaded; the user is told why
+     */
+    protected abstract ExitStatus execute() throws Ungradable, IOException, InterruptedException;
+
+    @Override
+    public final Integer call() throws IOException, InterruptedException {
+        try {
+            return execute().code();
+        } catch (Ungradable why) {
+            terminal.notice(Harmless.block(why.reason().strip()));
+            return ExitStatus.of(why.verdict(), false).code();
+        }
+    }
+}
