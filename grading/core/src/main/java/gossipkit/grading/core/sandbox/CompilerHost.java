@@ -6,10 +6,12 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
+import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.OwnTestsCompiler;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.Codec;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Frames;
@@ -99,7 +101,7 @@ final class CompilerHost {
 
     private void write(CompiledTests compiled) {
         answer.u8(COMPILED);
-        Lists.write(answer, compiled.leftOut(), (frame, one) -> one.write(frame));
+        Lists.write(answer, compiled.leftOut(), Codec.of(LeftOut.class)::write);
         write(compiled.classes());
     }
 

@@ -69,7 +69,7 @@ final class CompilerProcess implements AutoCloseable {
         CompiledTests compiled = exchange(
                 CompilerHost.TESTS,
                 sources,
-                answer -> new CompiledTests(sources.name(), Lists.read(answer, LeftOut::read), classes(answer)));
+                answer -> new CompiledTests(sources.name(), Lists.readAll(answer, LeftOut.class), classes(answer)));
         OwnTestsCompiler.requireAllowed(compiled, sources.lab());
         return compiled;
     }

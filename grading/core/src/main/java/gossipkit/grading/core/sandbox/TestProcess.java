@@ -145,7 +145,7 @@ public final class TestProcess implements AutoCloseable {
         prepare(TestProtocol.FIND);
         request.text(className);
         try {
-            return Lists.read(child.exchange(request), TestMethod::read);
+            return Lists.readAll(child.exchange(request), TestMethod.class);
         } catch (IOException gone) {
             String problem = "while JUnit looked for its tests, the class " + end().message();
             return List.of(new TestMethod("", className, className, "", "", false, problem));

@@ -2,10 +2,6 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Encoder;
-import gossipkit.grading.remote.host.Lists;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -42,25 +38,6 @@ public record LeftOut(Optional<String> test, String file, int line, Verdict caus
     public static LeftOut trapped(Optional<String> test, String file, int line, String reason) {
         return new LeftOut(
                 test, file, line, reason.startsWith(NOT_COMPILED) ? Verdict.NOT_COMPILED : Verdict.FORBIDDEN, reason);
-    }
-
-    /** Reads what another process has written. */
-    public static LeftOut read(Decoder from) throws IOException {
-        return new LeftOut(
-                Optional.ofNullable(Lists.nullable(from, Decoder::text)),
-                from.text(),
-                from.i32(),
-                Verdict.valueOf(from.text()),
-                from.text());
-    }
-
-    /** Writes what {@link #read} reads. */
-    public void write(Encoder to) {
-        Lists.nullable(to, test.orElse(null), Encoder::text);
-        to.text(file);
-        to.i32(line);
-        to.text(cause.name());
-        to.text(reason);
     }
 
     /** {@code GateTest.java:17}. */

@@ -51,6 +51,11 @@ public final class Lists {
         return list;
     }
 
+    /** A list whose elements were written by the {@link Codec} of that type. */
+    public static <T> List<T> readAll(Decoder from, Class<T> type) throws IOException {
+        return read(from, element -> type.cast(Codec.of(type).read(element)));
+    }
+
     /** Writes something or null. */
     public static <T> void nullable(Encoder to, T value, BiConsumer<Encoder, T> writer) {
         to.bool(value != null);

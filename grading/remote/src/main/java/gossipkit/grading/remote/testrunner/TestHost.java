@@ -92,7 +92,7 @@ public final class TestHost {
                 String problem = "the class cannot be loaded: " + TestOutcome.text(broken);
                 tests = List.of(new TestMethod("", className, className, "", "", false, problem));
             }
-            Lists.write(answer, tests, (frame, test) -> test.write(frame));
+            Lists.write(answer, tests, Codec.of(TestMethod.class)::write);
         });
     }
 

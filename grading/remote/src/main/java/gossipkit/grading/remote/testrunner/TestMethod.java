@@ -1,9 +1,5 @@
 package gossipkit.grading.remote.testrunner;
 
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Encoder;
-import java.io.IOException;
-
 /**
  * A method that is marked as a test.
  *
@@ -22,22 +18,6 @@ public record TestMethod(
         String parameters,
         boolean sequential,
         String problem) {
-
-    /** Reads what another process has written. */
-    public static TestMethod read(Decoder from) throws IOException {
-        return new TestMethod(
-                from.text(), from.text(), from.text(), from.text(), from.text(), from.bool(), from.text());
-    }
-
-    void write(Encoder to) {
-        to.text(id);
-        to.text(className);
-        to.text(declaringClass);
-        to.text(name);
-        to.text(parameters);
-        to.bool(sequential);
-        to.text(problem);
-    }
 
     TestMethod withProblem(String another) {
         return new TestMethod(id, className, declaringClass, name, parameters, sequential, another);
