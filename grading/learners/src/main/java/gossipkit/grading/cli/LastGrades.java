@@ -89,8 +89,7 @@ record LastGrades(Path file) {
         if (!store(grade) || !subject.isOfKit()) {
             return report;
         }
-        return report.with(byName(report.items(), grade), byName(report.bonusItems(), grade))
-                .withGuarantees(checksByName(report.guarantees(), grade));
+        return report.withEachCheck(check -> grade.failure(check.id()).isPresent() ? check.replayedByName() : check);
     }
 
     private boolean store(Grade grade) {
@@ -145,18 +144,6 @@ record LastGrades(Path file) {
         return subject.isOfKit()
                 ? subject.argument()
                 : Path.of(subject.argument()).toAbsolutePath().normalize().toString();
-    }
-
-    private static List<ItemReport> byName(List<ItemReport> items, Grade grade) {
-        return items.stream()
-                .map(item -> new ItemReport(item.item(), item.points(), checksByName(item.checks(), grade)))
-                .toList();
-    }
-
-    private static List<CheckReport> checksByName(List<CheckReport> checks, Grade grade) {
-        return checks.stream()
-                .map(check -> grade.failure(check.id()).isPresent() ? check.replayedByName() : check)
-                .toList();
     }
 
     private static String line(Grade grade) {

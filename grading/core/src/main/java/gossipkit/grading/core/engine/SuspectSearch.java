@@ -77,8 +77,7 @@ final class SuspectSearch {
         FailureGroup group = groups.get(0);
         Suspects suspects = find(subject.origin().get(), new Evidence(group, failed, passed))
                 .orElse(Suspects.NONE);
-        return report.with(
-                with(report.items(), group.first(), suspects), with(report.bonusItems(), group.first(), suspects));
+        return report.withEachCheck(check -> check == group.first() ? check.withSuspects(suspects) : check);
     }
 
     private static List<FailureGroup> publicFailures(GradeReport report) {
@@ -95,17 +94,6 @@ final class SuspectSearch {
                 item.item(),
                 item.points(),
                 item.checks().stream().filter(check -> !check.hidden()).toList());
-    }
-
-    private static List<ItemReport> with(List<ItemReport> items, CheckReport first, Suspects suspects) {
-        return items.stream()
-                .map(item -> new ItemReport(
-                        item.item(),
-                        item.points(),
-                        item.checks().stream()
-                                .map(check -> check == first ? check.withSuspects(suspects) : check)
-                                .toList()))
-                .toList();
     }
 
     private static Suspects best(Spectrum spectrum, Probes probes, Origin origin) {

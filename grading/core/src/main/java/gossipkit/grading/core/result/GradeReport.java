@@ -105,6 +105,16 @@ public record GradeReport(
                 header, verdict, reason, others, guarantees, othersOfBonus, bonusProblem, printed, files);
     }
 
+    /** The same points with each check changed in that way: those of the tasks, the bonus and the guarantees. */
+    public GradeReport withEachCheck(UnaryOperator<CheckReport> change) {
+        List<ItemReport> ofBase =
+                items.stream().map(item -> item.withEachCheck(change)).toList();
+        List<ItemReport> ofBonus =
+                bonusItems.stream().map(item -> item.withEachCheck(change)).toList();
+        return with(ofBase, ofBonus)
+                .withGuarantees(guarantees.stream().map(change).toList());
+    }
+
     /** The same with other results of the guarantees. */
     public GradeReport withGuarantees(List<CheckReport> others) {
         return new GradeReport(header, verdict, reason, items, others, bonusItems, bonusProblem, printed, files);

@@ -2,6 +2,7 @@ package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.lab.Item;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * One item of the rubric in a report.
@@ -15,6 +16,11 @@ public record ItemReport(Item item, Points points, List<CheckReport> checks) {
     /** Whether it earned all that it is worth. */
     public boolean isFull() {
         return points.equals(Points.of(item.points()));
+    }
+
+    /** The same points with each check changed in that way. */
+    ItemReport withEachCheck(UnaryOperator<CheckReport> change) {
+        return new ItemReport(item, points, checks.stream().map(change).toList());
     }
 
     /** Those that did not pass. */

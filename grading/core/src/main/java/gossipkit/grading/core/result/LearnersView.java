@@ -22,14 +22,10 @@ public record LearnersView(boolean hiddenChecks, boolean seed) {
 
     /** The report with nothing in it that its readers are not to see. */
     public GradeReport of(GradeReport report) {
-        List<CheckReport> guarantees = report.guarantees().stream()
-                .map(check -> seed ? check : check.withoutSeed())
-                .toList();
-        return report.with(seed ? report.header() : report.header().withoutSeed())
-                .with(
-                        report.items().stream().map(this::of).toList(),
-                        report.bonusItems().stream().map(this::of).toList())
-                .withGuarantees(guarantees);
+        GradeReport named = report.with(
+                report.items().stream().map(this::of).toList(),
+                report.bonusItems().stream().map(this::of).toList());
+        return seed ? named : named.with(report.header().withoutSeed()).withEachCheck(CheckReport::withoutSeed);
     }
 
     private ItemReport of(ItemReport item) {
@@ -37,8 +33,7 @@ public record LearnersView(boolean hiddenChecks, boolean seed) {
         int hidden = 0;
         for (CheckReport check : item.checks()) {
             boolean unnamed = check.hidden() && !hiddenChecks;
-            CheckReport named = unnamed ? check.unnamed(name(item.item(), ++hidden)) : check;
-            checks.add(seed ? named : named.withoutSeed());
+            checks.add(unnamed ? check.unnamed(name(item.item(), ++hidden)) : check);
         }
         return new ItemReport(item.item(), item.points(), checks);
     }
