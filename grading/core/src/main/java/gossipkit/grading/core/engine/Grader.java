@@ -12,7 +12,6 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Instances;
@@ -164,13 +163,18 @@ public final class Grader {
             }
             BonusRun.Result bonus = item.isEmpty() ? bonusRun.of(subject, seed, progress) : alone(subject, item.get());
             List<CheckResult> checks = suite.minimised(subject, result.checks());
-            BonusRun.Result shownBonus = new BonusRun.Result(
-                    suite.minimised(subject, bonus.checks()), bonus.problem(), bonus.printed(), bonus.passed());
-            GradeReport report = graded(
-                            subject, seed, Rubric.items(catalogue.lab(), checks, item), result.printed(), shownBonus)
-                    .withGuarantees(Rubric.guarantees(checks));
-            return suspects.addTo(
-                    report, subject, both(checks, shownBonus.checks()), both(result.passed(), bonus.passed()));
+            List<CheckResult> ofBonus = suite.minimised(subject, bonus.checks());
+            GradeReport report = new GradeReport(
+                    new GradeHeader(version, lab(), subject.name(), OptionalLong.of(seed), subject.isolation()),
+                    Verdict.GRADED,
+                    Optional.empty(),
+                    Rubric.items(lab(), checks, item),
+                    Rubric.guarantees(checks),
+                    ofBonus.isEmpty() ? List.of() : Rubric.bonus(lab(), ofBonus),
+                    bonus.problem(),
+                    result.printed() + bonus.printed(),
+                    Optional.empty());
+            return suspects.addTo(report, subject, both(checks, ofBonus), both(result.passed(), bonus.passed()));
         } catch (GraderFault fault) {
             String reason = told(fault);
             return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.GRADER_ERROR, reason);
@@ -234,30 +238,14 @@ public final class Grader {
 
     private GradeReport withoutGrade(
             String subject, Isolation isolation, long seed, Optional<Item> item, Verdict verdict, String reason) {
-        List<CheckResult> notRun = checks(item).stream().map(Grader::notRun).toList();
+        List<CheckResult> notRun = checks(item).stream()
+                .map(check -> CheckResult.of(check, Outcome.NOT_RUN))
+                .toList();
         return new GradeReport(
                 new GradeHeader(version, catalogue.lab(), subject, OptionalLong.of(seed), isolation),
                 verdict,
                 Optional.of(reason),
                 Rubric.items(catalogue.lab(), notRun, item),
                 "");
-    }
-
-    private static CheckResult notRun(CheckInfo check) {
-        return CheckResult.of(check, Outcome.NOT_RUN);
-    }
-
-    private GradeReport graded(
-            LoadedSubject subject, long seed, List<ItemReport> items, String printed, BonusRun.Result bonus) {
-        return new GradeReport(
-                new GradeHeader(version, catalogue.lab(), subject.name(), OptionalLong.of(seed), subject.isolation()),
-                Verdict.GRADED,
-                Optional.empty(),
-                items,
-                List.of(),
-                bonus.checks().isEmpty() ? List.of() : Rubric.bonus(catalogue.lab(), bonus.checks()),
-                bonus.problem(),
-                printed + bonus.printed(),
-                Optional.empty());
     }
 }
