@@ -133,14 +133,14 @@ final class SimulateCommand extends Subcommand {
         }
         SubjectChoice choice = choice();
         Lab lab = choice.chosen().map(Subject::lab).orElseGet(Labs::flagship);
-        return claims ? many(choice).claims(lab, write) : simulate(choice, lab, said());
+        return claims ? simulations(choice).claims(lab, write) : simulate(choice, lab, said());
     }
 
     private ExitStatus simulate(SubjectChoice choice, Lab lab, List<Said> said) throws Ungradable {
         Optional<StrategyChoice> named = StrategyChoice.of(said, choice.chosen(), choice::starter, choice::reference);
         if (!SiteKey.SITES.isIn(said) && StrategyComparison.isAskedFor(compared, lab, stack != null)) {
             terminal.notice(StrategyComparison.NOTICE);
-            return many(choice).compareStrategies(said);
+            return simulations(choice).compareStrategies(said);
         }
         if (named.isEmpty()) {
             return run(choice, lab, said);
@@ -157,11 +157,10 @@ final class SimulateCommand extends Subcommand {
         Optional<Lab> other =
                 layers.stream().filter(layer -> !layer.equals(lab)).findFirst();
         if (compared.isEmpty()) {
-            return new OneSimulation(terminal, choice, other, scenario(simulated, said), Optional.ofNullable(html))
-                    .show(json, csv);
+            return simulations(choice).runOnce(scenario(simulated, said), other, Optional.ofNullable(html), csv);
         }
         String values = compared.get().isEmpty() && SiteKey.SITES.isIn(said) ? Comparison.TOPOLOGIES : compared.get();
-        return many(choice).compare(Comparison.of(simulated, said, values), other);
+        return simulations(choice).compare(Comparison.of(simulated, said, values), other);
     }
 
     private Scenario scenario(SimulatedLab<?> simulated, List<Said> said) {
@@ -194,8 +193,8 @@ final class SimulateCommand extends Subcommand {
         return layers;
     }
 
-    private ManySimulations many(SubjectChoice choice) {
-        return new ManySimulations(terminal, choice, json, seeds);
+    private Simulations simulations(SubjectChoice choice) {
+        return new Simulations(terminal, choice, json, seeds);
     }
 
     private SubjectChoice choice() {

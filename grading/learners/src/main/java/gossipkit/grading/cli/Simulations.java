@@ -11,8 +11,16 @@ import gossipkit.grading.cluster.experiment.ComparedRow;
 import gossipkit.grading.cluster.experiment.ComparedText;
 import gossipkit.grading.cluster.experiment.Comparison;
 import gossipkit.grading.cluster.experiment.NumbersPage;
+import gossipkit.grading.cluster.output.AnimationPage;
+import gossipkit.grading.cluster.output.SimulationCsv;
+import gossipkit.grading.cluster.output.SimulationJson;
+import gossipkit.grading.cluster.output.SimulationText;
+import gossipkit.grading.cluster.simulation.ClusterRun;
+import gossipkit.grading.cluster.simulation.ClusterRunner;
 import gossipkit.grading.cluster.simulation.EndedEarly;
+import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.cluster.simulation.Said;
+import gossipkit.grading.cluster.simulation.Scenario;
 import gossipkit.grading.compat.Strategy;
 import gossipkit.grading.compat.StrategyComparison;
 import gossipkit.grading.core.base.JsonText;
@@ -23,6 +31,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.tests.simulation.SimulatedLab;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -30,10 +39,11 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
-/** Many runs at once: one scenario with several values of a key, or the claims about gossip. */
-final class ManySimulations {
+/** Runs and prints simulations: one scenario, one with several values of a key, or the claims about gossip. */
+final class Simulations {
 
     private static final int SCHEMA = 1;
+    private static final int MILLIS_PER_SECOND = 1_000;
     private static final int COMPARED_SEEDS = 20;
 
     private static final JsonMapper JSON =
@@ -44,11 +54,41 @@ final class ManySimulations {
     private final boolean json;
     private final Optional<Integer> seeds;
 
-    ManySimulations(Terminal terminal, SubjectChoice subject, boolean json, Optional<Integer> seeds) {
+    Simulations(Terminal terminal, SubjectChoice subject, boolean json, Optional<Integer> seeds) {
         this.terminal = terminal;
         this.subject = subject;
         this.json = json;
         this.seeds = seeds;
+    }
+
+    /**
+     * @param other another lab whose members run in the same processes
+     * @param html where a page goes that plays the run
+     */
+    ExitStatus runOnce(Scenario scenario, Optional<Lab> other, Optional<Path> html, boolean csv) throws Ungradable {
+        ClusterRun run = subject.with(
+                subject.starter(Labs.flagship()), other, members -> run(members, scenario, scenario.lab(), html));
+        terminal.print(
+                json
+                        ? SimulationJson.of(run, Strategy.jsonSettings(scenario))
+                        : csv ? SimulationCsv.of(run) : SimulationText.of(run, terminal.paint()));
+        html.ifPresent(file -> (json || csv ? terminal.err() : terminal.out()).println("\nwritten: " + file));
+        run.failureText().ifPresent(terminal::notice);
+        return run.failure().isEmpty() ? ExitStatus.OK : ExitStatus.BELOW;
+    }
+
+    private <P> ClusterRun run(
+            List<LoadedSubject> members, Scenario scenario, SimulatedLab<P> lab, Optional<Path> html) {
+        Optional<Recording<P>> recording = html.map(file ->
+                new Recording<>(lab, ClusterRunner.names(scenario.settings().members())));
+        ClusterRun run;
+        try (ProgressLine progress = terminal.progress("virtual seconds")) {
+            int length = (int) scenario.length().toSeconds();
+            run = new ClusterRunner<>(members, scenario, lab, recording)
+                    .run(now -> progress.ended((int) (now / MILLIS_PER_SECOND), length));
+        }
+        recording.ifPresent(film -> OutputFolder.writeFile(html.orElseThrow(), AnimationPage.of(run, film)));
+        return run;
     }
 
     /** @param other another lab whose members run in the same processes */
