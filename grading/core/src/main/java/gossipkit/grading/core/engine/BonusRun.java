@@ -3,8 +3,10 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +65,15 @@ final class BonusRun {
         } catch (GraderFault fault) {
             return Result.without(Optional.of("the grader itself failed: " + Grader.told(fault)));
         }
+    }
+
+    /** What is to say of the bonus, if nothing but that item is graded. */
+    static Result alone(LoadedSubject subject, Item item) {
+        Bonus bonus = subject.bonus();
+        return item.bonus() && bonus.instances().isEmpty()
+                ? Result.without(bonus.problem()
+                        .or(() -> subject.lab().bonus().map(part -> "there is no " + part.className())))
+                : Result.without(bonus.instances().filter(any -> item.bonus()).flatMap(Grader::findForbidden));
     }
 
     private List<CheckInfo> checks(boolean essential) {

@@ -13,7 +13,6 @@ import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Outcome;
-import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
@@ -161,7 +160,8 @@ public final class Grader {
             if (impure.isPresent()) {
                 return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.FORBIDDEN, impure.get());
             }
-            BonusRun.Result bonus = item.isEmpty() ? bonusRun.of(subject, seed, progress) : alone(subject, item.get());
+            BonusRun.Result bonus =
+                    item.isEmpty() ? bonusRun.of(subject, seed, progress) : BonusRun.alone(subject, item.get());
             List<CheckResult> checks = suite.minimised(subject, result.checks());
             List<CheckResult> ofBonus = suite.minimised(subject, bonus.checks());
             GradeReport report = new GradeReport(
@@ -194,16 +194,6 @@ public final class Grader {
 
     private List<CheckInfo> checks(Optional<Item> item) {
         return item.map(catalogue::of).orElseGet(catalogue::base);
-    }
-
-    /** What is to say of the bonus, if nothing but that item is graded. */
-    private static BonusRun.Result alone(LoadedSubject subject, Item item) {
-        Bonus bonus = subject.bonus();
-        return item.bonus() && bonus.instances().isEmpty()
-                ? BonusRun.Result.without(bonus.problem()
-                        .or(() -> subject.lab().bonus().map(part -> "there is no " + part.className())))
-                : BonusRun.Result.without(
-                        bonus.instances().filter(any -> item.bonus()).flatMap(Grader::findForbidden));
     }
 
     /** What a report says of a fault. */

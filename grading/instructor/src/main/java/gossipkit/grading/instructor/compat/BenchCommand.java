@@ -78,11 +78,10 @@ public final class BenchCommand extends Subcommand {
         List<String> command = new ArrayList<>(List.of(maven, "-B"));
         command.addAll(arguments);
         try {
-            int status = new Program(command)
+            return new Program(command)
                     .in(kit.root())
                     .mergingErrors()
                     .relay(Charset.forName(System.getProperty("native.encoding")), terminal::println);
-            return status;
         } catch (IOException e) {
             throw new UsageError("bench cannot run " + maven + ": install Maven 3.8 or newer", e);
         }
