@@ -1,9 +1,11 @@
 /**
- * The shared properties: one class for each item of the rubric. They drive an implementation only through
- * {@link gossipkit.swim.MembershipProtocol}, on virtual time, and ask nothing that no rule demands.
+ * The harness that the checks of all labs share. {@code grading/docs/WRITING-A-LAB.md} introduces it.
  *
- * <p>Most of them hold whatever a right implementation chooses at random. The others say how seldom they fail one by
- * bad luck ({@link gossipkit.tests.Check#falseAlarm()}); in one grade, all of them together do so with a probability
- * below 10<sup>-9</sup>: {@code RubricCoverageTest} adds the bounds up, each as often as its check is tried.
+ * <p>The main check of a task plays random histories from {@link Scripts} in a {@link Trial}, beside a model that
+ * reports to a {@link Referee}. The {@link Minimiser} shortens a failing history while the same clause breaks. It stops
+ * after 60,000 calls for one check. jqwik shrinks the other arguments, with at most 500 tries. A replay token holds the
+ * steps of a history, so keep the names of their records and the order of their parts.
+ *
+ * <p>{@link Holdings} shows a member's state in a report, and {@link HeldObjects} bounds its memory.
  */
 package gossipkit.tests;
