@@ -155,6 +155,11 @@
       <artifactId>commonmark-ext-gfm-tables</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- A real browser reads the pages, if there is one. -->
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>

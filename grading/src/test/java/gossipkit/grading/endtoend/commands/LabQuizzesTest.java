@@ -6,6 +6,7 @@ import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.instructor.fixtures.Schemas;
 import gossipkit.grading.quiz.AnswerKey;
 import gossipkit.grading.quiz.Quiz;
 import gossipkit.grading.quiz.QuizPage;
@@ -27,7 +28,9 @@ class LabQuizzesTest {
         Path sheet = solved(new Quiz(Checkout.KIT, sets));
 
         assertThat(KitRun.of("quiz", sheet).ending(0)).contains("quiz, lab sets", "score 5 of 5");
-        assertThat(KitRun.of("quiz", sets, sheet, "--json").ending(0)).contains("\"exercise\": \"sets\"");
+        String json = KitRun.of("quiz", sets, sheet, "--json").ending(0);
+        Schemas.assertValid("quiz", json);
+        assertThat(json).contains("\"exercise\": \"sets\"");
         assertThat(KitRun.of("quiz", "seal", sheet).ending(2)).contains("the lab sets, not seal");
     }
 

@@ -14,6 +14,7 @@ import org.commonmark.node.FencedCodeBlock;
 final class Pages {
 
     private static final Pattern COMMAND = Pattern.compile("grading/kit +([^#\n]*[^#\\s])");
+    private static final Pattern ZIP_COMMAND = Pattern.compile("(?m)^kit +(.*)");
 
     private Pages() {}
 
@@ -31,13 +32,31 @@ final class Pages {
         return pages;
     }
 
+    /** The README and the English pages of both {@code docs} folders. */
+    static List<Path> ofManual(Path root) throws IOException {
+        return of(root).stream()
+                .filter(page ->
+                        page.getParent().equals(root) || page.getParent().endsWith("docs"))
+                .filter(page -> !page.toString().endsWith(".fr.md"))
+                .toList();
+    }
+
     /** The words after each {@code grading/kit} in the code of that page. */
     static List<List<String>> commands(Path page) {
+        return commands(page, COMMAND);
+    }
+
+    /** The words after each {@code kit}, as users of the zip type it, in the code of that page. */
+    static List<List<String>> zipCommands(Path page) {
+        return commands(page, ZIP_COMMAND);
+    }
+
+    private static List<List<String>> commands(Path page, Pattern pattern) {
         Markdown text = Markdown.read(page);
         return Stream.concat(
                         text.all(Code.class).stream().map(Code::getLiteral),
                         text.all(FencedCodeBlock.class).stream().map(FencedCodeBlock::getLiteral))
-                .flatMap(code -> COMMAND.matcher(code).results())
+                .flatMap(code -> pattern.matcher(code).results())
                 .map(command -> List.of(command.group(1).split(" +")))
                 .toList();
     }

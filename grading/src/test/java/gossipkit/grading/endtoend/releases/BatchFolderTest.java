@@ -8,6 +8,7 @@ import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.instructor.fixtures.Schemas;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ class BatchFolderTest {
                 assertThat(Fields.of(now)).as(file.getKey()).containsAll(Fields.of(file.getValue()));
             }
         }
+        Schemas.assertValid(out.resolve("class.json"));
         assertThat(json("reports/ada.java/classroom.json").get("status").asText())
                 .isEqualTo("fail");
         assertThat(out.resolve("reports").toFile().list()).containsExactlyInAnyOrder("ada.java", "ben.java", "cy.java");

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.authoring;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
@@ -34,6 +35,9 @@ public final class NewCourse {
                 .filter(lab -> ofKit.contains(lab.id()))
                 .map(lab -> section(Labs.whole(lab.id())))
                 .collect(Collectors.joining());
+        // Editors get a copy, because the kit has another path on each machine and after each upgrade.
+        String schema = TextFile.read(kit.root().resolve("grading/schemas/course.schema.json"));
+        OutputFolder.writeFile(root.resolve(".course.schema.json"), schema);
         OutputFolder.writeFile(course.checks().resolve("README.md"), template("checks.md"));
         OutputFolder.writeFile(course.mutants().resolve("README.md"), template("mutants.md"));
         OutputFolder.writeFile(course.settings(), template(CourseFolder.SETTINGS) + labs);

@@ -15,6 +15,7 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
+import gossipkit.grading.instructor.fixtures.Schemas;
 import gossipkit.grading.report.text.Paint;
 import java.nio.file.Path;
 import java.util.List;
@@ -83,6 +84,7 @@ class OwnTestsReportTest {
 
     @Test
     void theJsonHasTheSame() {
+        Schemas.assertValid("tests", OwnTestsJson.of(REPORT));
         assertThat(OwnTestsJson.of(REPORT).replaceAll("\\s+", " "))
                 .contains("\"verdict\": \"GRADED\", \"score\": 25.0, \"maxScore\": 100.0, \"tests\": [")
                 .contains("{ \"name\": \"ATest.answers\", \"kills\": [ \"mute\" ] }")
@@ -136,6 +138,7 @@ class OwnTestsReportTest {
         assertThat(report.score()).isEqualTo(Points.ZERO);
         assertThat(OwnTestsText.of(report, Paint.PLAIN))
                 .isEqualTo("not graded: no test can run:\n  ATest.java:1: what?\n");
+        Schemas.assertValid("tests", OwnTestsJson.of(report));
         assertThat(OwnTestsJson.of(report)).contains("\"verdict\": \"NOT_COMPILED\"", "ATest.java:1: what?");
     }
 

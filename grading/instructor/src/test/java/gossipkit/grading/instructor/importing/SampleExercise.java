@@ -15,6 +15,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.fixtures.Schemas;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -76,6 +77,7 @@ final class SampleExercise {
                 new URLClassLoader(new URL[] {jar.toUri().toURL()}, getClass().getClassLoader());
         Function<String, Class<?>> find =
                 name -> Class.forName(loader.getUnnamedModule(), "gossipkit.tests.own." + name);
+        Schemas.assertValid(course().card("own"));
         Lab lab = LabCard.read(CardNode.read("lab.yaml", Files.readString(course().card("own"))), loader);
         checks = new CheckCatalogue(
                 lab,

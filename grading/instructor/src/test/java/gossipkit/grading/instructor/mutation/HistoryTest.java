@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.instructor.fixtures.Schemas;
 import gossipkit.grading.instructor.mutation.MutantResult.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +40,9 @@ class HistoryTest {
     void eachFileIsExplained() throws IOException {
         write(Status.SURVIVED);
 
+        Stream.of("history.json", "mutants.json", "mutation-report.json")
+                .map(folder::resolve)
+                .forEach(Schemas::assertValid);
         String explained = Files.readString(Checkout.path("grading/docs/MUTATION-REPORTS.md"));
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files.filter(Files::isRegularFile).map(file -> "`" + file.getFileName() + "`"))

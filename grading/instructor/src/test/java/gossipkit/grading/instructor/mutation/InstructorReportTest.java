@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.engine.Witness;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.Mismatch;
+import gossipkit.grading.instructor.fixtures.Schemas;
 import gossipkit.grading.instructor.mutation.MutantResult.Status;
 import java.util.Collections;
 import java.util.List;
@@ -40,6 +41,7 @@ class InstructorReportTest {
     void pageTextAndJsonSayTheSameNumbers() throws Exception {
         String page = page(report);
         String text = InstructorMarkdown.of(report);
+        Schemas.assertValid("mutation-report", SchemaJson.of(report));
         JsonNode mutants = new ObjectMapper().readTree(SchemaJson.of(report)).at("/files/Pinger.java/mutants");
 
         assertThat(page)

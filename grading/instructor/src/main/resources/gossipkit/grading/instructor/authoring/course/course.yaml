@@ -1,6 +1,7 @@
+# yaml-language-server: $schema=.course.schema.json
 # The settings of your course. To change one, delete the "# " before it and edit its value.
 # Then check the course: kit course check --course DIR
-# The kit's page grading/docs/YOUR-COURSE.md explains everything here.
+# The kit's page grading/docs/YOUR-COURSE.md explains courses.
 
 # Reports and handouts show the name.
 # name: Distributed Systems
@@ -17,6 +18,6 @@ java: 17
 #   passMark     the points that pass, from 0 to 100
 #   points       what each task is worth. They must add up to 100. A task with 0 points is dropped
 #   hints        how many hints a report gives for a failure, from 0 to 3. Without it, learners choose
-#   guarantees   false lets a class pass without the lab's guarantees
+#   guarantees   false lets a submission pass without the lab's guarantees
 #   classicMistakes   the letters of those with which nobody passes, such as [A, C]
 labs:

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../../../../../../grading/schemas/lab.schema.json
 # What this lab asks for, what that is worth, and what learners are told of it.
 # "grading/kit verify --lab @lab@" compares it with the checks, the instructions and the mutants.
 
