@@ -139,7 +139,9 @@ final class Contents {
         CourseInstructions instructions = new CourseInstructions(lab, Labs.whole(lab.id()));
         for (String path : List.copyOf(files.keySet())) {
             if (path.matches("exercise/" + lab + "/[^/]*\\.md")) {
-                add(path, instructions.page(path.substring(path.lastIndexOf('/') + 1), text(path)));
+                add(
+                        path,
+                        instructions.page(path.substring(path.lastIndexOf('/') + 1), MovedPages.redirect(text(path))));
             }
         }
     }

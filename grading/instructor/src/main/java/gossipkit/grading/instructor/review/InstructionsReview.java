@@ -9,6 +9,7 @@ import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
+import gossipkit.grading.instructor.publish.MovedPages;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -196,7 +197,9 @@ final class InstructionsReview {
         }
         for (MatchResult link : page.matches(FILE_LINK)) {
             // In a handout, the files of a course's own lab lie among those of the kit.
-            Path target = Path.of("exercise", lab.id()).resolve(link.group(1)).normalize();
+            Path target = Path.of("exercise", lab.id())
+                    .resolve(MovedPages.redirect(link.group(1)))
+                    .normalize();
             if (Stream.of(kit.rootOf(lab), kit.root()).noneMatch(root -> Files.exists(root.resolve(target)))) {
                 flaws.add(page.flawAt(link.start(), "there is no file " + link.group(1)));
             }
