@@ -51,12 +51,15 @@
         <include>exercise/**</include>
         <include>grading/cards/**</include>
         <include>grading/docs/**</include>
+        <include>grading/schemas/**</include>
         <include>grading/src/handout/**</include>
         <include>mutants/**</include>
         <include>solution/*.json</include>
         <include>solution/*.txt</include>
         <include>solution/src/main/**</include>
         <include>tests/src/main/java/**</include>
+        <!-- The manual links to these. -->
+        <include>grading/*/src/main/java/**</include>
       </includes>
       <excludes>
         <exclude>*/pom.xml</exclude>

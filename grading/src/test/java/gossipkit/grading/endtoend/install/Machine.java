@@ -23,7 +23,7 @@ import java.util.Map;
 public final class Machine implements AutoCloseable {
 
     /** Where the build writes the package, below the root of a checkout. */
-    static final String ZIP = "grading/target/gossip-kit-" + KitVersion.text() + ".zip";
+    public static final String ZIP = "grading/target/gossip-kit-" + KitVersion.text() + ".zip";
 
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
     private static final List<String> AS_NOBODY =

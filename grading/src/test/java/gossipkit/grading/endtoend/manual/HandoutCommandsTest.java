@@ -37,6 +37,7 @@ class HandoutCommandsTest {
     private static final Map<String, String> PLACEHOLDERS = Map.of(
             "LAB", "rumour",
             "ITEM", "hear",
+            "TASK", "hear",
             "CHECK", CHECK,
             "TOKEN", new Token(CHECK, 1, "[]").toString(),
             "DIR", "out",

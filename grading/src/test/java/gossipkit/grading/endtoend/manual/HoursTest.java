@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The tables of labs tell the hours of each lab's card. */
+/** The table of labs tells the hours of each lab's card. */
 class HoursTest {
 
     static List<Lab> labs() {
@@ -20,12 +20,10 @@ class HoursTest {
 
     @ParameterizedTest
     @MethodSource("labs")
-    void theTablesOfLabsTellTheHoursOfTheCard(Lab lab) throws IOException {
-        for (String page : List.of("README.md", "grading/docs/COURSE.md")) {
-            assertThat(Files.readAllLines(Checkout.KIT.root().resolve(page)))
-                    .filteredOn(line -> line.startsWith("| ") && line.contains("[`" + lab + "`]("))
-                    .allMatch(row -> row.contains(
-                            "| " + lab.hours().pass() + " to " + lab.hours().all() + " |"));
-        }
+    void theTableOfLabsTellsTheHoursOfTheCard(Lab lab) throws IOException {
+        assertThat(Files.readAllLines(Checkout.KIT.root().resolve("README.md")))
+                .filteredOn(line -> line.startsWith("| ") && line.contains("[`" + lab + "`]("))
+                .allMatch(row -> row.contains(
+                        "| " + lab.hours().pass() + " to " + lab.hours().all() + " |"));
     }
 }

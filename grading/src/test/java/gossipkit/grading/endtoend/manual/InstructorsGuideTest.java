@@ -56,7 +56,7 @@ class InstructorsGuideTest {
     }
 
     private static String block(String language) throws IOException {
-        String guide = Files.readString(Path.of("docs/WRITING-CHECKS.md"));
+        String guide = Files.readString(Path.of("docs/WRITING-A-LAB.md"));
         return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
                 .matcher(guide)
                 .results()

@@ -15,7 +15,7 @@ class LimitsTest {
 
     @Test
     void thePageOfLimitsHasEachLimit() throws IOException {
-        assertThat(Files.readString(Path.of("../exercise/docs/LIMITS.md")))
+        assertThat(Files.readString(Path.of("../exercise/docs/GRADING.md")))
                 .contains("| one call | " + number(Limits.STEPS_OF_CALL) + " steps |")
                 .contains("| " + number(Limits.ROUNDS_OF_ENDLESS_LOOP) + " rounds in a row |")
                 .contains("| all calls of a grade, bonus included | " + number(Limits.STEPS_OF_GRADE) + " steps |")

@@ -11,12 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-/** The commands on the pages exist, and those of the README work. */
+/** The commands on the pages exist, and those of the README work. {@link TutorialIT} runs those for the zip. */
 class PageCommandsTest {
 
     private static final Path KIT = Checkout.KIT.root();
@@ -28,14 +27,8 @@ class PageCommandsTest {
     void everyCommandAndOptionOnAPageExists() throws IOException {
         for (Path page : Pages.of(KIT)) {
             assertThat(Pages.commands(page)).as(page.toString()).allSatisfy(this::assertExists);
+            assertThat(Pages.zipCommands(page)).as(page.toString()).allSatisfy(this::assertExists);
         }
-    }
-
-    @Test
-    void thePageOfCommandsHasEveryCommandOfTheHelp() {
-        assertThat(Pages.commands(KIT.resolve("grading/docs/COMMANDS.md")))
-                .extracting(words -> words.get(0))
-                .containsAll(kit.getHelp().subcommands().keySet());
     }
 
     static List<List<String>> readmeCommands() {
@@ -45,16 +38,11 @@ class PageCommandsTest {
     @ParameterizedTest
     @MethodSource("readmeCommands")
     @Tag("exhaustive")
-    void everyCommandOfTheReadmeWorks(List<String> words, @TempDir Path folder) {
-        KitRun run = KitRun.of(words.stream()
-                .map(word -> word.endsWith(".html") ? folder.resolve(word) : word)
-                .toArray());
+    void everyCommandOfTheReadmeWorks(List<String> words) {
+        KitRun run = KitRun.of(words.toArray());
 
         boolean gradesAMistake = words.stream().anyMatch(word -> word.startsWith("mutant:"));
         assertThat(run.ending(gradesAMistake ? 1 : 0)).isNotBlank();
-        assertThat(words)
-                .filteredOn(word -> word.endsWith(".html"))
-                .allSatisfy(page -> assertThat(folder.resolve(page)).isNotEmptyFile());
     }
 
     private void assertExists(List<String> words) {

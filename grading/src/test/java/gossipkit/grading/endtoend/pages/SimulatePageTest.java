@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
-import gossipkit.grading.cluster.simulation.Key;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.fixtures.Schemas;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,13 +44,17 @@ class SimulatePageTest {
     void everyCommandOfThePageWorks(String command) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
+        boolean claims = command.contains("--claims");
         int status = Kit.commandLine(Equipment.ofKit())
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
-                .execute(arguments(command));
+                .execute(arguments(claims ? command + " --json" : command));
         assertThat(err.toString()).isEmpty();
         assertThat(status).isZero();
         assertThat(out.toString()).isNotBlank();
+        if (claims) {
+            Schemas.assertValid("simulate-claims", out.toString());
+        }
     }
 
     /** With the reference in the place of the learner's class, and files where they belong. */
@@ -70,12 +73,5 @@ class SimulatePageTest {
                             : isPage ? folder.resolve(word).toString() : word);
         }
         return arguments.toArray(String[]::new);
-    }
-
-    @Test
-    void everyFaultHasItsLine() throws IOException {
-        String page = page();
-        assertThat(Key.all().stream().filter(Key::isRepeatable))
-                .allSatisfy(key -> assertThat(page).contains("| `--" + key.word() + " "));
     }
 }

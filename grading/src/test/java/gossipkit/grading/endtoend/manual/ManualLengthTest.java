@@ -1,0 +1,40 @@
+package gossipkit.grading.endtoend.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.fixtures.Checkout;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.commonmark.node.ListItem;
+import org.junit.jupiter.api.Test;
+
+/** The manual stays short. Words are counted as {@code wc -w} counts them. */
+class ManualLengthTest {
+
+    @Test
+    void theManualHasAtMost25000Words() throws IOException {
+        assertThat(Pages.ofManual(Checkout.KIT.root()).stream()
+                        .mapToInt(ManualLengthTest::words)
+                        .sum())
+                .isLessThanOrEqualTo(25_000);
+    }
+
+    @Test
+    void theTutorialHasUnder1000Words() {
+        assertThat(words(Checkout.path("grading/docs/TUTORIAL.md"))).isLessThan(1_000);
+    }
+
+    @Test
+    void theGlossaryHasAtMost15Terms() {
+        String glossary = TextFile.read(Checkout.path("README.md"))
+                .split("## Glossary")[1]
+                .split("## ")[0];
+
+        assertThat(Markdown.of(glossary).all(ListItem.class)).hasSizeBetween(1, 15);
+    }
+
+    private static int words(Path page) {
+        return TextFile.read(page).strip().split("\\s+").length;
+    }
+}

@@ -1,0 +1,88 @@
+package gossipkit.grading.endtoend.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.endtoend.install.Machine;
+import gossipkit.grading.instructor.fixtures.Schemas;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.commonmark.node.FencedCodeBlock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The manual works for an instructor who has only the zip of this build. */
+class TutorialIT {
+
+    private static final Path ZIP = Checkout.path(Machine.ZIP);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theZipHasNoBrokenLink() throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(ZIP)) {
+            assertThat(new Links().brokenIn(zip.getPath("/gossip-kit-" + KitVersion.text())))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("exhaustive")
+    @EnabledOnOs(OS.LINUX)
+    void itsCommandsLeadToTheGradebookThatItShows() throws Exception {
+        Stream.of("unzip", "git").forEach(Programs::require);
+        Files.copy(ZIP, folder.resolve(ZIP.getFileName()));
+        List<FencedCodeBlock> blocks =
+                Markdown.read(Checkout.path("grading/docs/TUTORIAL.md")).all(FencedCodeBlock.class);
+
+        run(blocks.stream().map(TutorialIT::script).collect(Collectors.joining()) + otherUsesInTheReadme());
+
+        Path results = folder.resolve("submissions-grades");
+        assertThat(results.resolve("gradebook.csv")).hasSameTextualContentAs(folder.resolve("shown.csv"));
+        assertThat(CodeSources.filesIn(results).values())
+                .filteredOn(file ->
+                        file.toString().endsWith(".json") && !file.getParent().endsWith("kept"))
+                .contains(results.resolve("exports.json"))
+                .allSatisfy(Schemas::assertValid);
+        assertThat(folder.resolve("handout/.github/workflows/grade.yml")).isNotEmptyFile();
+        assertThat(folder.resolve("report/index.html")).isNotEmptyFile();
+    }
+
+    /** The tutorial has one block of each kind that is not a command, so the kind tells the file. */
+    private static String script(FencedCodeBlock block) {
+        String save = "cat > %s <<'END'\n%sEND\n";
+        return switch (block.getInfo()) {
+            case "yaml" -> save.formatted("course/course.yaml", block.getLiteral());
+            case "csv" -> save.formatted("roster.csv", block.getLiteral());
+            case "text" -> save.formatted("shown.csv", block.getLiteral());
+            default -> block.getLiteral();
+        };
+    }
+
+    private static String otherUsesInTheReadme() {
+        return Pages.zipCommands(Checkout.path("README.md")).stream()
+                .filter(words -> !List.of("handout", "batch").contains(words.get(0)))
+                .map(words -> "kit " + String.join(" ", words) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private void run(String script) throws Exception {
+        ProcessBuilder bash = new ProcessBuilder("bash", "-exc", script).directory(folder.toFile());
+        bash.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        bash.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+        Machine.outputOf(bash, 0);
+    }
+}
