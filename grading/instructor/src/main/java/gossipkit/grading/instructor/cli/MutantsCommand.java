@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         name = "mutants",
         description = {
             "Run all checks on each mutant: the reference with one deliberate bug.",
-            "Or, with --new or --refresh, write mutants: see grading/docs/WRITING-MUTANTS.md."
+            "Or, with --new or --refresh, write mutants: see grading/docs/WRITING-A-LAB.md."
         },
         exitCodeList = {
             "0:each mutant is killed by the task that it declares, and the reference passes",
