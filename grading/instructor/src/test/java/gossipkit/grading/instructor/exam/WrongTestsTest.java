@@ -28,7 +28,7 @@ class WrongTestsTest {
 
     /** The reference keeps all concurrent writes, and the mutant only one. */
     private static final String SOURCE = """
-            import gossipkit.net.*; import gossipkit.versions.*; import org.junit.jupiter.api.*;
+            import gossipkit.net.Bytes; import gossipkit.versions.*; import org.junit.jupiter.api.*;
             class T { %s
                 static int kept(int writes) {
                     Register register = new VersionedRegister("a");
