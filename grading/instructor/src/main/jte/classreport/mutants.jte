@@ -8,7 +8,7 @@
 @if(page.report().withoutMutants().isPresent())
 <p class="soft">Not compared: ${page.report().withoutMutants().get()}.</p>
 @elseif(page.report().mutants().isEmpty())
-<p class="soft">No submission fails the same, or nearly the same, checks as a known mutant.</p>
+<p class="soft">No submission fails the same, or nearly the same, checks as a written mutant.</p>
 @else
 <p class="soft">Exactly: how many submissions fail the same checks as the mutant. Nearly: at least ${Likeness.NEAR_PERCENT_MIN} % of the checks that fail on one of the two fail on both. A different mistake can fail the same checks, so look at the failures before you draw conclusions.</p>
 <div class="scroll" tabindex="0" role="group" aria-label="Table of mutants">

@@ -7,7 +7,7 @@
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
 @template.instructor.headline(reports = List.of(page.report()))
-<p class="soft">The score below also counts the known mutants, and leaves out the excluded ones, which it calls ignored.</p>
+<p class="soft">The score below also counts the written mutants, and leaves out the excluded ones, which it calls ignored.</p>
 </header>
 <mutation-test-report-app title-postfix="${Labs.settings().terms().course().orElse("Gossip Kit")}"></mutation-test-report-app>
 `)

@@ -18,7 +18,7 @@
 <h2>Scores</h2>
 @template.instructor.headline(reports = List.of(report))
 <dl class="facts">
-<dt>known mutants</dt><dd>${report.score().toString()} killed</dd>
+<dt>written mutants</dt><dd>${report.score().toString()} killed</dd>
 <dt>PIT on the reference</dt><dd>${report.pit().reference().text()}</dd>
 <dt>PIT on the variants</dt><dd>${report.pit().variantsText()}</dd>
 <dt>the reference</dt><dd>${reference.score().toString()} of ${reference.maxScore()} points, bonus ${reference.bonus().toString()} of ${reference.bonusMax()}</dd>
@@ -61,5 +61,5 @@
 </section>
 @endif
 </main>
-<footer class="page-foot"><p>A known mutant is killed when a check fails on it with every seed. Beside this page: report.md, mutants.json, mutation-report.html and mutation-report.json.</p></footer>
+<footer class="page-foot"><p>A written mutant is killed when a check fails on it with every seed. Beside this page: report.md, mutants.json, mutation-report.html and mutation-report.json.</p></footer>
 `)

@@ -10,9 +10,9 @@
 @if(page.report().openSurvivors() > 0)
 <p><span class="badge bad">${page.report().openSurvivors()} open</span> No check kills these, and they have no valid exclusion. A witness is a run in which a mutant of PIT answers differently from its original.</p>
 @elseif(pit.isComplete())
-<p><span class="badge good">none open</span> Every known mutant is killed. Each mutant of PIT is killed, or has an exclusion.</p>
+<p><span class="badge good">none open</span> Every written mutant is killed. Each mutant of PIT is killed, or has an exclusion.</p>
 @else
-<p><span class="badge good">none known</span> Every known mutant is killed.</p>
+<p><span class="badge good">none known</span> Every written mutant is killed.</p>
 @endif
 @if(pit.hasExclusions())
 <p><a href="#exclusions">The survivors with an exclusion</a> are at the end of this page.</p>

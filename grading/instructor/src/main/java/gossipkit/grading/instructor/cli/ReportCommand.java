@@ -117,13 +117,13 @@ final class ReportCommand extends Subcommand {
                     lab,
                     seeds.explainedRun(equipment, lab),
                     pit.find(checks),
-                    (done, total) -> progress.show("known mutants, " + (done - 1) + " of " + (total - 1)));
+                    (done, total) -> progress.show("written mutants, " + (done - 1) + " of " + (total - 1)));
         }
     }
 
     private void show(InstructorReport report) {
         terminal.println(report.lab());
-        terminal.println("  known mutants killed: " + report.score());
+        terminal.println("  written mutants killed: " + report.score());
         terminal.println("  PIT on the reference: " + report.pit().reference().text());
         terminal.println("  PIT on the variants:  " + report.pit().variantsText());
         report.pit().problems().forEach(problem -> terminal.println("  " + problem));

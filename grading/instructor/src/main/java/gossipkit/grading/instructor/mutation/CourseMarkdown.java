@@ -13,7 +13,7 @@ final class CourseMarkdown {
         }
         StringBuilder text = new StringBuilder("# How good the checks are\n\n" + InstructorMarkdown.headline(reports));
         text.append("""
-                | lab | known mutants killed | PIT, reference | PIT, variants | open survivors | rules without a check \
+                | lab | written mutants killed | PIT, reference | PIT, variants | open survivors | rules without a check \
                 | since the last report | first failure names the rule | changed line among the suspects |
                 |---|---|---|---|---|---|---|---|---|
                 """);

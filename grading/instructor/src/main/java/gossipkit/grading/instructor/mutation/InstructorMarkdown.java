@@ -49,7 +49,7 @@ public final class InstructorMarkdown {
 
     private static String scores(InstructorReport report) {
         return "| mutation score | killed / all |\n|---|---|\n"
-                + "| known mutants | " + report.score() + " |\n"
+                + "| written mutants | " + report.score() + " |\n"
                 + "| PIT on the reference | " + report.pit().reference().text() + " |\n"
                 + "| PIT on the variants | " + report.pit().variantsText() + " |\n\n"
                 + (report.pit().isComplete()

@@ -30,7 +30,7 @@ public record MinimumScore(BigDecimal percent) {
         if (!report.matrix().reference().failures().isEmpty()) {
             found.add("the reference fails a check, so every mutant seems killed");
         }
-        compare("known mutants", report.score(), found);
+        compare("written mutants", report.score(), found);
         for (PitOutcome outcome : List.of(report.pit().reference(), report.pit().ofVariants())) {
             String what = "PIT on the " + outcome.name();
             if (outcome.results().isPresent()) {

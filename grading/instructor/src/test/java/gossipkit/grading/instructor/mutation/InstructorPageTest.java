@@ -62,7 +62,7 @@ class InstructorPageTest {
         assertThat(browser.find("#scores").getText())
                 .contains("2 / 2 = 100.0 % killed", "100.0 of 100 points", "rules without a check\nnone");
         assertThat(browser.find("#survivors").getText())
-                .contains("Every known mutant is killed", "PIT: not run", "mvn -Pmutation verify")
+                .contains("Every written mutant is killed", "PIT: not run", "mvn -Pmutation verify")
                 .doesNotContain("exclusion");
         assertThat(browser.find("#changes").getText()).contains("first report");
         assertThat(mutants()).containsExactly("no-indirect-probe", "hands-out-its-own-list");

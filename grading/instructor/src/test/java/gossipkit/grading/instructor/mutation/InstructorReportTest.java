@@ -50,7 +50,7 @@ class InstructorReportTest {
                         "1 / 3 = 33.3 % killed (excluded: 1 equivalent; without them: 1 / 2 = 50.0 %;", "2 open");
         assertThat(text)
                 .contains(
-                        "| known mutants | 1 / 2 = 50.0 % |",
+                        "| written mutants | 1 / 2 = 50.0 % |",
                         "| 1 / 3 = 33.3 % killed (excluded: 1 equivalent; without them: 1 / 2 = 50.0 %;");
         assertThat(mutants.findValuesAsText("status"))
                 .containsExactly("Killed", "Survived", "Killed", "Ignored", "NoCoverage");

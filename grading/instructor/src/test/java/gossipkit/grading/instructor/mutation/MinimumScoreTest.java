@@ -21,7 +21,7 @@ class MinimumScoreTest {
                         "swim: PIT on the variants, without excluded mutants: 2 / 3 = 66.6 % is below 66.67 %");
         assertThat(shortfalls("70", TWO_THIRDS, ALL)).singleElement().asString().contains("reference");
         assertThat(new MinimumScore(new BigDecimal("51")).shortfalls(SmallReport.report()))
-                .contains("swim: known mutants: 1 / 2 = 50.0 % is below 51 %");
+                .contains("swim: written mutants: 1 / 2 = 50.0 % is below 51 %");
     }
 
     @Test
