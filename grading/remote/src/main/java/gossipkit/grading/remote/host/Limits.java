@@ -17,7 +17,7 @@ public final class Limits {
     public static final long STEPS_OF_GRADE = 1_000_000_000;
 
     /** How often in a row a call may go round a loop in which an earlier call has used up its steps. */
-    public static final int ROUNDS_OF_ENDLESS_LOOP = 20_000;
+    public static final int ROUNDS_OF_ENDLESS_LOOP = 5_000;
 
     /** What one call may compute. Only work inside the JDK gets there without being stopped by its steps. */
     public static final Duration COMPUTING_OF_CALL = Duration.ofSeconds(2);

@@ -12,7 +12,7 @@ public final class Steps {
     private static final long UNLIMITED = Long.MAX_VALUE;
 
     /** Most calls take fewer steps, and so pay nothing for the search for endless loops. */
-    private static final long UNWATCHED_STEPS = 20_000;
+    private static final long UNWATCHED_STEPS = 5_000;
 
     private static long watchedBelow;
     private static boolean watching;
