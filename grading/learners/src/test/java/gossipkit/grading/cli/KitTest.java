@@ -269,7 +269,8 @@ class KitTest {
         if (!List.of("idle", "throwing", "broken").contains(argument)) {
             return argument;
         }
-        new OutputFolder(specimens.resolve(argument)).write("GossipProtocol.java", "class GossipProtocol {}");
+        new OutputFolder(specimens.resolve(argument))
+                .write("GossipProtocol.java", "package gossipkit.exercise.swim; class GossipProtocol {}");
         return specimens.resolve(argument).toString();
     }
 
