@@ -13,6 +13,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.GuaranteeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
+import gossipkit.grading.core.result.Suspects;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,13 +45,12 @@ public final class JsonReport {
         putGuarantees(root, report);
         putItems(root, report.items());
         ArrayNode suspects = root.putArray("suspects");
-        report.diagnosis()
-                .suspects()
-                .lines()
+        Suspects found = report.diagnosis().suspects();
+        found.lines()
                 .forEach(place -> suspects.addObject()
                         .put("file", place.file())
                         .put("line", place.line())
-                        .put("method", report.diagnosis().suspects().methodOf(place)));
+                        .put("method", found.methodOf(place)));
         report.files().ifPresent(files -> putFiles(root.putObject("files"), files));
         return root;
     }
