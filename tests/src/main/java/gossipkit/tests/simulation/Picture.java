@@ -106,7 +106,7 @@ public record Picture(
         return new Picture(looks, links.subList(0, 1), List.of(), informed, List.of(), messages, description);
     }
 
-    /** The same with other messages, and with an introduction before its description. */
+    /** This picture with other messages, and with an introduction before its description. */
     public Picture withMessages(List<MessageLook> looks, String introduction) {
         return new Picture(members, links, right, informed, curves, looks, introduction + about);
     }

@@ -79,7 +79,7 @@ public final class ChildProcess implements AutoCloseable {
         return Duration.ofNanos(watchdog.beginLife(life));
     }
 
-    /** It and all that it has started. */
+    /** The process and all its descendants. */
     public List<ProcessHandle> tree() {
         return ProcessTree.of(process);
     }

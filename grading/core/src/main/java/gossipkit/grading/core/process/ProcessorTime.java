@@ -19,7 +19,7 @@ public record ProcessorTime(Map<Long, Times> threads, boolean isStopped, long bl
     private static final int ASSUMED_WAIT = 19;
 
     /**
-     * Those of a thread.
+     * How long one thread has run, and how long it has waited for a core.
      *
      * @param used for how many nanoseconds it ran
      * @param waited for how many it was ready to run and others had the processor
@@ -60,12 +60,12 @@ public record ProcessorTime(Map<Long, Times> threads, boolean isStopped, long bl
         return new ProcessorTime(waits, false, 0);
     }
 
-    /** For how long they ran. */
+    /** How long all threads have run. */
     long usedNanos() {
         return threads.values().stream().mapToLong(Times::used).sum();
     }
 
-    /** For how long they were ready to run and others had the processor. */
+    /** How long all threads have waited for a core. */
     long waitedNanos() {
         return threads.values().stream().mapToLong(Times::waited).sum();
     }

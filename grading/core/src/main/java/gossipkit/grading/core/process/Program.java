@@ -48,7 +48,7 @@ public final class Program {
         return this;
     }
 
-    /** Its variables, which the caller may change. */
+    /** The program's environment variables, which the caller may change. */
     public Map<String, String> environment() {
         return builder.environment();
     }

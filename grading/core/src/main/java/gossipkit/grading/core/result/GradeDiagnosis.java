@@ -15,7 +15,7 @@ public record GradeDiagnosis(GradeReport report) {
                 .toList();
     }
 
-    /** Those failures, and the guarantees that written code does not meet, in the order in which to read them. */
+    /** Adds the failed guarantees to the given failures: in front if a guarantee is to be read first, else behind. */
     public List<CheckReport> withUnmetGuarantees(List<CheckReport> failures) {
         Stream<CheckReport> unmet = guaranteeFailures().stream();
         return (leadingGuarantee().isPresent()

@@ -49,7 +49,7 @@ public record GradeReport(
 
     private static final int PERCENT = 100;
 
-    /** One without guarantees, bonus and files. */
+    /** A report without guarantees, bonus and files. */
     public GradeReport(
             GradeHeader header, Verdict verdict, Optional<String> reason, List<ItemReport> items, String printed) {
         this(header, verdict, reason, items, List.of(), List.of(), Optional.empty(), printed, Optional.empty());
@@ -84,7 +84,7 @@ public record GradeReport(
         return with(new GradeHeader(header.kit(), lab(), subject(), header.seed(), another));
     }
 
-    /** The same of a subject with that name. */
+    /** This report with another name for its subject. */
     public GradeReport withSubject(String name) {
         return with(new GradeHeader(header.kit(), lab(), name, header.seed(), header.isolation()));
     }
@@ -105,7 +105,7 @@ public record GradeReport(
                 header, verdict, reason, others, guarantees, othersOfBonus, bonusProblem, printed, files);
     }
 
-    /** The same points with each check changed in that way: those of the tasks, the bonus and the guarantees. */
+    /** Applies the change to each check of the tasks, the bonus and the guarantees. The points stay. */
     public GradeReport withEachCheck(UnaryOperator<CheckReport> change) {
         List<ItemReport> ofBase =
                 items.stream().map(item -> item.withEachCheck(change)).toList();
@@ -115,7 +115,7 @@ public record GradeReport(
                 .withGuarantees(guarantees.stream().map(change).toList());
     }
 
-    /** The same with other results of the guarantees. */
+    /** This report with other results of the guarantees. */
     public GradeReport withGuarantees(List<CheckReport> others) {
         return new GradeReport(header, verdict, reason, items, others, bonusItems, bonusProblem, printed, files);
     }

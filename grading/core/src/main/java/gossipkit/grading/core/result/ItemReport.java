@@ -18,7 +18,7 @@ public record ItemReport(Item item, Points points, List<CheckReport> checks) {
         return points.equals(Points.of(item.points()));
     }
 
-    /** The same points with each check changed in that way. */
+    /** Applies the change to each check of this task. The points stay. */
     ItemReport withEachCheck(UnaryOperator<CheckReport> change) {
         return new ItemReport(item, points, checks.stream().map(change).toList());
     }

@@ -42,7 +42,7 @@ public record CompiledSubject(
     }
 
     /**
-     * The same with that change made to each class. The change need not track the size of the stack.
+     * Returns a copy with the change made to each class. The change need not track the size of the stack.
      *
      * @throws org.objectweb.asm.MethodTooLargeException if a method has no room for it
      */

@@ -55,7 +55,7 @@ public record LoadedSubject(
         return part == lab.exercise() ? instances : bonus.instances().orElseThrow();
     }
 
-    /** The same subject with a wrapper around each part; none in an imported lab, whose tests call it directly. */
+    /** This subject with a wrapper around each part; none in an imported lab, whose tests call it directly. */
     public LoadedSubject wrapped(BiFunction<Instances, Part, Instances> wrapper) {
         if (lab.isImported()) {
             return this;

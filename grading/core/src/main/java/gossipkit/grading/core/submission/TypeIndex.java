@@ -51,7 +51,7 @@ final class TypeIndex<F> {
                 .toList();
     }
 
-    /** Those files, and all that they use, directly or not. */
+    /** The start files, and all files that they use, directly or not. */
     Set<F> reachedFrom(Collection<F> start, Map<F, String> sources) {
         Set<F> reached = new HashSet<>();
         Deque<F> next = new ArrayDeque<>(start);

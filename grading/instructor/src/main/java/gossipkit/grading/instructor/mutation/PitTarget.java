@@ -44,7 +44,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
         return isReference ? "reference" : "variant " + sources.name();
     }
 
-    /** Its exclusions; none if it has no such file. */
+    /** The exclusions of this target; none if it has no such file. */
     EquivalentMutations exclusions(KitFolder kit) {
         Path pages = kit.instructions(lab());
         String instructions = textOf(pages.resolve("README.md")) + "\n" + textOf(pages.resolve("BONUS.md"));
