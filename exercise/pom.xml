@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>gossipkit-exercise</artifactId>
-  <description>The vocabulary, the simulator, and the starter that the learner completes.</description>
+  <description>The API types, the simulator, and the starter that the learner completes.</description>
 
   <properties>
     <!-- Sources to leave out. The launcher sets it to the learner's package: the kit must run while that does not compile. -->

@@ -54,7 +54,7 @@ call :check_java
 if errorlevel 1 exit /b 4
 "%java%" --dry-run -jar "%jar%" >nul 2>&1
 if not "%errorlevel%"=="0" goto cannot_open
->&2 echo kit: Java ended with status %status% before the kit had a result: see above
+>&2 echo kit: Java ended with exit code %status% before the kit had a result: see above
 if defined tuning >&2 echo kit: if Java lacks memory or refuses an option, change or remove%tuning%
 exit /b 4
 

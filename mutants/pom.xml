@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>gossipkit-mutants</artifactId>
-  <description>Known mistakes as diffs against the reference, and the catalogue that applies them.</description>
+  <description>Mutants as diffs against the reference, and the catalogue that applies them.</description>
 
   <dependencies>
     <!-- What a mutant is, and how the grader asks for them. -->

@@ -119,7 +119,7 @@ public final class Copies {
                                 .map(RecordComponent::getAccessor)
                                 .toList());
             } catch (NoSuchMethodException e) {
-                throw new IllegalArgumentException("a record of a vocabulary must be public: " + type, e);
+                throw new IllegalArgumentException("a record among the API types must be public: " + type, e);
             }
         }
 

@@ -49,6 +49,7 @@ public record Measurement(String what, long value, Optional<String> about) {
     }
 
     private GuaranteeBroken broken(String comparison) {
-        return new GuaranteeBroken(what + ": " + value + " (a correct class: " + comparison + ")", about.orElse(null));
+        return new GuaranteeBroken(
+                what + ": " + value + " (a correct solution: " + comparison + ")", about.orElse(null));
     }
 }

@@ -42,7 +42,7 @@ final class TestsAtHomeCommand extends Subcommand {
                     + "\n" + lab.terms().headingLine() + "\n" + (warnings.isEmpty() ? "" : warnings + "\n") + "  "
                     + tests.summary() + "\n");
             terminal.print(
-                    "  For points, a test must also pass on your instructor's correct classes, and fail on a mutant.\n");
+                    "  For points, a test must also pass on your instructor's correct solutions, and fail on a mutant.\n");
             return ExitStatus.of(Verdict.GRADED, tests.isFine());
         } catch (Ungradable why) {
             terminal.notice(TestsAtHome.notGraded(why));

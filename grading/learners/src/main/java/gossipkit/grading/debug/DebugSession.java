@@ -58,7 +58,7 @@ public final class DebugSession {
                     .mergingErrors()
                     .relay(StandardCharsets.UTF_8, line -> show(line, out));
             if (status != 0 && !listened) {
-                throw new GraderFault("the JVM for the debugger ended with status " + status);
+                throw new GraderFault("the JVM for the debugger ended with exit code " + status);
             }
         } catch (IOException e) {
             throw new GraderFault("cannot run a JVM for the debugger: " + e.getMessage(), e);

@@ -36,7 +36,7 @@ public final class Joins {
                 throw new GuaranteeBroken(
                         (MEMBERS - 1) + " members joined through node1, and no message was lost. Yet in " + failed
                                 + " of " + run
-                                + " such runs, a view stayed incomplete (a correct class: hardly ever; allowed: at most "
+                                + " such runs, a view stayed incomplete (a correct solution: hardly ever; allowed: at most "
                                 + FAILED_RUNS_MAX
                                 + "). In the last one, node" + gap.get().viewer() + " does not count " + missing
                                 + " as a member",

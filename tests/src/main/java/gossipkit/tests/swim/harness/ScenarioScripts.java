@@ -92,7 +92,7 @@ final class ScenarioScripts {
                     Harm.FALSE_SUSPICIONS,
                     all.get(0),
                     "the messages of node1 and node3 to node2 were lost, but node4 and node5 could relay. Running members were suspected "
-                            + all.size() + " times in " + LONG_SECONDS + " s (a correct class: 0; allowed: at most "
+                            + all.size() + " times in " + LONG_SECONDS + " s (a correct solution: 0; allowed: at most "
                             + SUSPICIONS_MAX + ")");
         }
     }
@@ -239,7 +239,7 @@ final class ScenarioScripts {
             watched.blame(
                     Harm.NOISE,
                     id(watched.running().get(0)),
-                    when + "sent " + sent + " messages in " + QUIET_SECONDS + " s (a correct class: "
+                    when + "sent " + sent + " messages in " + QUIET_SECONDS + " s (a correct solution: "
                             + 2 * members * QUIET_SECONDS + "; allowed: at most " + messagesMax + ")");
         }
     }

@@ -82,7 +82,7 @@ public final class ClassArchives {
                 .start()
                 .waitFor();
         if (status != 0) {
-            throw new IOException("java ended with status " + status);
+            throw new IOException("java ended with exit code " + status);
         }
     }
 }

@@ -15,7 +15,7 @@ public final class Worker {
     private boolean ready;
     private volatile boolean killed;
 
-    /** The worker is of no more use. The message says what it did, such as "ended with status 9". */
+    /** The worker is of no more use. The message says what it did, such as "ended with exit code 9". */
     public static final class Died extends Exception {
 
         private static final long serialVersionUID = 1L;
@@ -63,7 +63,7 @@ public final class Worker {
 
     private Died ended() {
         kill();
-        return new Died(process.isAlive() ? "does not answer" : "ended with status " + process.exitValue());
+        return new Died(process.isAlive() ? "does not answer" : "ended with exit code " + process.exitValue());
     }
 
     /** Kills it and all that it has started. Any thread may call this, and the pool replaces the worker. */

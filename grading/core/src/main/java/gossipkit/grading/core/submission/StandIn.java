@@ -27,7 +27,7 @@ public final class StandIn {
         return new Ungradable(
                 Verdict.GRADER_ERROR,
                 subject.name(),
-                "javac fails on a correct class too ("
+                "javac fails on a correct solution too ("
                         + problem.lines().findFirst().orElse("")
                         + "): check the JDK, the free memory and the kit's files");
     }

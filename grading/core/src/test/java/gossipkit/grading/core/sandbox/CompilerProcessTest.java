@@ -32,7 +32,7 @@ class CompilerProcessTest {
 
             assertThat(why.verdict()).isEqualTo(Verdict.GRADER_ERROR);
             assertThat(why.subject()).isEqualTo("kim");
-            assertThat(why.reason()).startsWith("javac fails on a correct class too");
+            assertThat(why.reason()).startsWith("javac fails on a correct solution too");
         }
     }
 

@@ -139,6 +139,6 @@ class CompilerMessagesTest {
                 catchThrowableOfType(Ungradable.class, () -> new SubjectCompiler(broken).compile(sources(gate(""))));
 
         assertThat(why.verdict()).isEqualTo(Verdict.GRADER_ERROR);
-        assertThat(why.reason()).contains("fails on a correct class too", "no modules file");
+        assertThat(why.reason()).contains("fails on a correct solution too", "no modules file");
     }
 }

@@ -65,7 +65,7 @@ final class ReportCommand extends Subcommand {
     @Option(
             names = "--min-score",
             paramLabel = "P",
-            description = "End with status 1 if a score of a lab is below P percent, if PIT has not run on its"
+            description = "End with exit code 1 if a score of a lab is below P percent, if PIT has not run on its"
                     + " reference, or if results are stale. It judges the scores without excluded mutants.")
     private BigDecimal minScore;
 

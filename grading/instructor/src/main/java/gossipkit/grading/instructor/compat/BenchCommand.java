@@ -56,7 +56,7 @@ public final class BenchCommand extends Subcommand {
         terminal.notice("bench is deprecated: use " + newWay);
         int status = run(arguments);
         if (status != 0) {
-            throw new GraderFault(newWay + " ended with status " + status);
+            throw new GraderFault(newWay + " ended with exit code " + status);
         }
         return ExitStatus.OK;
     }

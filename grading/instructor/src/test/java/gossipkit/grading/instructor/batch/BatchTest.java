@@ -163,7 +163,8 @@ class BatchTest {
 
         assertThat(result.faults()).isEqualTo(2);
         assertThat(given()).containsExactly("die", "die", "babble", "babble", "hers");
-        assertThat(report("alice", "report.json")).contains("GRADER_ERROR", "the grading process ended with status 9");
+        assertThat(report("alice", "report.json"))
+                .contains("GRADER_ERROR", "the grading process ended with exit code 9");
         assertThat(report("bob", "report.json")).contains("said something that is no report");
         assertThat(rows().get(0)).startsWith("alice,,,,,,,,,,,,,GRADER_ERROR,alice,false,the grader itself failed: ");
         assertThat(rows().get(2))

@@ -142,7 +142,7 @@ class GradeQueueTest {
         assertThat(run("out").faults()).isOne();
         assertThat(folder.resolve("out/reports/die/report.json"))
                 .content()
-                .contains("GRADER_ERROR", "ended with status 9, at the last of 3 attempts");
+                .contains("GRADER_ERROR", "ended with exit code 9, at the last of 3 attempts");
         assertThat(given()).hasSize(6);
 
         assertThat(run("out").faults()).isOne();

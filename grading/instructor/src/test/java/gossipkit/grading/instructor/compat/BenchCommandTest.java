@@ -52,7 +52,7 @@ class BenchCommandTest {
         assertThat(bench(new KitFolder(withoutSources), "echo")).isEqualTo(2);
 
         assertThat(err.toString())
-                .contains("ended with status 1", "install Maven", "only one of", "needs the kit's sources");
+                .contains("ended with exit code 1", "install Maven", "only one of", "needs the kit's sources");
     }
 
     private int bench(KitFolder kit, String maven, String... arguments) {

@@ -52,7 +52,7 @@ final class TimerNames {
         try {
             return renamed(timer);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a timer of the vocabulary cannot be copied", e);
+            throw new IllegalStateException("a timer's API type cannot be copied", e);
         }
     }
 

@@ -25,7 +25,7 @@ final class SealedCodec implements Codec {
                 return;
             }
         }
-        throw new ClassCastException(value.getClass() + " is none of the vocabulary");
+        throw new ClassCastException(value.getClass() + " is no API type");
     }
 
     @Override

@@ -104,7 +104,7 @@ public final class Result {
                         .leadingGuarantee()
                         .map(check -> (check.breaksGuarantee()
                                         ? "it breaks "
-                                        : isCrash(check) ? "it crashes in the run for " : "the grader could not judge ")
+                                        : isCrash(check) ? "it crashes in the run for " : "a run did not finish for ")
                                 + guarantees(report, check)));
     }
 

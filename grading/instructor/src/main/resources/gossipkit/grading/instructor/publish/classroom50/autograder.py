@@ -49,7 +49,7 @@ def grade(scratch):
     command = ["bash", scratch / "gossip-kit/grade.sh", SOURCES if SOURCES.is_dir() else ".", reports, "--unsafe"]
     status = subprocess.call(command)
     if status not in STATUSES_WITH_REPORT:
-        raise RuntimeError(f"grade.sh ended with status {status}")
+        raise RuntimeError(f"grade.sh ended with exit code {status}")
     return reports
 
 

@@ -58,5 +58,5 @@ status=$?
 case "$status" in
   0 | 129 | 130 | 143) exit "$status" ;;
   10[1-4]) exit $((status - 100)) ;;
-  *) fail "Java ended with status $status before the kit had a result. It needs a JDK, @java@ or newer, and enough memory" ;;
+  *) fail "Java ended with exit code $status before the kit had a result. It needs a JDK, @java@ or newer, and enough memory" ;;
 esac
