@@ -6,17 +6,17 @@
 
 @template.layout(page = page.page(), content = @`
 <header class="page-head">
-<p class="eyebrow">Gossip Kit ${page.report().header().kit()} · ${page.report().header().seedText()}</p>
+<p class="eyebrow">Gossip Kit ${page.report().header().kit()} · lab ${page.report().lab().id()} · ${page.report().header().seedText()}</p>
 <h1><span class="quoted">${page.report().subject()}</span></h1>
 @template.piece.course(terms = page.report().lab().terms())
 </header>
 <main class="stack">
 @if(!page.feedback().isEmpty())
-<section class="card stack" aria-labelledby="feedback">
+<section class="card stack feedback" aria-labelledby="feedback">
 <h2 id="feedback">From your instructor</h2>
 <ul>
 @for(var paragraph : page.feedback())
-<li class="quoted">${paragraph}</li>
+<li class="quoted${paragraph.startsWith("final mark: ") ? " final" : ""}">${paragraph}</li>
 @endfor
 </ul>
 </section>
@@ -34,9 +34,6 @@
 @endif
 </div>
 @if(page.isGraded())
-@if(!page.report().guarantees().isEmpty() && page.report().diagnosis().leadingGuarantee().isEmpty())
-@template.report.guarantees(page = page)
-@endif
 <section class="card" aria-labelledby="items">
 <h2 id="items">Tasks</h2>
 <ol class="items">
@@ -45,6 +42,9 @@
 @endfor
 </ol>
 </section>
+@if(!page.report().guarantees().isEmpty() && page.report().diagnosis().leadingGuarantee().isEmpty())
+@template.report.guarantees(page = page)
+@endif
 @template.report.bonus(page = page)
 @endif
 !{var files = FilesText.worthTelling(page.report().files(), page.report().lab());}

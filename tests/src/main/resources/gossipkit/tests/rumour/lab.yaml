@@ -80,14 +80,14 @@ exercise:
     H2.no-second-delivery:
       says: a rumour that is held is not delivered again
       hints:
-        - This rumour came before, and your class took it for new again. Did the first call store it where this call
+        - This rumour came before, and your class treated it as new again. Did the first call store it where this call
           looks for it?
         - Look at what publish and a Push store, and at the test before Deliver. Both must use the id.
         - Keep all rumours in one map by id, also your own. Deliver only if the id is not in the map.
     H2.cold-is-not-new:
       says: a cold rumour is not delivered again
       hints:
-        - This rumour is cold, and your class took it for new. Does your test for "new" ask the hot rumours, or does
+        - This rumour is cold, and your class treated it as new. Does your test for "new" ask the hot rumours, or does
           cooling remove the rumour altogether?
         - A rumour is new only if it is not held. Cold rumours are held too (C2).
         - When a rumour cools, remove it from the hot ones only. Test for "new" in the map of all held rumours.

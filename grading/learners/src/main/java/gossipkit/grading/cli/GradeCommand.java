@@ -54,7 +54,7 @@ final class GradeCommand extends Subcommand {
             description = {
                 "A lab, exercise (the default), ${bundle:subjects}or the path of a folder, archive or .java file.",
                 "A lab means your code in that lab; exercise means the lab ${bundle:firstLab}.",
-                "A path runs in the sandbox. The name of its Java class selects the lab."
+                "A path runs in a sandbox, without files or network. The name of its Java class selects the lab."
             })
     private Optional<String> argument = Optional.empty();
 
@@ -64,7 +64,7 @@ final class GradeCommand extends Subcommand {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Write report.html, report.json, report.txt, report.md and the files for platforms there.")
+            description = "Write report.html, report.json, report.txt, report.md and the files for CI services there.")
     private Path out;
 
     @Option(names = "--json", description = "Print only report.json.")
@@ -77,8 +77,8 @@ final class GradeCommand extends Subcommand {
             names = {"--task", "--item"},
             paramLabel = "ID",
             description = {
-                "Grade only this task, such as ${bundle:firstTask}, and no guarantees. It is done when all its checks pass.",
-                "Without SUBJECT, the task selects the lab."
+                "Grade only this task, such as ${bundle:firstTask} or 1, and no guarantees. It is done when all its checks pass.",
+                "Without SUBJECT, the task's name selects the lab."
             })
     private String itemId;
 
@@ -119,6 +119,7 @@ final class GradeCommand extends Subcommand {
         if (subject instanceof Subject.Starter && !json) {
             terminal.print(new Starters(equipment.kit()).pointer(report));
             terminal.print(item.isEmpty() ? new Debrief(lab).pointer(equipment.kit(), report) : "");
+            folder.ifPresent(files -> terminal.print("written: " + out.resolve("report.html") + "\n"));
         }
         if (argument.isEmpty() && item.isEmpty() && !json) {
             terminal.print(labs.begunInstead(lab));
@@ -128,7 +129,9 @@ final class GradeCommand extends Subcommand {
 
     private static Item item(Lab lab, String id) {
         LabChoice.requireSet(lab, id);
-        return lab.item(id).orElseThrow(() -> {
+        Optional<Item> numbered =
+                lab.items().stream().filter(item -> item.task().equals(id)).findFirst();
+        return lab.item(id).or(() -> numbered).orElseThrow(() -> {
             String elsewhere = LabChoice.withItem(id).stream()
                     .map(other -> ". For the lab " + other + ", run: " + KitCommand.of("grade", other, "--task", id))
                     .findFirst()

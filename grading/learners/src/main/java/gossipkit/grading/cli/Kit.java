@@ -4,6 +4,7 @@ import gossipkit.grading.compat.OldPlace;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Labs;
@@ -21,7 +22,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
@@ -210,9 +213,20 @@ public final class Kit implements Runnable {
     }
 
     private static int misused(ParameterException e, String[] arguments) {
-        String why = unknownCommand(e).orElseGet(() -> ErrorLine.firstLine(e));
+        String why = unknownCommand(e).orElseGet(() -> ErrorLine.firstLine(e) + advice(e));
         e.getCommandLine().getErr().println("kit: " + why);
         return ExitStatus.USAGE.code();
+    }
+
+    private static String advice(ParameterException e) {
+        if (e instanceof UnmatchedArgumentException unmatched) {
+            List<String> options = e.getCommandLine().getCommandSpec().options().stream()
+                    .filter(option -> !option.hidden())
+                    .map(OptionSpec::longestName)
+                    .toList();
+            return NearestNames.orAll(unmatched.getUnmatched().get(0), options, "the options are");
+        }
+        return e instanceof MissingParameterException ? "; add -h to see what to give" : "";
     }
 
     /** A learners' kit has fewer commands than some pages speak of. */

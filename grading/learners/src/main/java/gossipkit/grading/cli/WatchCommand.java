@@ -59,7 +59,7 @@ final class WatchCommand extends Subcommand {
         Subject subject = equipment.subjects().parse(argument);
         if (subject instanceof Subject.Mutant
                 || argument.toLowerCase(Locale.ROOT).endsWith(".zip")) {
-            throw new UsageError("cannot watch " + argument + ": name exercise, or the path of a folder or .java file");
+            throw new UsageError("cannot watch " + argument + ": give a lab, or the path of a folder or .java file");
         }
         requireFolder(subject);
         return isolation.with(equipment, subject, (loader, where) -> watch(subject, loader, where));

@@ -78,6 +78,20 @@ class KitTest {
     }
 
     @Test
+    void aMistypedCommandIsAnsweredWithWhatToType() {
+        assertMisuse("did you mean --task?", "grade", "--taks", "leave");
+        assertMisuse("did you mean rumour?", "grade", "rumor");
+        assertMisuse("grade swim --task leave", "grade", "leave");
+        assertMisuse("add -h", "replay");
+    }
+
+    @Test
+    void aTaskMayBeGivenByItsNumber() {
+        kit("grade", "--task", "9");
+        assertThat(out.toString()).contains("task leave only");
+    }
+
+    @Test
     void misuseIsOneLineAndStatusTwo() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "");
         assertMisuse("no file or folder \"nowhere\"", "grade", "nowhere");
@@ -96,7 +110,7 @@ class KitTest {
         assertMisuse("--hint is 1, 2 or 3", "replay", token(), "--hint", "all");
         assertMisuse("damaged", "replay", "leave.x~1~AAAAAAAA");
         assertMisuse("Missing required parameter", "replay");
-        assertMisuse("cannot watch mutant:no-indirect-probe: name exercise, ", "watch", "mutant:no-indirect-probe");
+        assertMisuse("cannot watch mutant:no-indirect-probe: give a lab, ", "watch", "mutant:no-indirect-probe");
         Path zip = Files.writeString(specimens.resolve("a.zip"), "");
         assertMisuse("cannot watch " + zip, "watch", zip.toString());
         assertMisuse("no file or folder \"nowhere\"", "watch", "nowhere");

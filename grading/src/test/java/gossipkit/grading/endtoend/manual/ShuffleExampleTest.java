@@ -53,7 +53,7 @@ class ShuffleExampleTest {
     private static String starterThatShuffles() throws IOException {
         String shuffle = Markdown.read(Path.of("../exercise/swim/README.md")).all(FencedCodeBlock.class).stream()
                 .map(FencedCodeBlock::getLiteral)
-                .filter(code -> code.contains("Collections.swap"))
+                .filter(code -> code.contains("Collections.shuffle"))
                 .findFirst()
                 .orElseThrow();
         return Files.readString(KitFolder.find().exercise(Swim.LAB).resolve("GossipProtocol.java"))

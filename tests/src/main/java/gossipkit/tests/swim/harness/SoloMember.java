@@ -98,7 +98,9 @@ public final class SoloMember {
 
     /** The host calls bootstrap. */
     public Actions bootstrap(List<Address> seeds) {
-        return call("bootstrap(" + seeds.size() + " seeds)", () -> protocol.bootstrap(seeds));
+        return call(
+                "bootstrap(" + seeds.size() + (seeds.size() == 1 ? " seed)" : " seeds)"),
+                () -> protocol.bootstrap(seeds));
     }
 
     /** The host calls tick, now. */

@@ -78,9 +78,13 @@ final class FailureOrder {
                     && (unconfirmed || shown().isLongExample());
         }
 
-        /** A classic mistake prevents the pass. But its symptom may follow from an earlier task that does not work. */
-        boolean isUrgent(List<ItemReport> items) {
+        /**
+         * A classic mistake prevents the pass. But its symptom may only mean that its task is not begun, or that an
+         * earlier task does not work.
+         */
+        boolean isUrgent(List<ItemReport> items, boolean allWritten) {
             return shown().check().showsClassicMistake()
+                    && (allWritten || shown().item().points().tenths() > 0)
                     && items.stream()
                             .takeWhile(
                                     item -> !item.item().equals(shown().item().item()))
@@ -111,7 +115,7 @@ final class FailureOrder {
                 .map(failures ->
                         new Cause(failures.stream().sorted(PLAINEST_FIRST).toList()))
                 .sorted(Comparator.comparing(Cause::shown, BY_KIND)
-                        .thenComparing(cause -> !cause.isUrgent(items))
+                        .thenComparing(cause -> !cause.isUrgent(items, allWritten))
                         .thenComparing(cause -> allWritten && cause.mayBeConsequence())
                         .thenComparing(Cause::shown, BY_TASK)
                         .thenComparingInt(Cause::fewestCalls))

@@ -10,7 +10,7 @@ import java.util.Optional;
 final class Hints {
 
     private static final List<String> EXCEPTION = List.of(
-            "The last call of the run threw. Which variable has a value at that line that your code did not expect?",
+            "Your code threw an exception. Which variable has a value at that line that your code did not expect?",
             "Follow the run call by call, and write down what your fields hold before the last call.",
             "Replay the run with a println before the place that throws: the diagram shows what each call prints.");
 

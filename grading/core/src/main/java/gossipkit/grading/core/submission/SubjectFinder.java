@@ -1,6 +1,8 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -106,8 +108,15 @@ public final class SubjectFinder {
             }
             // No file can have that name, so there is none.
         }
-        throw new UsageError("no file or folder \"" + argument + "\": name exercise, a lab, "
-                + (kit.isLearners() ? "" : "solution, mutant:ID, ") + "or the path of a folder, zip or .java file");
+        for (Lab lab : Labs.all()) {
+            if (lab.item(argument).isPresent()) {
+                throw new UsageError("no file or folder \"" + argument + "\": to grade that task, run "
+                        + KitCommand.of("grade", lab, "--task", argument));
+            }
+        }
+        throw new UsageError("no file or folder \"" + argument + "\": give a lab, "
+                + (kit.isLearners() ? "" : "solution, mutant:ID, ") + "or the path of a folder, zip or .java file"
+                + NearestNames.orAll(argument, Labs.all().stream().map(Lab::id).toList(), "the labs are"));
     }
 
     /** The sources at that path. */

@@ -117,6 +117,22 @@ class PassTest {
     }
 
     @Test
+    void theTaskInHandIsReadBeforeTheClassicMistakeOfATaskThatIsNotBegun() {
+        Failure noAck = Failure.ofRule("P3", "an Ack", "none", Optional.empty());
+        Failure todo = Failure.thrown("it threw", Todo.in("TODO 9: leave"), Optional.empty());
+        CheckInfo essential = check("fanout_limit.marks", Swim.item("fanout_limit"), true, "G3");
+        GradeReport report = report(
+                failed("ping_ack.answers", "P3", Outcome.FAILED, noAck),
+                failed("leave.goodbye", "L1", Outcome.CRASHED, todo),
+                CheckResult.of(essential, Outcome.FAILED, TOO_FEW.asSymptom()));
+
+        assertThat(report.classicMistakes()).hasSize(1);
+        assertThat(report.diagnosis().mistakes())
+                .map(CheckReport::id)
+                .containsExactly("ping_ack.answers", "fanout_limit.marks");
+    }
+
+    @Test
     void aKeptGradeDoesNotNameAMistakeThatTheCardHasDropped() {
         GradeReport seen = report(failed("fanout_limit.marks", "G3", Outcome.FAILED, TOO_FEW.asSymptom()));
         GradeReport anew = Rubric.scoredAnew(report(lab(UNMARKED), seen.items()));

@@ -344,7 +344,7 @@ class SubjectFinderTest {
     void aPathThatDoesNotExistIsAUsageError() {
         assertThatExceptionOfType(UsageError.class)
                 .isThrownBy(() -> finder.parse("no/such/path").sources())
-                .withMessage("no file or folder \"no/such/path\": name exercise, a lab, or the path of a folder,"
+                .withMessageStartingWith("no file or folder \"no/such/path\": give a lab, or the path of a folder,"
                         + " zip or .java file");
         assertThatExceptionOfType(UsageError.class)
                 .isThrownBy(() -> finder.parse("").sources());

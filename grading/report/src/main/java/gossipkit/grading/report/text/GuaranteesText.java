@@ -118,7 +118,7 @@ public final class GuaranteesText {
     }
 
     /** Whole lines, the first of them empty; none if no guarantee was judged. */
-    String of(GradeReport report) {
+    String of(GradeReport report, boolean allHints) {
         if (report.guarantees().isEmpty()) {
             return "";
         }
@@ -131,7 +131,7 @@ public final class GuaranteesText {
             lines.add(head(guarantee));
             if (failed.contains(check)) {
                 lines.addAll(found(check));
-                lines.addAll(showsHints(report, check) ? failures.advice(check) : failures.replay(check));
+                lines.addAll(allHints || showsHints(report, check) ? failures.advice(check) : failures.replay(check));
             }
             for (LaterRun run : guarantee.brokenLater()) {
                 lines.addAll(Labelled.lines("note", brokenWith(run)));

@@ -124,7 +124,8 @@ public final class TextReport {
 
     private void guarantees(GradeReport report) {
         GuaranteesText guarantees = new GuaranteesText(paint, failures);
-        text.append(unwritten.explainGuarantees(report) ? guarantees.brief(report) : guarantees.of(report));
+        text.append(
+                unwritten.explainGuarantees(report) ? guarantees.brief(report) : guarantees.of(report, allFailures));
     }
 
     private void bonus(List<ItemReport> items) {
