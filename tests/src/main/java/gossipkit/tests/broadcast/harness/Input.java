@@ -2,15 +2,14 @@ package gossipkit.tests.broadcast.harness;
 
 import gossipkit.broadcast.BroadcastMessage.Gossip;
 import gossipkit.broadcast.BroadcastSettings;
-import gossipkit.tests.Awkward;
-import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Simplifiable;
+import gossipkit.tests.Tame;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
@@ -28,11 +27,12 @@ import net.jqwik.api.Combinators;
 public record Input(Kind kind, int peer, int message, int millis) implements Simplifiable<Input> {
 
     static final int PEER_MAX = 4;
-    static final int MESSAGE_MAX = 3;
+    private static final int MESSAGE_MAX = 3;
     private static final int LENGTH_MAX = 30;
 
-    /** A memory that an awkward history seldom fills. */
-    private static final int ROOMY = 50;
+    private static final Set<Kind> ABOUT_ONE = Set.of(Kind.GOSSIP, Kind.I_HAVE, Kind.GRAFT);
+    private static final Set<Kind> ABOUT_ALL = Set.of(Kind.GOSSIP_ALL, Kind.I_HAVE_ALL);
+    private static final int FIRST_PEER = 2;
 
     /** What can happen. */
     public enum Kind {
@@ -79,12 +79,12 @@ public record Input(Kind kind, int peer, int message, int millis) implements Sim
 
     /** As {@link Scripts#growing}: the tame histories have steps of those kinds, the others are the same for all checks. */
     public static Arbitrary<List<Input>> histories(Kind... kinds) {
-        return Scripts.growing("broadcast", tame(kinds), Input::awkwardOnes, Input::large);
+        return Scripts.growing("broadcast", tame(kinds), AwkwardRuns::awkward, AwkwardRuns::large);
     }
 
     /** Only awkward histories. */
     public static Arbitrary<List<Input>> mixed() {
-        return Scripts.of("broadcast mixed", Input::awkwardOnes);
+        return Scripts.of("broadcast mixed", AwkwardRuns::awkward);
     }
 
     /** Those settings, unless steps choose others. */
@@ -122,22 +122,72 @@ public record Input(Kind kind, int peer, int message, int millis) implements Sim
 
     @Override
     public List<Input> simpler() {
-        return new TamerInputs(this).simpler();
+        List<Input> inputs = new ArrayList<>();
+        if (kind == Kind.PASS) {
+            Tame.fewer(millis, 1).forEach(less -> inputs.add(new Input(Kind.PASS, peer, 0, less)));
+        } else if (kind == Kind.GOSSIP) {
+            // A duplicate that only serves to make its sender lazy.
+            inputs.add(new Input(Kind.PRUNE, peer, 0, 0));
+        } else if (kind == Kind.I_HAVE_ALL) {
+            inputs.add(new Input(Kind.I_HAVE, peer, message, 0));
+        }
+        if (kind == Kind.MEMORY || ABOUT_ONE.contains(kind) || ABOUT_ALL.contains(kind)) {
+            Tame.fewer(message, 1).forEach(lower -> inputs.add(withMessage(lower)));
+        }
+        Tame.fewer(peer, FIRST_PEER).forEach(lower -> inputs.add(withPeer(lower)));
+        return inputs;
     }
 
     @Override
     public List<Input> parts() {
-        return new TamerInputs(this).parts();
+        return IntStream.rangeClosed(1, kind == Kind.GOSSIP_ALL ? message : 0)
+                .mapToObj(each -> new Input(Kind.GOSSIP, peer, each, 0))
+                .toList();
     }
 
     @Override
     public List<UnaryOperator<Input>> tamings() {
-        return new TamerInputs(this).tamings();
+        List<UnaryOperator<Input>> tamings = new ArrayList<>();
+        if (ABOUT_ONE.contains(kind) && (message == 0 || message > MESSAGE_MAX)) {
+            IntStream.rangeClosed(1, MESSAGE_MAX)
+                    .forEach(tame -> tamings.add(other -> ABOUT_ONE.contains(other.kind()) && other.message() == message
+                            ? other.withMessage(tame)
+                            : other));
+        }
+        if (peer > PEER_MAX) {
+            IntStream.rangeClosed(FIRST_PEER, PEER_MAX)
+                    .forEach(tame -> tamings.add(other -> other.peer() == peer ? other.withPeer(tame) : other));
+        }
+        return tamings;
+    }
+
+    private Input withMessage(int other) {
+        return new Input(kind, peer, other, millis);
+    }
+
+    private Input withPeer(int other) {
+        return new Input(kind, other, message, millis);
     }
 
     @Override
     public Optional<String> awkward() {
-        return new TamerInputs(this).awkward();
+        if (peer > History.STRANGER) {
+            return Optional.of("the peer node" + peer);
+        } else if (ABOUT_ONE.contains(kind) && message > MESSAGE_MAX) {
+            Gossip gossip = Messages.ofHistory(message);
+            return Optional.of("the message " + gossip.id() + " (payload: "
+                    + gossip.payload().size() + " bytes)");
+        } else if (ABOUT_ALL.contains(kind) && message > MESSAGE_MAX) {
+            return Optional.of(message + " messages");
+        }
+        return switch (kind) {
+            case MEMORY -> Optional.of("maxRemembered " + message);
+            case ADDRESSES -> Optional.of("the addresses " + OddAddresses.CHOICES.get(message));
+            case DELAYS ->
+                Optional.of("announceDelay %s ms, graftTimeout %s ms and retryTimeout %s ms"
+                        .formatted(History.DELAYS.get(message).toArray()));
+            default -> Optional.empty();
+        };
     }
 
     /** Those from the first to its own. */
@@ -145,88 +195,8 @@ public record Input(Kind kind, int peer, int message, int millis) implements Sim
         return IntStream.rangeClosed(1, message).mapToObj(Messages::ofHistory).toList();
     }
 
-    private static Input setting(Kind kind, int choice) {
+    static Input setting(Kind kind, int choice) {
         return new Input(kind, 2, choice, 0);
-    }
-
-    private static List<Input> awkwardOnes(Draw draw) {
-        int delays = draw.below(History.DELAYS.size());
-        List<Input> inputs = new ArrayList<>();
-        inputs.add(setting(Kind.DELAYS, delays));
-        int memory = draw.of(1, 2, 3, 4, ROOMY, ROOMY, ROOMY);
-        inputs.add(setting(Kind.MEMORY, memory));
-        if (draw.oneIn(2)) {
-            inputs.add(setting(Kind.ADDRESSES, draw.below(OddAddresses.CHOICES.size())));
-        }
-        int first = 1 + draw.number() % (Messages.AWKWARD_MAX - 1);
-        Episodes episodes = new Episodes(draw, History.DELAYS.get(delays).get(1));
-        if (draw.number() % 3 == 0) {
-            inputs.addAll(episodes.secondSearch(first));
-        }
-        inputs.addAll(any(draw, draw.between(45, 75) - inputs.size(), History.DELAYS.get(delays), first));
-        if (draw.number() % 3 == 1 && memory < ROOMY) {
-            int unused = inputs.stream().mapToInt(Input::message).max().orElseThrow() + 1;
-            inputs.addAll(episodes.searchAfterForgetting(unused, memory));
-        }
-        return inputs;
-    }
-
-    /**
-     * Messages are new for a short time only, so the few that the steps are about move on during the run.
-     *
-     * @param delays time passes in steps that let these waits overlap
-     */
-    private static List<Input> any(Draw draw, int length, List<Integer> delays, int first) {
-        List<Kind> mix = new ArrayList<>(draw.mix(List.of(
-                Kind.BROADCAST, Kind.GOSSIP, Kind.GOSSIP, Kind.PRUNE, Kind.PRUNE, Kind.GRAFT, Kind.UP, Kind.DOWN)));
-        mix.addAll(draw.mix(List.of(Kind.I_HAVE, Kind.I_HAVE, Kind.I_HAVE, Kind.PASS, Kind.PASS, Kind.PASS)));
-        mix.addAll(List.of(Kind.UP, draw.oneIn(3) ? Kind.I_HAVE_ALL : Kind.UNKNOWN_TIMER));
-        List<Integer> peers =
-                draw.mix(IntStream.rangeClosed(2, PEER_MAX).boxed().toList());
-        int stepsPerMessage = draw.of(4, 7, 12);
-        List<Input> inputs = new ArrayList<>();
-        while (inputs.size() < length) {
-            Kind kind = draw.of(mix);
-            int message = first + inputs.size() / stepsPerMessage + draw.below(3) + (kind == Kind.I_HAVE ? 1 : 0);
-            boolean rare = draw.oneIn(8);
-            int odd = (kind == Kind.UP || kind == Kind.DOWN) && draw.oneIn(2) ? Member.SELF : History.STRANGER;
-            inputs.add(new Input(
-                    kind,
-                    rare ? odd : draw.of(peers),
-                    kind != Kind.I_HAVE_ALL && draw.oneIn(8) ? 0 : message,
-                    Math.max(1, draw.of(delays) / draw.of(1, 1, 2, 3))));
-        }
-        return inputs;
-    }
-
-    /** Many messages that come, many that are missing, many peers of which every second one is lazy, or a long life. */
-    private static List<Input> large(Draw draw) {
-        int many = Collections.max(Awkward.SIZES);
-        int half = Awkward.MANY / 2;
-        List<Input> inputs = new ArrayList<>(List.of(setting(Kind.MEMORY, draw.number() == 3 ? half : many - 2)));
-        switch (draw.number()) {
-            case 0 -> {
-                inputs.add(new Input(Kind.PRUNE, 3, 0, 0));
-                inputs.add(new Input(Kind.GOSSIP_ALL, 2, many, 0));
-                inputs.add(new Input(Kind.PASS, 2, 0, 50));
-                IntStream.of(3, 2, half, many).forEach(message -> inputs.add(new Input(Kind.GRAFT, 3, message, 0)));
-                IntStream.of(3, 2, 3).forEach(message -> inputs.add(new Input(Kind.GOSSIP, 3, message, 0)));
-            }
-            case 1 -> {
-                inputs.add(new Input(Kind.I_HAVE_ALL, 2, many, 0));
-                inputs.add(new Input(Kind.PASS, 2, 0, 500));
-            }
-            case 2 -> {
-                for (int peer = 2; peer <= Awkward.MANY + 1; peer += 2) {
-                    inputs.add(new Input(Kind.PRUNE, peer, 0, 0));
-                    inputs.add(new Input(Kind.I_HAVE, peer, 2, 0));
-                }
-                inputs.add(new Input(Kind.GOSSIP, Awkward.MANY + 1, 1, 0));
-                inputs.add(new Input(Kind.PASS, 2, 0, 200 * (half + 3)));
-            }
-            default -> inputs.addAll(any(draw, 2 * Awkward.MANY, History.DELAYS.get(0), 1));
-        }
-        return inputs;
     }
 
     private static Arbitrary<List<Input>> tame(Kind... kinds) {

@@ -3,17 +3,17 @@ package gossipkit.tests.repair.harness;
 import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
 import gossipkit.tests.Awkward;
-import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Simplifiable;
+import gossipkit.tests.Tame;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -35,20 +35,17 @@ public record Step(Action action, String replica, String peer, String key, int n
     /** At depth 1, three of them lie in one bucket; at depth 2, the last two still do. */
     static final List<String> KEYS = List.of("ann", "ida", "bob", "eve", "leo");
 
-    /** One in so many awkward runs has depth 2, where a root takes 16 times the work of depth 1. */
-    private static final int DEEP_EVERY = 9;
-
     static final int NUMBER_MAX = 3;
-    private static final List<Long> VERSIONS = Stream.concat(
+    static final List<Long> VERSIONS = Stream.concat(
                     Awkward.NUMBERS.stream(), Stream.of(Long.MAX_VALUE - 1, Long.MAX_VALUE))
             .toList();
 
-    /**
-     * Empty; long, and equal but for the end; two that are in another order as UTF-8 than as a String; and one that
-     * Unicode normalisation changes.
-     */
-    private static final List<String> ODD_KEYS = List.of(
-            "", "k".repeat(Awkward.MANY) + "a", "k".repeat(Awkward.MANY) + "b", "\uFF21", "\uD83D\uDE00", "e\u0301");
+    private static final Set<Action> COUNTING = Set.of(Action.PUT_MANY, Action.ASK_MANY, Action.DEPTH, Action.BRANCHES);
+    private static final Set<Action> WRITING = Set.of(Action.PUT, Action.GIVE);
+    private static final List<String> REPLICAS = List.of("a", "b", "c");
+
+    /** Such a key is needed, if at all, for the bucket in which it lies. */
+    private static final Pattern ORDINARY = Pattern.compile("[a-z]{3}\\d*|k\\d+");
 
     /** What can happen. */
     public enum Action {
@@ -123,22 +120,88 @@ public record Step(Action action, String replica, String peer, String key, int n
 
     @Override
     public List<Step> simpler() {
-        return new TamerSteps(this).simpler();
+        List<Step> steps = new ArrayList<>();
+        int least = COUNTING.contains(action) || WRITING.contains(action) ? 1 : 0;
+        Tame.fewer(number, least).forEach(lower -> steps.add(with(key, lower, content)));
+        for (Content tamer : List.of(Content.ONE, Content.TWO)) {
+            if (tamer.compareTo(content) < 0) {
+                steps.add(with(key, number, tamer));
+            }
+        }
+        return steps;
     }
 
     @Override
     public List<Step> parts() {
-        return new TamerSteps(this).parts();
+        return action != Action.PUT_MANY
+                ? List.of()
+                : manyEntries().keySet().stream()
+                        .map(each -> new Step(Action.PUT, replica, peer, each, 1, content))
+                        .toList();
     }
 
     @Override
     public List<UnaryOperator<Step>> tamings() {
-        return new TamerSteps(this).tamings();
+        List<UnaryOperator<Step>> tamings = new ArrayList<>();
+        if (!COUNTING.contains(action) && !KEYS.contains(key)) {
+            KEYS.forEach(tame -> tamings.add(other -> other.key().equals(key) && !COUNTING.contains(other.action())
+                    ? other.with(tame, other.number(), other.content())
+                    : other));
+        }
+        if (WRITING.contains(action) && number > 1) {
+            // Equal versions stay equal.
+            Tame.fewer(number, 1)
+                    .forEach(lower -> tamings.add(other -> WRITING.contains(other.action()) && other.number() == number
+                            ? other.with(other.key(), lower, other.content())
+                            : other));
+        }
+        if (content.compareTo(Content.TWO) > 0) {
+            tamings.add(
+                    other -> other.content() == content ? other.with(other.key(), other.number(), Content.ONE) : other);
+        }
+        oddReplica()
+                .ifPresent(odd -> REPLICAS.forEach(tame -> tamings.add(other -> new Step(
+                        other.action(),
+                        other.replica().equals(odd) ? tame : other.replica(),
+                        other.peer().equals(odd) ? tame : other.peer(),
+                        other.key(),
+                        other.number(),
+                        other.content()))));
+        return tamings;
+    }
+
+    private Optional<String> oddReplica() {
+        return List.of(replica, peer).stream()
+                .filter(name -> !REPLICAS.contains(name))
+                .findFirst();
+    }
+
+    private Step with(String newKey, int newNumber, Content newContent) {
+        return new Step(action, replica, peer, newKey, newNumber, newContent);
     }
 
     @Override
     public Optional<String> awkward() {
-        return new TamerSteps(this).awkward();
+        List<String> parts = new ArrayList<>();
+        if (COUNTING.contains(action)) {
+            String count = switch (action) {
+                case DEPTH -> "depth " + number;
+                case BRANCHES -> "maxBranches " + number;
+                default -> number + " keys";
+            };
+            return Optional.of(count).filter(any -> number > NUMBER_MAX);
+        }
+        if (!ORDINARY.matcher(key).matches()) {
+            parts.add("the key " + Words.key(key));
+        }
+        if (WRITING.contains(action) && number > NUMBER_MAX) {
+            parts.add("the version " + entry().version());
+        }
+        if (WRITING.contains(action) && content.compareTo(Content.DELETED) > 0) {
+            parts.add("the value " + Words.of(entry().value().orElseThrow()));
+        }
+        oddReplica().ifPresent(name -> parts.add("a replica at the address " + name));
+        return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts));
     }
 
     /** The entries of PUT_MANY. */
@@ -170,116 +233,12 @@ public record Step(Action action, String replica, String peer, String key, int n
      * @param actions what can happen in them
      */
     public static Arbitrary<List<Step>> runs(int lengthMax, List<String> replicas, Action... actions) {
-        return Scripts.growing("repair", tame(lengthMax, replicas, actions), Step::awkwardOnes, Step::large);
+        return Scripts.growing("repair", tame(lengthMax, replicas, actions), AwkwardRuns::awkward, AwkwardRuns::large);
     }
 
     /** Only awkward runs. */
     public static Arbitrary<List<Step>> mixed() {
-        return Scripts.of("repair mixed", Step::awkwardOnes);
-    }
-
-    private static List<Step> settings(int depth, int maxBranches) {
-        return new ArrayList<>(List.of(
-                new Step(Action.DEPTH, "a", "a", "", depth, Content.ONE),
-                new Step(Action.BRANCHES, "a", "a", "", maxBranches, Content.ONE)));
-    }
-
-    private static List<Step> awkwardOnes(Draw draw) {
-        List<String> keys = switch (draw.number() % 5) {
-            case 0 -> ODD_KEYS;
-            case 1 -> KEYS;
-            case 2 -> Pairs.NEIGHBOURS.subList(0, 4);
-            default -> draw.names(draw.between(2, 8));
-        };
-        List<Action> mix = new ArrayList<>(draw.mix(List.of(
-                Action.SYNC,
-                Action.DELIVER,
-                Action.DELIVER,
-                Action.REPEAT,
-                Action.PART,
-                Action.ASK,
-                Action.SHOW,
-                Action.GIVE)));
-        mix.addAll(Collections.nCopies(mix.size() * 2 / 3, Action.PUT));
-        mix.addAll(List.of(Action.LOSE, Action.WHOLE_SYNC, Action.WHOLE_SYNC));
-        List<String> replicas =
-                List.of("a", "b", draw.number() % 2 == 0 ? "b:2" : "B").subList(0, draw.between(2, 3));
-        int lowest = draw.oneIn(3) ? 0 : draw.below(NUMBER_MAX + VERSIONS.size() - 1);
-        List<String> favourites = draw.mix(keys);
-        List<Content> contents = draw.mix(List.of(Content.values()).subList(0, Content.HUGE.ordinal()));
-        boolean deep = draw.number() % DEEP_EVERY == DEEP_EVERY - 1;
-        List<Step> steps = settings(deep ? 2 : 1, draw.of(1, 2, 3, 16, Integer.MAX_VALUE));
-        steps.addAll(draw.steps(deep ? draw.between(15, 25) : draw.between(25, 40), () -> {
-            int replica = draw.below(replicas.size());
-            return new Step(
-                    draw.of(mix),
-                    replicas.get(replica),
-                    replicas.get((replica + draw.between(1, replicas.size() - 1)) % replicas.size()),
-                    draw.of(favourites),
-                    lowest + draw.below(3),
-                    draw.oneIn(6) ? Content.DELETED : draw.of(contents));
-        }));
-        return steps;
-    }
-
-    /**
-     * One thing is large in each. A correct class may hash all keys anew for each bucket, so a run has many buckets or
-     * many keys, and never both.
-     */
-    private static List<Step> large(Draw draw) {
-        return switch (draw.number()) {
-            case 0 -> deepestTree();
-            case 1 -> deepTree();
-            case 2 -> manyBranches();
-            default -> fullBucket();
-        };
-    }
-
-    private static List<Step> deepestTree() {
-        List<Step> steps = settings(History.DEEPEST, 1);
-        for (int version = 1; version <= 2; version++) {
-            steps.add(new Step(Action.PUT, "a", "b", "ann", version, Content.ONE));
-            steps.addAll(asking("ann", History.DEEPEST));
-        }
-        steps.add(new Step(Action.SHOW, "a", "b", "ann", 0, Content.ONE));
-        return steps;
-    }
-
-    private static List<Step> deepTree() {
-        List<Step> steps = settings(3, 2);
-        steps.add(new Step(Action.PUT, "a", "a", "k0", 1, Content.ONE));
-        steps.add(new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE));
-        steps.add(new Step(Action.PUT, "a", "a", "k0", 1, Content.DELETED));
-        steps.addAll(asking("k0", 3));
-        steps.add(new Step(Action.ASK_MANY, "a", "b", "k", 6, Content.ONE));
-        return steps;
-    }
-
-    /** For the nodes on the way to the key that have at most 256 buckets below them. */
-    private static List<Step> asking(String key, int depth) {
-        return IntStream.rangeClosed(depth - 2, depth)
-                .mapToObj(level -> new Step(Action.ASK, "a", "b", key, level, Content.ONE))
-                .toList();
-    }
-
-    private static List<Step> manyBranches() {
-        List<Step> steps = settings(2, 66);
-        steps.add(new Step(Action.PUT_MANY, "a", "a", "k", 8, Content.ONE));
-        steps.add(new Step(Action.PUT_MANY, "b", "b", "k", 5, Content.DELETED));
-        steps.add(new Step(Action.ASK_MANY, "a", "b", "k", 130, Content.ONE));
-        // Two answers are under way: 256 hashes, and 66 buckets. Three messages follow from them at most.
-        steps.addAll(Collections.nCopies(5, new Step(Action.DELIVER, "a", "b", "", 0, Content.ONE)));
-        return steps;
-    }
-
-    /** A huge entry, and then many values and deletions in one bucket. */
-    private static List<Step> fullBucket() {
-        List<Step> steps = settings(1, 1);
-        Step sync = new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE);
-        steps.addAll(List.of(new Step(Action.PUT, "b", "b", "k".repeat(Awkward.HUGE), 1, Content.HUGE), sync));
-        steps.addAll(List.of(new Step(Action.PUT_MANY, "a", "a", "", 300, Content.ONE), sync));
-        steps.addAll(List.of(new Step(Action.PUT_MANY, "b", "b", "", 270, Content.DELETED), sync));
-        return steps;
+        return Scripts.of("repair mixed", AwkwardRuns::awkward);
     }
 
     private static Arbitrary<List<Step>> tame(int lengthMax, List<String> replicas, Action... actions) {

@@ -2,13 +2,14 @@ package gossipkit.tests.rumour.harness;
 
 import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
-import gossipkit.tests.Awkward;
-import gossipkit.tests.Draw;
+import gossipkit.tests.Contrast;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Simplifiable;
+import gossipkit.tests.Tame;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -27,10 +28,19 @@ import net.jqwik.api.Combinators;
 public record Step(Kind kind, int peer, int first, int last) implements Simplifiable<Step> {
 
     /** Every rule can be broken in a few steps, and a short run is easier to read. */
-    private static final int LENGTH_MAX = 12;
+    static final int LENGTH_MAX = 12;
 
     /** So many rumours, and so many peers, occur in an awkward conversation. */
     static final int FEW = 6;
+
+    private static final Map<Kind, Kind> PLAIN = Map.of(
+            Kind.PUSH_SOME, Kind.PUSH, Kind.KNOWN_SOME, Kind.KNOWN, Kind.PULL_SOME, Kind.PULL, Kind.KNOWNS, Kind.KNOWN);
+
+    /** In the order of {@link Kind#SETTING}. */
+    private static final List<String> SETTINGS = List.of("fanout", "coolAfter", "pullEvery", "maxRumours");
+
+    /** A count up to this needs no remark. */
+    private static final int USUAL_MAX = 10;
 
     /** What can happen. */
     public enum Kind {
@@ -83,109 +93,12 @@ public record Step(Kind kind, int peer, int first, int last) implements Simplifi
     public static Arbitrary<List<Step>> growing() {
         Arbitrary<List<Step>> tame =
                 withEnds(Kind.PUSH, Kind.PUBLISH, Kind.TICK, Kind.LONELY_TICK, Kind.KNOWN, Kind.PULL, Kind.WAIT);
-        return Scripts.growing("rumour", tame, Step::awkwardOnes, Step::large);
+        return Scripts.growing("rumour", tame, AwkwardRuns::awkward, AwkwardRuns::large);
     }
 
     /** Only the awkward ones of those. */
     public static Arbitrary<List<Step>> mixed() {
-        return Scripts.of("rumour mixed", Step::awkwardOnes);
-    }
-
-    private static List<Step> awkwardOnes(Draw draw) {
-        int first = draw.number() % (Samples.AWKWARD - FEW + 1);
-        if (draw.number() % 5 == 4) {
-            return cooling(draw, first);
-        }
-        // Neighbours are easily taken for each other: it holds one, and a peer names the other.
-        List<Step> steps = new ArrayList<>(List.of(
-                new Step(Kind.PUSH, 0, first + 1, 0),
-                new Step(Kind.PULL, 1, first, 0),
-                new Step(Kind.KNOWN, 1, first, 0)));
-        steps.addAll(any(draw, draw.between(30, 50), first));
-        return steps;
-    }
-
-    /** More is hot than a Push holds, and the rumours cool one by one between the ticks. */
-    private static List<Step> cooling(Draw draw, int first) {
-        List<Step> steps = new ArrayList<>(settings(2, 1, draw.of(5, 100), draw.between(2, 3)));
-        steps.add(new Step(Kind.PUSH, 0, first, first + FEW - 1));
-        for (int rumour : draw.shuffled(FEW)) {
-            steps.add(new Step(Kind.TICK, 2, 0, 0));
-            steps.add(new Step(Kind.KNOWN, 1, first + rumour, 0));
-        }
-        steps.addAll(any(draw, LENGTH_MAX, first));
-        return steps;
-    }
-
-    private static List<Step> any(Draw draw, int length, int first) {
-        List<Kind> mix = draw.mix(List.of(
-                Kind.PUSH_SOME,
-                Kind.PUBLISH,
-                Kind.TICK_SOME,
-                Kind.TICK_SOME,
-                Kind.KNOWN_SOME,
-                Kind.PULL_SOME,
-                Kind.WAIT));
-        int lonely = draw.of(4, 20, 1_000);
-        int firstPeer = draw.of(0, 3, 5);
-        return draw.steps(length, () -> {
-            Kind kind = draw.of(mix);
-            int peer = firstPeer + draw.below(FEW);
-            int bits = draw.below(1 << FEW) & (draw.oneIn(2) ? draw.below(1 << FEW) : -1);
-            return switch (kind) {
-                case PUBLISH -> new Step(kind, 0, first + draw.below(FEW), 0);
-                case TICK_SOME -> new Step(kind, peer, firstPeer, draw.oneIn(lonely) ? 0 : bits | 1 << draw.below(FEW));
-                default -> new Step(kind, peer, first, bits);
-            };
-        });
-    }
-
-    /** A long life, many peers, many rumours, or large counts. */
-    private static List<Step> large(Draw draw) {
-        int lastPeer = Samples.PEERS.size() - 1;
-        int last = Samples.RUMOURS.size() - 1;
-        List<Step> steps = new ArrayList<>();
-        switch (draw.number()) {
-            case 0 -> {
-                steps.addAll(settings(2, 1, 3, 2));
-                steps.add(new Step(Kind.PUSH, 0, 0, Samples.TAME));
-                steps.add(new Step(Kind.KNOWN, 0, 1, 1));
-                steps.add(new Step(Kind.TICKS, 4, 0, Samples.MANY));
-            }
-            case 1 -> {
-                steps.addAll(settings(Samples.MANY, 3, 2, 2));
-                steps.add(new Step(Kind.PUSH, lastPeer, 0, 1));
-                steps.add(new Step(Kind.TICKS, lastPeer, 0, 2));
-                steps.add(new Step(Kind.TICKS, Awkward.MANY, 0, 2));
-            }
-            case 2 -> {
-                steps.addAll(settings(1, 1, 2, Samples.MANY));
-                // One is cold before the others come.
-                steps.addAll(List.of(new Step(Kind.PUSH, 0, 2, 2), new Step(Kind.KNOWN, 0, 2, 2)));
-                Step all = new Step(Kind.PUSH, 0, 0, last);
-                Step ask = new Step(Kind.PULL, 1, 0, 0);
-                // Not all: a class that searches lists pays for each of these with a walk through all that it holds.
-                int most = last * 3 / 4;
-                steps.addAll(List.of(all, new Step(Kind.TICKS, 1, 0, 2), new Step(Kind.PUSH, 0, 0, most)));
-                steps.addAll(List.of(ask, new Step(Kind.PULL, 1, 1, last - 1)));
-                steps.addAll(List.of(new Step(Kind.KNOWN, 0, 1, most), ask, new Step(Kind.TICKS, 1, 0, 8), ask));
-            }
-            default -> {
-                steps.addAll(settings(1, Awkward.MANY, Awkward.MANY, 2));
-                steps.add(new Step(Kind.PUSH, 0, 0, 1));
-                steps.add(new Step(Kind.KNOWNS, 0, 0, Awkward.MANY - 1));
-                steps.add(new Step(Kind.TICKS, 1, 0, 2 * Awkward.MANY + 1));
-                steps.add(new Step(Kind.KNOWNS, 0, 0, 1));
-            }
-        }
-        steps.addAll(any(draw, 2 * LENGTH_MAX, 0));
-        return steps;
-    }
-
-    private static List<Step> settings(int... values) {
-        return IntStream.range(0, values.length)
-                .mapToObj(place -> new Step(Kind.SETTING, place, values[place], 0))
-                .toList();
+        return Scripts.of("rumour mixed", AwkwardRuns::awkward);
     }
 
     private static Arbitrary<List<Step>> conversations(int rumourCount, int peers, int lengthMax, Kind... kinds) {
@@ -198,17 +111,93 @@ public record Step(Kind kind, int peer, int first, int last) implements Simplifi
 
     @Override
     public List<Step> simpler() {
-        return new TamerSteps(this).simpler();
+        List<Step> steps = new ArrayList<>();
+        switch (kind) {
+            case SETTING -> Tame.fewer(first, 1).forEach(value -> steps.add(new Step(kind, peer, value, 0)));
+            case TICKS, KNOWNS -> Tame.fewer(last, 1).forEach(times -> steps.add(new Step(kind, peer, first, times)));
+            case PUSH, KNOWN, PULL ->
+                Tame.fewer(last, first).forEach(end -> {
+                    steps.add(new Step(kind, peer, first, end));
+                    steps.add(new Step(kind, peer, last - (end - first), last));
+                });
+            case TICK_SOME, PUSH_SOME, KNOWN_SOME, PULL_SOME -> {
+                if (kind == Kind.TICK_SOME) {
+                    IntStream.range(0, Math.max(1, Integer.bitCount(last)))
+                            .forEach(end -> steps.add(new Step(Kind.TICK, end, 0, 0)));
+                }
+                selected().forEach(number -> steps.add(new Step(kind, peer, first, last & ~(1 << number - first))));
+            }
+            default -> {
+                // It is about one thing at most.
+            }
+        }
+        if (kind != Kind.SETTING) {
+            Tame.fewer(peer, 0).forEach(other -> steps.add(new Step(kind, other, first, last)));
+        }
+        return steps;
     }
 
+    /** Tame rumours take the place of one rumour, or of it and its neighbours. */
     @Override
     public List<UnaryOperator<Step>> tamings() {
-        return new TamerSteps(this).tamings();
+        List<UnaryOperator<Step>> tamings = new ArrayList<>();
+        for (int odd : rumourNumbers().stream().sorted().limit(FEW).toList()) {
+            for (int tame = 0; tame < Math.min(odd, Samples.TAME); tame++) {
+                int shift = odd - tame;
+                tamings.add(other -> other.renumbered(number -> number == odd ? number - shift : number));
+                tamings.add(other -> other.renumbered(number -> number >= odd ? number - shift : number));
+            }
+        }
+        return tamings;
+    }
+
+    /** The step with other rumours; unchanged if no step can name those rumours together. */
+    private Step renumbered(UnaryOperator<Integer> change) {
+        List<Integer> numbers = rumourNumbers().stream().map(change).distinct().toList();
+        if (numbers.equals(rumourNumbers())) {
+            return this;
+        }
+        int lowest = Collections.min(numbers);
+        int highest = Collections.max(numbers);
+        if (kind == Kind.KNOWNS) {
+            return new Step(kind, peer, lowest, last);
+        } else if (highest - lowest + 1 == numbers.size()) {
+            return new Step(PLAIN.getOrDefault(kind, kind), peer, lowest, highest);
+        } else if (PLAIN.containsKey(kind) && highest - lowest < FEW) {
+            int bits = numbers.stream().mapToInt(number -> 1 << number - lowest).sum();
+            return new Step(kind, peer, lowest, bits);
+        }
+        return this;
     }
 
     @Override
     public Optional<String> awkward() {
-        return new TamerSteps(this).awkward();
+        List<String> parts = new ArrayList<>();
+        List<Integer> rumours = rumourNumbers();
+        if (rumours.size() > USUAL_MAX) {
+            parts.add(rumours.size() + " rumours in one message");
+        } else {
+            rumours.stream()
+                    .filter(number -> number >= Samples.TAME)
+                    .forEach(number -> parts.add(text(Samples.RUMOURS.get(number))));
+        }
+        if (kind == Kind.SETTING && first > USUAL_MAX) {
+            parts.add(SETTINGS.get(peer) + " " + first);
+        } else if ((kind == Kind.TICKS || kind == Kind.KNOWNS) && last > USUAL_MAX) {
+            parts.add(last + (kind == Kind.TICKS ? " ticks" : " Knowns"));
+        }
+        if (kind == Kind.TICK_SOME && last != 0) {
+            parts.add("the peers " + reachable());
+        } else if (kind != Kind.SETTING && peer >= Values.PEERS.size()) {
+            boolean tick = kind == Kind.TICK || kind == Kind.TICKS;
+            parts.add(tick ? reachable().size() + " peers" : "the address " + from());
+        }
+        return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts));
+    }
+
+    private static String text(Rumour rumour) {
+        return "the rumour " + Contrast.element(rumour.id()) + " (" + Values.expiry(rumour.expires(), Values.START)
+                + ")";
     }
 
     Address from() {
@@ -225,7 +214,7 @@ public record Step(Kind kind, int peer, int first, int last) implements Simplifi
         return rumourNumbers().stream().map(Samples.RUMOURS::get).toArray(Rumour[]::new);
     }
 
-    List<Integer> rumourNumbers() {
+    private List<Integer> rumourNumbers() {
         return switch (kind) {
             case PUBLISH, KNOWNS -> List.of(first);
             case PUSH, KNOWN, PULL ->
@@ -236,7 +225,7 @@ public record Step(Kind kind, int peer, int first, int last) implements Simplifi
     }
 
     /** The numbers that the bits select, in an order that depends on the peer. */
-    List<Integer> selected() {
+    private List<Integer> selected() {
         List<Integer> some = new ArrayList<>();
         for (int bit = 0; bit < FEW; bit++) {
             if ((last >> bit & 1) == 1) {

@@ -1,0 +1,98 @@
+package gossipkit.tests.broadcast.harness;
+
+import gossipkit.tests.Awkward;
+import gossipkit.tests.Draw;
+import gossipkit.tests.broadcast.harness.Input.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Writes the histories that all checks share: with every kind of step, awkward values, and large numbers. */
+final class AwkwardRuns {
+
+    /** A memory that an awkward history seldom fills. */
+    private static final int ROOMY = 50;
+
+    private AwkwardRuns() {}
+
+    static List<Input> awkward(Draw draw) {
+        int delays = draw.below(History.DELAYS.size());
+        List<Input> inputs = new ArrayList<>();
+        inputs.add(Input.setting(Kind.DELAYS, delays));
+        int memory = draw.of(1, 2, 3, 4, ROOMY, ROOMY, ROOMY);
+        inputs.add(Input.setting(Kind.MEMORY, memory));
+        if (draw.oneIn(2)) {
+            inputs.add(Input.setting(Kind.ADDRESSES, draw.below(OddAddresses.CHOICES.size())));
+        }
+        int first = 1 + draw.number() % (Messages.AWKWARD_MAX - 1);
+        Episodes episodes = new Episodes(draw, History.DELAYS.get(delays).get(1));
+        if (draw.number() % 3 == 0) {
+            inputs.addAll(episodes.secondSearch(first));
+        }
+        inputs.addAll(any(draw, draw.between(45, 75) - inputs.size(), History.DELAYS.get(delays), first));
+        if (draw.number() % 3 == 1 && memory < ROOMY) {
+            int unused = inputs.stream().mapToInt(Input::message).max().orElseThrow() + 1;
+            inputs.addAll(episodes.searchAfterForgetting(unused, memory));
+        }
+        return inputs;
+    }
+
+    /**
+     * Messages are new for a short time only, so the few that the steps are about move on during the run.
+     *
+     * @param delays time passes in steps that let these waits overlap
+     */
+    private static List<Input> any(Draw draw, int length, List<Integer> delays, int first) {
+        List<Kind> mix = new ArrayList<>(draw.mix(List.of(
+                Kind.BROADCAST, Kind.GOSSIP, Kind.GOSSIP, Kind.PRUNE, Kind.PRUNE, Kind.GRAFT, Kind.UP, Kind.DOWN)));
+        mix.addAll(draw.mix(List.of(Kind.I_HAVE, Kind.I_HAVE, Kind.I_HAVE, Kind.PASS, Kind.PASS, Kind.PASS)));
+        mix.addAll(List.of(Kind.UP, draw.oneIn(3) ? Kind.I_HAVE_ALL : Kind.UNKNOWN_TIMER));
+        List<Integer> peers =
+                draw.mix(IntStream.rangeClosed(2, Input.PEER_MAX).boxed().toList());
+        int stepsPerMessage = draw.of(4, 7, 12);
+        List<Input> inputs = new ArrayList<>();
+        while (inputs.size() < length) {
+            Kind kind = draw.of(mix);
+            int message = first + inputs.size() / stepsPerMessage + draw.below(3) + (kind == Kind.I_HAVE ? 1 : 0);
+            boolean rare = draw.oneIn(8);
+            int odd = (kind == Kind.UP || kind == Kind.DOWN) && draw.oneIn(2) ? Member.SELF : History.STRANGER;
+            inputs.add(new Input(
+                    kind,
+                    rare ? odd : draw.of(peers),
+                    kind != Kind.I_HAVE_ALL && draw.oneIn(8) ? 0 : message,
+                    Math.max(1, draw.of(delays) / draw.of(1, 1, 2, 3))));
+        }
+        return inputs;
+    }
+
+    /** Many messages that come, many that are missing, many peers of which every second one is lazy, or a long life. */
+    static List<Input> large(Draw draw) {
+        int many = Collections.max(Awkward.SIZES);
+        int half = Awkward.MANY / 2;
+        List<Input> inputs = new ArrayList<>(List.of(Input.setting(Kind.MEMORY, draw.number() == 3 ? half : many - 2)));
+        switch (draw.number()) {
+            case 0 -> {
+                inputs.add(new Input(Kind.PRUNE, 3, 0, 0));
+                inputs.add(new Input(Kind.GOSSIP_ALL, 2, many, 0));
+                inputs.add(new Input(Kind.PASS, 2, 0, 50));
+                IntStream.of(3, 2, half, many).forEach(message -> inputs.add(new Input(Kind.GRAFT, 3, message, 0)));
+                IntStream.of(3, 2, 3).forEach(message -> inputs.add(new Input(Kind.GOSSIP, 3, message, 0)));
+            }
+            case 1 -> {
+                inputs.add(new Input(Kind.I_HAVE_ALL, 2, many, 0));
+                inputs.add(new Input(Kind.PASS, 2, 0, 500));
+            }
+            case 2 -> {
+                for (int peer = 2; peer <= Awkward.MANY + 1; peer += 2) {
+                    inputs.add(new Input(Kind.PRUNE, peer, 0, 0));
+                    inputs.add(new Input(Kind.I_HAVE, peer, 2, 0));
+                }
+                inputs.add(new Input(Kind.GOSSIP, Awkward.MANY + 1, 1, 0));
+                inputs.add(new Input(Kind.PASS, 2, 0, 200 * (half + 3)));
+            }
+            default -> inputs.addAll(any(draw, 2 * Awkward.MANY, History.DELAYS.get(0), 1));
+        }
+        return inputs;
+    }
+}

@@ -1,0 +1,130 @@
+package gossipkit.tests.repair.harness;
+
+import gossipkit.tests.Awkward;
+import gossipkit.tests.Draw;
+import gossipkit.tests.repair.harness.Step.Action;
+import gossipkit.tests.repair.harness.Step.Content;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Writes the runs that all checks share: with every kind of step, awkward keys, and large trees. */
+final class AwkwardRuns {
+
+    /** One in so many awkward runs has depth 2, where a root takes 16 times the work of depth 1. */
+    private static final int DEEP_EVERY = 9;
+
+    /**
+     * Empty; long, and equal but for the end; two that are in another order as UTF-8 than as a String; and one that
+     * Unicode normalisation changes.
+     */
+    private static final List<String> ODD_KEYS = List.of(
+            "", "k".repeat(Awkward.MANY) + "a", "k".repeat(Awkward.MANY) + "b", "\uFF21", "\uD83D\uDE00", "e\u0301");
+
+    private AwkwardRuns() {}
+
+    private static List<Step> settings(int depth, int maxBranches) {
+        return new ArrayList<>(List.of(
+                new Step(Action.DEPTH, "a", "a", "", depth, Content.ONE),
+                new Step(Action.BRANCHES, "a", "a", "", maxBranches, Content.ONE)));
+    }
+
+    static List<Step> awkward(Draw draw) {
+        List<String> keys = switch (draw.number() % 5) {
+            case 0 -> ODD_KEYS;
+            case 1 -> Step.KEYS;
+            case 2 -> Pairs.NEIGHBOURS.subList(0, 4);
+            default -> draw.names(draw.between(2, 8));
+        };
+        List<Action> mix = new ArrayList<>(draw.mix(List.of(
+                Action.SYNC,
+                Action.DELIVER,
+                Action.DELIVER,
+                Action.REPEAT,
+                Action.PART,
+                Action.ASK,
+                Action.SHOW,
+                Action.GIVE)));
+        mix.addAll(Collections.nCopies(mix.size() * 2 / 3, Action.PUT));
+        mix.addAll(List.of(Action.LOSE, Action.WHOLE_SYNC, Action.WHOLE_SYNC));
+        List<String> replicas =
+                List.of("a", "b", draw.number() % 2 == 0 ? "b:2" : "B").subList(0, draw.between(2, 3));
+        int lowest = draw.oneIn(3) ? 0 : draw.below(Step.NUMBER_MAX + Step.VERSIONS.size() - 1);
+        List<String> favourites = draw.mix(keys);
+        List<Content> contents = draw.mix(List.of(Content.values()).subList(0, Content.HUGE.ordinal()));
+        boolean deep = draw.number() % DEEP_EVERY == DEEP_EVERY - 1;
+        List<Step> steps = settings(deep ? 2 : 1, draw.of(1, 2, 3, 16, Integer.MAX_VALUE));
+        steps.addAll(draw.steps(deep ? draw.between(15, 25) : draw.between(25, 40), () -> {
+            int replica = draw.below(replicas.size());
+            return new Step(
+                    draw.of(mix),
+                    replicas.get(replica),
+                    replicas.get((replica + draw.between(1, replicas.size() - 1)) % replicas.size()),
+                    draw.of(favourites),
+                    lowest + draw.below(3),
+                    draw.oneIn(6) ? Content.DELETED : draw.of(contents));
+        }));
+        return steps;
+    }
+
+    /**
+     * One thing is large in each. A correct class may hash all keys anew for each bucket, so a run has many buckets or
+     * many keys, and never both.
+     */
+    static List<Step> large(Draw draw) {
+        return switch (draw.number()) {
+            case 0 -> deepestTree();
+            case 1 -> deepTree();
+            case 2 -> manyBranches();
+            default -> fullBucket();
+        };
+    }
+
+    private static List<Step> deepestTree() {
+        List<Step> steps = settings(History.DEEPEST, 1);
+        for (int version = 1; version <= 2; version++) {
+            steps.add(new Step(Action.PUT, "a", "b", "ann", version, Content.ONE));
+            steps.addAll(asking("ann", History.DEEPEST));
+        }
+        steps.add(new Step(Action.SHOW, "a", "b", "ann", 0, Content.ONE));
+        return steps;
+    }
+
+    private static List<Step> deepTree() {
+        List<Step> steps = settings(3, 2);
+        steps.add(new Step(Action.PUT, "a", "a", "k0", 1, Content.ONE));
+        steps.add(new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE));
+        steps.add(new Step(Action.PUT, "a", "a", "k0", 1, Content.DELETED));
+        steps.addAll(asking("k0", 3));
+        steps.add(new Step(Action.ASK_MANY, "a", "b", "k", 6, Content.ONE));
+        return steps;
+    }
+
+    /** For the nodes on the way to the key that have at most 256 buckets below them. */
+    private static List<Step> asking(String key, int depth) {
+        return IntStream.rangeClosed(depth - 2, depth)
+                .mapToObj(level -> new Step(Action.ASK, "a", "b", key, level, Content.ONE))
+                .toList();
+    }
+
+    private static List<Step> manyBranches() {
+        List<Step> steps = settings(2, 66);
+        steps.add(new Step(Action.PUT_MANY, "a", "a", "k", 8, Content.ONE));
+        steps.add(new Step(Action.PUT_MANY, "b", "b", "k", 5, Content.DELETED));
+        steps.add(new Step(Action.ASK_MANY, "a", "b", "k", 130, Content.ONE));
+        // Two answers are under way: 256 hashes, and 66 buckets. Three messages follow from them at most.
+        steps.addAll(Collections.nCopies(5, new Step(Action.DELIVER, "a", "b", "", 0, Content.ONE)));
+        return steps;
+    }
+
+    /** A huge entry, and then many values and deletions in one bucket. */
+    private static List<Step> fullBucket() {
+        List<Step> steps = settings(1, 1);
+        Step sync = new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE);
+        steps.addAll(List.of(new Step(Action.PUT, "b", "b", "k".repeat(Awkward.HUGE), 1, Content.HUGE), sync));
+        steps.addAll(List.of(new Step(Action.PUT_MANY, "a", "a", "", 300, Content.ONE), sync));
+        steps.addAll(List.of(new Step(Action.PUT_MANY, "b", "b", "", 270, Content.DELETED), sync));
+        return steps;
+    }
+}
