@@ -45,7 +45,6 @@ public final class History {
     private final boolean withStates;
     private final Past past = new Past();
     private final Map<String, Register> registers = new HashMap<>();
-    private final Map<String, ExpectedRegister> expected = new HashMap<>();
     private final Map<String, List<RegisterState>> told = new HashMap<>();
     private final Map<Integer, Context> seen = new HashMap<>();
 
@@ -110,9 +109,9 @@ public final class History {
         referee.begins(step.action().task());
         switch (step.action()) {
             case READ -> seen.put(step.client(), look(replica));
-            case READ_MORE -> seen.put(step.client(), ExpectedRegister.union(before, look(replica)));
+            case READ_MORE -> seen.put(step.client(), Values.union(before, look(replica)));
             case FORGET -> seen.remove(step.client());
-            case COMPARE -> compare(replica, before, expected(step.from()).known());
+            case COMPARE -> compare(replica, before, past.known(step.from()));
             case WRITE -> write(step, before, Bytes.of((byte) (writes + 1)));
             case WRITE_SAME -> write(step, before, Values.ONE);
             case WRITE_ODD -> write(step, before, ODD_VALUES.get(writes % ODD_VALUES.size()));
@@ -152,14 +151,14 @@ public final class History {
     private void writeAfterMany(Step step) {
         Context earlierLife = Values.upTo(step.replica(), step.manyEvents());
         reborn.add(step.replica());
-        write(step, ExpectedRegister.union(expected(step.replica()).known(), earlierLife), Values.ONE);
+        write(step, Values.union(past.known(step.replica()), earlierLife), Values.ONE);
     }
 
     private void happen(Step step, Context before, Optional<Bytes> value) {
         String replica = step.replica();
         Register register = register(replica);
         Context answer = value.isPresent() ? register.write(before, value.get()) : register.delete(before);
-        Context rightAnswer = expected(replica).happens(before, value);
+        Context rightAnswer = past.happens(replica, before, value);
         unseen.put(replica, value.isPresent() ? CONFLICT : DELETE);
         if (referee.looks()) {
             look(replica);
@@ -194,13 +193,13 @@ public final class History {
 
     private void merge(String replica, RegisterState state) {
         register(replica).merge(state);
-        expected(replica).learn(state.context());
+        past.learn(replica, state.context());
         unseen.put(replica, MERGE);
     }
 
     private void restart(String replica, RegisterState... states) {
         registers.remove(replica);
-        expected.remove(replica);
+        past.restart(replica);
         reborn.add(replica);
         Stream.of(states).forEach(state -> merge(replica, state));
     }
@@ -226,21 +225,16 @@ public final class History {
         if (withStates) {
             inspection.state();
         }
-        return expected(replica).known();
+        return past.known(replica);
     }
 
     private Inspection inspection(String replica) {
-        Inspection inspection = new Inspection(
-                referee, replica, register(replica), expected(replica).state());
+        Inspection inspection = new Inspection(referee, replica, register(replica), past.state(replica));
         Holdings.offer(inspection::holdings);
         return inspection;
     }
 
     private Register register(String replica) {
         return registers.computeIfAbsent(replica, id -> Subject.make(Register.class, id));
-    }
-
-    private ExpectedRegister expected(String replica) {
-        return expected.computeIfAbsent(replica, id -> new ExpectedRegister(id, past));
     }
 }

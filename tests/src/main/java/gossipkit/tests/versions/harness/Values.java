@@ -4,6 +4,7 @@ import gossipkit.net.Bytes;
 import gossipkit.versions.Context;
 import gossipkit.versions.Order;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** What clients write in the checks, and what they have seen. */
 public final class Values {
@@ -32,5 +33,11 @@ public final class Values {
 
     static boolean hasMore(Context one, Context other) {
         return one.vector().entrySet().stream().anyMatch(entry -> entry.getValue() > other.upTo(entry.getKey()));
+    }
+
+    static Context union(Context one, Context other) {
+        Map<String, Long> vector = new TreeMap<>(one.vector());
+        other.vector().forEach((replica, number) -> vector.merge(replica, number, Math::max));
+        return new Context(vector);
     }
 }
