@@ -10,6 +10,7 @@ import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -23,40 +24,48 @@ final class ExpectedAnswer {
 
     private final RepairConfig config;
     private final Referee referee;
+    private final Replicas.Arrival arrival;
     private final Letter letter;
     private final Map<String, Entry> held;
 
-    /**
-     * @param referee is told what breaks a rule
-     * @param letter what has come
-     * @param held what the replica held before
-     */
-    ExpectedAnswer(RepairConfig config, Referee referee, Letter letter, Map<String, Entry> held) {
+    /** @param referee is told what breaks a rule */
+    ExpectedAnswer(RepairConfig config, Referee referee, Replicas.Arrival arrival) {
         this.config = config;
         this.referee = referee;
-        this.letter = letter;
-        this.held = held;
+        this.arrival = arrival;
+        this.letter = arrival.letter();
+        this.held = arrival.before();
     }
 
-    /**
-     * @param heldNow what the replica holds now
-     * @param letters its answer
-     * @throws RuleBroken if one of the rules demands something else
-     */
-    void demand(Map<String, Entry> heldNow, List<Letter> letters) {
-        for (Letter answer : letters) {
+    /** The first answer that broke a rule. It need not be the last one of the run, so the finding says which it is. */
+    static Optional<RuleBroken> firstBroken(RepairConfig config, List<Replicas.Arrival> arrivals) {
+        for (Replicas.Arrival arrival : arrivals) {
+            try {
+                new ExpectedAnswer(config, Referee.ofRules("S2", "S3", "S4", "S5", "S6", "S7"), arrival).demand();
+            } catch (RuleBroken broken) {
+                Letter letter = arrival.letter();
+                String when = "after " + letter.to() + " got " + Words.of(letter.message()) + ": ";
+                return Optional.of(new RuleBroken(broken.clause(), when + broken.expected(), broken.found()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** @throws RuleBroken if one of the rules demands something else */
+    void demand() {
+        for (Letter answer : arrival.answer()) {
             if (!answer.to().equals(letter.from())) {
                 broken("S7.to-the-sender", "an answer to " + letter.from(), "one to " + answer.to());
             }
         }
-        List<RepairMessage> answer = Letter.messages(letters);
+        List<RepairMessage> answer = Letter.messages(arrival.answer());
         if (letter.message() instanceof Hashes hashes) {
             demandAnswerTo(hashes, answer);
         } else if (letter.message() instanceof Buckets buckets) {
-            demandMerged("S5.merged", buckets.entries(), heldNow);
+            demandMerged("S5.merged");
             demandAnswerTo(buckets, answer);
         } else {
-            demandMerged("S6.merged", ((Entries) letter.message()).entries(), heldNow);
+            demandMerged("S6.merged");
             demandSilence("S6.no-answer", "no answer to Entries", answer);
         }
     }
@@ -147,8 +156,9 @@ final class ExpectedAnswer {
         }
     }
 
-    private void demandMerged(String rule, Map<String, Entry> news, Map<String, Entry> heldNow) {
-        demandEntries(referee.isFor("C3") ? "C3" : rule, letter.to() + " holds ", Tree.merged(held, news), heldNow);
+    private void demandMerged(String rule) {
+        Map<String, Entry> merged = Tree.merged(held, letter.entries());
+        demandEntries(referee.isFor("C3") ? "C3" : rule, letter.to() + " holds ", merged, arrival.after());
     }
 
     private void demandEntries(String rule, String what, Map<String, Entry> expected, Map<String, Entry> found) {

@@ -195,9 +195,9 @@ public final class History {
     }
 
     private void tell(Step step, RepairMessage message, Map<String, Entry> heldBySender) {
-        underWay.addAll(
-                during(taskOf(message), () -> replicas.tell(step.peer(), step.replica(), message, heldBySender)));
-        arrived(step.replica(), message);
+        Letter letter = replicas.letter(step.peer(), step.replica(), message, heldBySender);
+        underWay.addAll(during(taskOf(message), () -> replicas.deliver(letter)));
+        arrived(letter);
     }
 
     private int taskOf(RepairMessage message) {
@@ -220,15 +220,9 @@ public final class History {
     }
 
     private void arrived(Letter letter) {
-        arrived(letter.to(), letter.message());
-    }
-
-    private void arrived(String name, RepairMessage message) {
-        if (!(message instanceof Hashes)) {
-            Map<String, Entry> news =
-                    message instanceof Buckets shown ? shown.entries() : ((Entries) message).entries();
-            held.put(name, Tree.merged(held(name), news));
-            unseen.put(name, true);
+        if (!(letter.message() instanceof Hashes)) {
+            held.put(letter.to(), Tree.merged(held(letter.to()), letter.entries()));
+            unseen.put(letter.to(), true);
         }
     }
 

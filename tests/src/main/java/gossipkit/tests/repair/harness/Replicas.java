@@ -36,7 +36,7 @@ public final class Replicas implements Run {
     private final Consumer<Letter> listener;
     private final Map<String, Replica> replicas = new TreeMap<>();
     private final StepLog log;
-    private final Diagnoses diagnoses = new Diagnoses();
+    private final List<Arrival> delivered = new ArrayList<>();
     private boolean holdsSomething;
 
     private Replicas(RepairConfig config, Referee referee, Consumer<Letter> listener) {
@@ -131,7 +131,8 @@ public final class Replicas implements Run {
         return letters;
     }
 
-    private Letter letter(String from, String to, RepairMessage message, Map<String, Entry> held) {
+    /** A message is sent by a replica that holds those entries. */
+    Letter letter(String from, String to, RepairMessage message, Map<String, Entry> held) {
         return new Letter(
                 log.sent(from, Optional.of(to), () -> Words.arrow(message)), log.now(), from, to, message, held);
     }
@@ -145,16 +146,14 @@ public final class Replicas implements Run {
     public List<Letter> deliver(Letter letter) {
         Arrival arrival = arrive(letter);
         show(letter.to(), () -> Tree.merged(arrival.before(), letter.entries()));
-        Consumer<Referee> judge = told ->
-                new ExpectedAnswer(config, told, letter, arrival.before()).demand(arrival.after(), arrival.answer());
-        judge.accept(referee);
-        diagnoses.add(letter, judge);
+        new ExpectedAnswer(config, referee, arrival).demand();
+        delivered.add(arrival);
         arrival.answer().forEach(listener);
         return arrival.answer();
     }
 
     /** What a replica held before a message and after it, and what it answered. */
-    record Arrival(Map<String, Entry> before, Map<String, Entry> after, List<Letter> answer) {}
+    record Arrival(Letter letter, Map<String, Entry> before, Map<String, Entry> after, List<Letter> answer) {}
 
     /** A message arrives, and no rule is asked. */
     Arrival arrive(Letter letter) {
@@ -165,17 +164,12 @@ public final class Replicas implements Run {
                 returned("handleMessage(...)", replica(name).handleMessage(address(letter.from()), letter.message()));
         Map<String, Entry> after = entries(name);
         Words.changes(log.now(), name, before, after).forEach(log::add);
-        return new Arrival(before, after, sent(name, actions, after));
+        return new Arrival(letter, before, after, sent(name, actions, after));
     }
 
     /** A message that the check has written arrives, as if it came from a replica. */
     public List<Letter> tell(String from, String to, RepairMessage message) {
-        return tell(from, to, message, entries(from));
-    }
-
-    /** The same from a replica that holds those entries. */
-    List<Letter> tell(String from, String to, RepairMessage message, Map<String, Entry> held) {
-        return deliver(letter(from, to, message, held));
+        return deliver(letter(from, to, message, entries(from)));
     }
 
     /** The network delivers a message, and will deliver it once more. */
@@ -245,7 +239,7 @@ public final class Replicas implements Run {
 
     /** A sync has gone wrong: the first answer of this run that broke a rule, if there is one, or else that failure. */
     public RuleBroken explained(RuleBroken outcome) {
-        return diagnoses.first().orElse(outcome);
+        return ExpectedAnswer.firstBroken(config, delivered).orElse(outcome);
     }
 
     /** {@code b:2} is another process on the host of b. */
