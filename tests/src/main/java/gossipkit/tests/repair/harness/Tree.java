@@ -2,7 +2,6 @@ package gossipkit.tests.repair.harness;
 
 import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
-import java.io.ByteArrayOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
@@ -74,12 +73,12 @@ public final class Tree {
 
     /** SHA-256 of those hashes, joined; or of any other bytes. */
     public static Bytes sha256(Bytes... parts) {
-        ByteArrayOutputStream joined = new ByteArrayOutputStream();
-        for (Bytes part : parts) {
-            joined.writeBytes(part.toArray());
-        }
         try {
-            return Bytes.of(MessageDigest.getInstance("SHA-256").digest(joined.toByteArray()));
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (Bytes part : parts) {
+                digest.update(part.toArray());
+            }
+            return Bytes.of(digest.digest());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }

@@ -2,8 +2,10 @@ package gossipkit.tests.repair.harness;
 
 import gossipkit.repair.Entry;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 
@@ -12,21 +14,12 @@ final class TreeDrawing {
 
     private static final int LINES_MAX = 24;
 
-    private final int depth;
-    private final String one;
-    private final String other;
-    private final Map<String, Entry> heldByOne;
-    private final Map<String, Entry> heldByOther;
-    private final List<String> lines = new ArrayList<>();
+    /** For the path of each bucket that differs, the lines of its keys. */
+    private final Map<String, List<String>> buckets = new HashMap<>();
 
-    private TreeDrawing(
-            int depth, String one, Map<String, Entry> heldByOne, String other, Map<String, Entry> heldByOther) {
-        this.depth = depth;
-        this.one = one;
-        this.other = other;
-        this.heldByOne = heldByOne;
-        this.heldByOther = heldByOther;
-    }
+    private final List<String> lines = new ArrayList<>(List.of("root"));
+
+    private TreeDrawing() {}
 
     /** A line for each node that differs, and for each key in it; empty if none does. */
     static String of(
@@ -34,8 +27,14 @@ final class TreeDrawing {
         if (heldByOne.equals(heldByOther)) {
             return "";
         }
-        TreeDrawing drawing = new TreeDrawing(depth, one, heldByOne, other, heldByOther);
-        drawing.lines.add("root");
+        TreeDrawing drawing = new TreeDrawing();
+        for (String key : Tree.keysThatDiffer(heldByOne, heldByOther)) {
+            String line =
+                    Words.key(key) + ": " + holding(one, heldByOne, key) + ", " + holding(other, heldByOther, key);
+            drawing.buckets
+                    .computeIfAbsent(Tree.bucketOf(key, depth), first -> new ArrayList<>())
+                    .add(line);
+        }
         drawing.drawBelow(Tree.ROOT, "");
         int more = drawing.lines.size() - LINES_MAX;
         return drawing.lines.stream().limit(LINES_MAX).collect(Collectors.joining("\n"))
@@ -43,30 +42,16 @@ final class TreeDrawing {
     }
 
     private void drawBelow(String path, String margin) {
-        SortedSet<String> nodes = Tree.nodesThatDiffer(path.length() + 1, heldByOne, heldByOther);
-        nodes.removeIf(node -> !node.startsWith(path));
+        buckets.getOrDefault(path, List.of()).forEach(line -> lines.add(margin + line));
+        SortedSet<String> nodes = Tree.childrenOf(List.of(path));
+        nodes.removeIf(node -> buckets.keySet().stream().noneMatch(bucket -> bucket.startsWith(node)));
         for (String node : nodes) {
-            boolean last = node.equals(nodes.last());
             lines.add(margin + "+-- " + node);
-            String below = margin + (last ? "    " : "|   ");
-            if (node.length() < depth) {
-                drawBelow(node, below);
-            } else {
-                drawKeys(node, below);
-            }
+            drawBelow(node, margin + (node.equals(nodes.last()) ? "    " : "|   "));
         }
     }
 
-    private void drawKeys(String bucket, String margin) {
-        for (String key : Tree.keysThatDiffer(heldByOne, heldByOther)) {
-            if (Tree.bucketOf(key, depth).equals(bucket)) {
-                lines.add(margin + Words.key(key) + ": " + one + " holds " + entry(heldByOne.get(key)) + ", " + other
-                        + " holds " + entry(heldByOther.get(key)));
-            }
-        }
-    }
-
-    private static String entry(Entry entry) {
-        return entry == null ? "nothing" : entry.toString();
+    private static String holding(String replica, Map<String, Entry> held, String key) {
+        return replica + " holds " + Objects.toString(held.get(key), "nothing");
     }
 }
