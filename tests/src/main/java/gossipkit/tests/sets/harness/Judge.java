@@ -27,27 +27,12 @@ record Judge(Referee referee) {
     }
 
     void compareCounts(int task, String rule, String where, Meaning expected, Meaning found) {
+        String clause = rule.equals("D1") ? Clauses.ofDelta(expected, found) : rule;
         if (!expected.increments().equals(found.increments())) {
-            report(
-                    task,
-                    Contrast.broken(
-                            clause(rule, expected, found),
-                            "increments in " + where,
-                            expected.increments(),
-                            found.increments()));
+            report(task, Contrast.broken(clause, "increments in " + where, expected.increments(), found.increments()));
         } else if (!expected.decrements().equals(found.decrements())) {
-            report(
-                    task,
-                    Contrast.broken(
-                            clause(rule, expected, found),
-                            "decrements in " + where,
-                            expected.decrements(),
-                            found.decrements()));
+            report(task, Contrast.broken(clause, "decrements in " + where, expected.decrements(), found.decrements()));
         }
-    }
-
-    private static String clause(String rule, Meaning expected, Meaning found) {
-        return rule.equals("D1") ? Clauses.ofDelta(expected, found) : rule;
     }
 
     /** A wrong delta is replaced by a right one. A wrong state ends the run. */
