@@ -2,6 +2,7 @@ package gossipkit.tests.protocol;
 
 import gossipkit.net.Address;
 import gossipkit.sim.Cluster;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -34,5 +35,13 @@ public final class Nodes {
     /** The number of the member with that name. */
     public static int number(String name) {
         return Integer.parseInt(name.substring(NAME_PREFIX.length()));
+    }
+
+    /** The numbers of the members that run in that cluster, in order. */
+    public static List<Integer> running(Cluster<?> cluster) {
+        return IntStream.rangeClosed(1, cluster.size())
+                .filter(cluster::isRunning)
+                .boxed()
+                .toList();
     }
 }

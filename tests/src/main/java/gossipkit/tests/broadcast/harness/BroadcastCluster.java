@@ -10,6 +10,7 @@ import gossipkit.sim.SimulationSettings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import gossipkit.tests.broadcast.harness.Traffic.Cost;
+import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.protocol.Roles;
 import gossipkit.tests.protocol.SimulatedGroup;
 import gossipkit.tests.story.Names;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 /**
  * A simulated cluster of the subject. Its links keep the order of messages: all messages from one member to another take
@@ -146,10 +146,7 @@ public final class BroadcastCluster {
 
     /** The first member that lives, if anybody does. */
     public Optional<Integer> livingMember() {
-        return IntStream.rangeClosed(1, cluster.size())
-                .filter(cluster::isRunning)
-                .boxed()
-                .findFirst();
+        return Nodes.running(cluster).stream().findFirst();
     }
 
     /**
@@ -189,10 +186,8 @@ public final class BroadcastCluster {
     public void demandHeard(String rule) {
         for (Said message : said) {
             List<Link> known = links.living(message.atMillis());
-            for (int node = 1; node <= cluster.size(); node++) {
-                if (cluster.isRunning(node)) {
-                    demandHeard(rule, message, Part.around(node, known).members());
-                }
+            for (int node : Nodes.running(cluster)) {
+                demandHeard(rule, message, Part.around(node, known).members());
             }
         }
     }

@@ -11,6 +11,7 @@ import gossipkit.sim.SimulationSettings;
 import gossipkit.tests.Measurement;
 import gossipkit.tests.Subject;
 import gossipkit.tests.broadcast.harness.Traffic.Cost;
+import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.protocol.Roles;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** A cluster for the guarantees. It knows no rules, and only counts what is delivered and sent. */
 public final class ObservedCluster {
@@ -157,10 +157,7 @@ public final class ObservedCluster {
     }
 
     private List<String> living() {
-        return IntStream.rangeClosed(1, cluster.size())
-                .filter(cluster::isRunning)
-                .mapToObj(cluster::name)
-                .toList();
+        return Nodes.running(cluster).stream().map(cluster::name).toList();
     }
 
     /** A run that was stopped cannot show that something never happens. */

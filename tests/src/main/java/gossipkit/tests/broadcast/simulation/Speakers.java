@@ -2,11 +2,11 @@ package gossipkit.tests.broadcast.simulation;
 
 import gossipkit.net.Bytes;
 import gossipkit.sim.Cluster;
+import gossipkit.tests.protocol.Nodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
-import java.util.stream.IntStream;
 
 /**
  * One member after the other says something to all.
@@ -34,10 +34,7 @@ final class Speakers<P> {
     }
 
     private void speak() {
-        List<Integer> running = IntStream.rangeClosed(1, cluster.size())
-                .filter(cluster::isRunning)
-                .boxed()
-                .toList();
+        List<Integer> running = Nodes.running(cluster);
         if (!running.isEmpty()) {
             messages++;
             int speaker = running.get(messages == 1 ? 0 : random.nextInt(running.size()));

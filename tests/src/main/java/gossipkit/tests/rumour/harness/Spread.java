@@ -12,13 +12,13 @@ import gossipkit.sim.Cluster;
 import gossipkit.sim.Step;
 import gossipkit.tests.Measurement;
 import gossipkit.tests.Subject;
+import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.protocol.Roles;
 import gossipkit.tests.protocol.SimulatedGroup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /** How news has spread in a group, seen from outside: who delivered what, and when rumours were sent. */
 public final class Spread {
@@ -166,9 +166,8 @@ public final class Spread {
     }
 
     private List<RumourAt> missing() {
-        return IntStream.rangeClosed(1, cluster.size())
-                .filter(cluster::isRunning)
-                .mapToObj(cluster::name)
+        return Nodes.running(cluster).stream()
+                .map(cluster::name)
                 .flatMap(member -> published.stream().map(rumour -> new RumourAt(member, rumour)))
                 .filter(due -> !deliveries.contains(due))
                 .toList();
