@@ -5,7 +5,6 @@ import gossipkit.sim.Trace;
 import gossipkit.sim.TraceEvent;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Message;
-import gossipkit.tests.story.Message.Claim;
 import gossipkit.tests.story.Moment;
 import gossipkit.tests.story.Story;
 import java.util.List;
@@ -63,7 +62,7 @@ public record TracedRun(Trace trace, Words words, Optional<String> alone) implem
         default Message message(Object message, String sender) {
             String kind = kind(message);
             String content = message.toString().substring(kind.length());
-            return new Message(kind, kind, List.of(new Claim("", content, false)), List.of(), true, false);
+            return Message.of(kind, content);
         }
 
         /** What a member told its application; nothing if that is not worth telling. */

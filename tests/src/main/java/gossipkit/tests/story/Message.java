@@ -25,6 +25,11 @@ public record Message(
         about = List.copyOf(about);
     }
 
+    /** A message that concerns only its sender and its receiver. */
+    public static Message of(String kind, String content) {
+        return new Message(kind, kind, List.of(new Claim("", content, false)), List.of(), true, false);
+    }
+
     /**
      * What a message says of a member.
      *

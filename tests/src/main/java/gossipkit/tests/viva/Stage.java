@@ -170,16 +170,9 @@ public final class Stage {
 
     private void send(String from, String to, String text, boolean inQuestion) {
         String kind = text.split(" ")[0];
-        Message.Claim content = new Message.Claim("", text.substring(kind.length()), false);
+        Message message = Message.of(kind, text.substring(kind.length()));
         long number = all.size();
-        add(
-                new Event.Sent(
-                        now,
-                        number,
-                        from,
-                        Optional.of(to),
-                        new Message(kind, kind, List.of(content), List.of(), true, false)),
-                inQuestion);
+        add(new Event.Sent(now, number, from, Optional.of(to), message), inQuestion);
         add(new Event.Arrived(now, number), inQuestion);
     }
 

@@ -8,7 +8,6 @@ import gossipkit.repair.RepairMessage.Entries;
 import gossipkit.repair.RepairMessage.Hashes;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Message;
-import gossipkit.tests.story.Message.Claim;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +40,7 @@ public final class Words {
 
     /** How a diagram shows a message. */
     static Message arrow(RepairMessage message) {
-        List<Claim> content = List.of(new Claim("", content(message), false));
-        return new Message(kind(message), kind(message), content, List.of(), true, false);
+        return Message.of(kind(message), content(message));
     }
 
     /** How a diagram shows that a replica holds something else than before. */
