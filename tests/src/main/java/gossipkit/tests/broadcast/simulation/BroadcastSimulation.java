@@ -4,7 +4,6 @@ import gossipkit.broadcast.BroadcastProtocol;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.sim.Cluster;
 import gossipkit.sim.ProtocolAdapter;
-import gossipkit.sim.SimulationSettings;
 import gossipkit.tests.TracedRun;
 import gossipkit.tests.broadcast.harness.BroadcastAdapter;
 import gossipkit.tests.broadcast.harness.BroadcastWords;
@@ -25,11 +24,9 @@ import gossipkit.tests.simulation.SimulatedLab;
 import gossipkit.tests.simulation.Watcher;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /** Members that are linked at random; one after the other says something to all. */
-public final class BroadcastSimulation implements SimulatedLab<BroadcastProtocol> {
+public final class BroadcastSimulation extends TreeSimulation<BroadcastProtocol> {
 
     private static final String ABOUT =
             "A member says something, and all others are to hear it: a full circle has the last message. Strong lines are links"
@@ -56,26 +53,6 @@ public final class BroadcastSimulation implements SimulatedLab<BroadcastProtocol
     }
 
     @Override
-    public Record settings() {
-        return BroadcastSettings.defaults();
-    }
-
-    @Override
-    public Map<String, String> meanings() {
-        return Map.of(
-                "announceDelay", "How long ids wait until they are announced together (default 50ms).",
-                "graftTimeout", "How long an announced message may take until it is asked for (default 500ms).",
-                "retryTimeout", "How long an answer may take until the next holder is asked (default 200ms).",
-                "maxRemembered", "How many messages a member remembers (default 10000).");
-    }
-
-    /** Links keep the order of messages, so their latency must not vary. */
-    @Override
-    public SimulationSettings network(SimulationSettings usual) {
-        return usual.withLatency(Duration.ofMillis(5), Duration.ofMillis(5));
-    }
-
-    @Override
     public Duration round(Record settings) {
         return Duration.ofSeconds(1);
     }
@@ -96,11 +73,6 @@ public final class BroadcastSimulation implements SimulatedLab<BroadcastProtocol
     public Watcher<BroadcastProtocol> watcher(List<String> members, Board board) {
         return new BroadcastWatcher<>(
                 member -> member, new Members(picture().members(), members, board), members.size(), board);
-    }
-
-    @Override
-    public Optional<String> mark(String call) {
-        return Optional.of("broadcast").filter(call::startsWith);
     }
 
     @Override

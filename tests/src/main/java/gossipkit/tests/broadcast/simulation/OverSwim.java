@@ -6,7 +6,6 @@ import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.net.Address;
 import gossipkit.sim.Cluster;
 import gossipkit.sim.ProtocolAdapter;
-import gossipkit.sim.SimulationSettings;
 import gossipkit.sim.Turn;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
@@ -21,7 +20,6 @@ import gossipkit.tests.simulation.Picture;
 import gossipkit.tests.simulation.Picture.Colour;
 import gossipkit.tests.simulation.Picture.MessageLook;
 import gossipkit.tests.simulation.Script;
-import gossipkit.tests.simulation.SimulatedLab;
 import gossipkit.tests.simulation.Watcher;
 import gossipkit.tests.story.Message;
 import gossipkit.tests.swim.harness.SwimWords;
@@ -29,12 +27,10 @@ import gossipkit.tests.swim.simulation.Joining;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Broadcast trees whose members know each other by SWIM: a member dies, SWIM notices, and the tree mends. */
-public final class OverSwim implements SimulatedLab<Layers> {
+public final class OverSwim extends TreeSimulation<Layers> {
 
     /** By then, a cluster of usual size knows itself. */
     private static final Duration FORMED = Duration.ofSeconds(8);
@@ -43,23 +39,6 @@ public final class OverSwim implements SimulatedLab<Layers> {
     private static final String SWIM = "SWIM";
 
     private static final GossipConfig CONFIG = GossipConfig.defaults();
-
-    private final BroadcastSimulation broadcast = new BroadcastSimulation();
-
-    @Override
-    public Record settings() {
-        return broadcast.settings();
-    }
-
-    @Override
-    public Map<String, String> meanings() {
-        return broadcast.meanings();
-    }
-
-    @Override
-    public SimulationSettings network(SimulationSettings usual) {
-        return broadcast.network(usual);
-    }
 
     @Override
     public Duration round(Record settings) {
@@ -135,11 +114,6 @@ public final class OverSwim implements SimulatedLab<Layers> {
     }
 
     @Override
-    public Optional<String> mark(String call) {
-        return broadcast.mark(call);
-    }
-
-    @Override
     public TracedRun.Words words() {
         TracedRun.Words swim = new SwimWords();
         TracedRun.Words tree = new BroadcastWords();
@@ -163,7 +137,7 @@ public final class OverSwim implements SimulatedLab<Layers> {
                 new MessageLook(List.of("IHave"), Colour.PROBE),
                 new MessageLook(List.of("Graft", "Prune"), Colour.SYNC),
                 new MessageLook(List.of(SWIM), Colour.HELP));
-        return broadcast
+        return new BroadcastSimulation()
                 .picture()
                 .withMessages(
                         messages,
