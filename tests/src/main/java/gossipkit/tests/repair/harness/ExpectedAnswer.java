@@ -87,8 +87,7 @@ final class ExpectedAnswer {
         Set<String> paths = answer.size() == 1 && answer.get(0) instanceof Hashes hashes
                 ? hashes.hashes().keySet()
                 : Set.of();
-        SortedSet<String> parents = new TreeSet<>();
-        paths.forEach(path -> parents.add(path.substring(0, Math.max(0, path.length() - 1))));
+        SortedSet<String> parents = Tree.parentsOf(paths);
         String kind = "Hashes of the children of ";
         demandChoice("S2", kind, differing, parents, answer);
         if (!Tree.childrenOf(parents).equals(paths)) {

@@ -76,18 +76,12 @@ final class ExpectedHashes {
                 see("S2", path, new Told(letter.from(), hash, below.getOrDefault(path, Map.of()), false)));
         if (length > 0) {
             Map<String, Map<String, Entry>> belowParents = byPath(letter.held(), length - 1);
-            hashes.keySet().stream()
-                    .map(path -> path.substring(0, length - 1))
-                    .distinct()
-                    .forEach(parent -> {
-                        Bytes joined = Tree.sha256(Tree.childrenOf(parent).stream()
-                                .map(child -> hashes.getOrDefault(child, Bytes.of()))
-                                .toArray(Bytes[]::new));
-                        see(
-                                "T3",
-                                parent,
-                                new Told(letter.from(), joined, belowParents.getOrDefault(parent, Map.of()), true));
-                    });
+            for (String parent : Tree.parentsOf(hashes.keySet())) {
+                Bytes joined = Tree.sha256(Tree.childrenOf(parent).stream()
+                        .map(child -> hashes.getOrDefault(child, Bytes.of()))
+                        .toArray(Bytes[]::new));
+                see("T3", parent, new Told(letter.from(), joined, belowParents.getOrDefault(parent, Map.of()), true));
+            }
         }
     }
 

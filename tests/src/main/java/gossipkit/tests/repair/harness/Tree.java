@@ -41,6 +41,13 @@ public final class Tree {
         return children;
     }
 
+    /** The nodes directly above those. The root counts as its own parent. */
+    static SortedSet<String> parentsOf(Collection<String> paths) {
+        SortedSet<String> parents = new TreeSet<>();
+        paths.forEach(path -> parents.add(path.substring(0, Math.max(0, path.length() - 1))));
+        return parents;
+    }
+
     /** Those of the entries that lie in one of these buckets. */
     public static Map<String, Entry> in(Collection<String> buckets, int depth, Map<String, Entry> entries) {
         Map<String, Entry> found = new TreeMap<>(entries);

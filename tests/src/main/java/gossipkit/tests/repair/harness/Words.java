@@ -125,10 +125,7 @@ public final class Words {
 
     /** Nodes of which all children are there are named instead of these. */
     static String nodes(Collection<String> paths) {
-        SortedSet<String> parents = new TreeSet<>();
-        paths.stream()
-                .filter(path -> !path.isEmpty())
-                .forEach(path -> parents.add(path.substring(0, path.length() - 1)));
+        SortedSet<String> parents = Tree.parentsOf(paths);
         return !parents.isEmpty() && Tree.childrenOf(parents).equals(new TreeSet<>(paths))
                 ? "the children of " + paths(parents)
                 : paths(paths);
