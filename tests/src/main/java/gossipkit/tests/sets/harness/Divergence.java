@@ -33,10 +33,10 @@ record Divergence(Side one, Side other, boolean late) {
     }
 
     /**
-     * One divergence for each pair of edits. Four turns in a row have all that there are: with one element or two, and
-     * with states that arrive in time or late.
+     * The steps of one divergence for each pair of edits. Four turns in a row have all that there are: with one element
+     * or two, and with states that arrive in time or late.
      */
-    static List<Divergence> ofTurn(int turn, List<String> replicas, String element) {
+    static List<Step> ofTurn(int turn, List<String> replicas, String element) {
         String second = turn % 2 == 0 ? element : element + "2";
         return List.of(
                         List.of(Action.REMOVE, Action.REMOVE),
@@ -47,6 +47,7 @@ record Divergence(Side one, Side other, boolean late) {
                         new Side(replicas.get(0), element, calls.get(0)),
                         new Side(replicas.get(1), second, calls.get(1)),
                         turn / 2 % 2 == 0))
+                .flatMap(divergence -> divergence.steps().stream())
                 .toList();
     }
 

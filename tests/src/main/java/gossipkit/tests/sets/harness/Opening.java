@@ -25,7 +25,7 @@ record Opening(List<String> replicas, List<Step> steps) {
             case 1 -> backlog(draw, Awkward.RUNNING_TOGETHER, element, turn % 2 == 0);
             case 3 -> backlog(draw, PREFIXES.get(turn % PREFIXES.size()), element, false);
             case 5 -> lostRemovals(names, element, turn % 2 == 0 ? Action.REMOVE : Action.ADD);
-            case 7 -> divergences(turn, names, element);
+            case 7 -> new Opening(names, Divergence.ofTurn(turn, names, element));
             case 9 -> lateOwnAdd(names, element);
             default -> new Opening(names, List.of());
         };
@@ -55,15 +55,6 @@ record Opening(List<String> replicas, List<Step> steps) {
         }
         steps.add(delta(ending, names.get(1), element, 0));
         return new Opening(names, steps);
-    }
-
-    /** The runs of a grade go through every way in which two replicas can edit the same things. */
-    private static Opening divergences(int turn, List<String> names, String element) {
-        return new Opening(
-                names,
-                Divergence.ofTurn(turn, names, element).stream()
-                        .flatMap(divergence -> divergence.steps().stream())
-                        .toList());
     }
 
     /** A replica that has restarted hears of an add of its earlier life only after a later one. */
