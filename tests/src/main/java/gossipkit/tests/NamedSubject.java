@@ -18,10 +18,6 @@ final class NamedSubject implements Subject.Maker {
     private final String names;
     private final List<Class<?>> classes = new ArrayList<>();
 
-    private NamedSubject(String names) {
-        this.names = names;
-    }
-
     /**
      * Makes objects of those classes.
      *
@@ -29,16 +25,15 @@ final class NamedSubject implements Subject.Maker {
      *     the public classes in and below that package
      * @throws IllegalStateException if one does not exist
      */
-    static NamedSubject find(String names) {
+    NamedSubject(String names) {
         if (names == null) {
             throw new IllegalStateException(
                     "no subject is bound: call Subject.bind first, or name a class by -D" + Subject.PROPERTY + "=...");
         }
-        NamedSubject subject = new NamedSubject(names);
+        this.names = names;
         for (String name : names.split(",")) {
-            subject.classes.addAll(name.endsWith(WHOLE_PACKAGE) ? publicClassesIn(name) : List.of(load(name)));
+            classes.addAll(name.endsWith(WHOLE_PACKAGE) ? publicClassesIn(name) : List.of(load(name)));
         }
-        return subject;
     }
 
     private static Class<?> load(String name) {

@@ -66,7 +66,7 @@ public final class Subject {
      */
     public static <T> T make(Class<T> type, Object... arguments) {
         if (bound == null) {
-            bound = NamedSubject.find(System.getProperty(PROPERTY));
+            bound = new NamedSubject(System.getProperty(PROPERTY));
         }
         T object = bound.copiesArguments()
                 ? type.cast(bound.make(type, arguments))
