@@ -1,5 +1,6 @@
 package gossipkit.tests.sets;
 
+import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.sets.harness.Demands.demandElements;
 
@@ -8,7 +9,6 @@ import gossipkit.sets.SetReplica;
 import gossipkit.sets.SetState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
-import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.sets.harness.History;
@@ -110,9 +110,8 @@ public class AnyOrderChecks {
         after.merge(added(SECOND, "bread", before.add("bread")));
         after.add("salt");
         SetState state = after.state();
-        if (!"salt".equals(state.alive().get(new Dot("a", 3)))) {
-            throw new RuleBroken("E3", "a:3=salt alive in a, which has seen a:2", state.toString());
-        }
+        boolean follows = "salt".equals(state.alive().get(new Dot("a", 3)));
+        demand("E3", follows, "a:3=salt alive in a, which has seen a:2", state);
     }
 
     @Property(tries = Scripts.TRIES)

@@ -1,5 +1,6 @@
 package gossipkit.tests.sets;
 
+import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
 
 import gossipkit.sets.Dot;
@@ -7,7 +8,6 @@ import gossipkit.sets.SetReplica;
 import gossipkit.sets.SetState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
-import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
 import gossipkit.tests.sets.harness.Clauses;
@@ -39,9 +39,8 @@ public class NormalFormChecks {
             a.remove("bread");
             a.add("milk");
             SetState state = a.state();
-            if (state.clock().size() != 1 || !state.cloud().isEmpty()) {
-                throw new RuleBroken("N1", "one number in the clock, and no cloud", state.toString());
-            }
+            boolean folded = state.clock().size() == 1 && state.cloud().isEmpty();
+            demand("N1", folded, "one number in the clock, and no cloud", state);
         }
     }
 

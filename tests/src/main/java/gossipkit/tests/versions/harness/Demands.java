@@ -1,5 +1,6 @@
 package gossipkit.tests.versions.harness;
 
+import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
 
 import gossipkit.net.Bytes;
@@ -73,9 +74,7 @@ public final class Demands {
      */
     public static void demandValue(String rule, Register register, Bytes value) {
         List<Bytes> found = register.read().values();
-        if (!found.contains(value)) {
-            throw new RuleBroken(rule, value + " among the values that read() returns", found.toString());
-        }
+        demand(rule, found.contains(value), value + " among the values that read() returns", found);
     }
 
     /** Demands the context that {@code read()} returns. */

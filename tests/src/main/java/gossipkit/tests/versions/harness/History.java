@@ -135,11 +135,8 @@ public final class History {
 
     private void compare(String replica, Context left, Context right) {
         Order found = register(replica).compare(left, right);
-        Order order = Values.order(left, right);
-        if (found != order) {
-            String call = "compare(" + left + ", " + right + ") of " + replica;
-            referee.note(COMPARE, Contrast.broken("C1", call, order, found));
-        }
+        String call = "compare(" + left + ", " + right + ") of " + replica;
+        referee.noteUnlessEqual(COMPARE, "C1", call, Values.order(left, right), found);
     }
 
     private void write(Step step, Context before, Bytes value) {
