@@ -14,6 +14,7 @@ import gossipkit.tests.protocol.Protocol;
 import gossipkit.tests.protocol.Roles;
 import gossipkit.tests.protocol.SimulatedGroup;
 import gossipkit.tests.simulation.Settings;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -24,6 +25,8 @@ import java.util.random.RandomGenerator;
  * latency that does not vary, and slow down single members instead.
  */
 public final class BroadcastAdapter implements ProtocolAdapter<BroadcastProtocol> {
+
+    private static final Duration LATENCY = Duration.ofMillis(5);
 
     private final Protocol<BroadcastProtocol> protocol;
 
@@ -85,6 +88,16 @@ public final class BroadcastAdapter implements ProtocolAdapter<BroadcastProtocol
         Protocol.Maker<BroadcastProtocol> maker =
                 (self, random, clock) -> host.apply(Subject.make(BroadcastProtocol.class, self, settings, random));
         return new SimulatedGroup<>("broadcast", of(maker, settings), network, roles);
+    }
+
+    /** Begins the run of honest members that are not linked yet. The name chooses the seed. */
+    static SimulatedGroup<BroadcastProtocol> begin(String name, int size, BroadcastSettings settings, long eventsMax) {
+        SimulationSettings network = SimulationSettings.of(size, Subject.seedFor(name))
+                .withLatency(LATENCY, LATENCY)
+                .withEventBudget(eventsMax);
+        SimulatedGroup<BroadcastProtocol> group = group(settings, network, Roles.honest(), UnaryOperator.identity());
+        Subject.began(new BroadcastWords(group.cluster()).run());
+        return group;
     }
 
     /** A link comes up, and both its ends are told. */

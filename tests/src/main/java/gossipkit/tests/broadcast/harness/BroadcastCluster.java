@@ -6,12 +6,9 @@ import static gossipkit.tests.Demands.demandEqual;
 import gossipkit.broadcast.BroadcastProtocol;
 import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.sim.Cluster;
-import gossipkit.sim.SimulationSettings;
 import gossipkit.tests.RuleBroken;
-import gossipkit.tests.Subject;
 import gossipkit.tests.broadcast.harness.Traffic.Cost;
 import gossipkit.tests.protocol.Nodes;
-import gossipkit.tests.protocol.Roles;
 import gossipkit.tests.protocol.SimulatedGroup;
 import gossipkit.tests.story.Names;
 import java.time.Duration;
@@ -19,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /**
  * A simulated cluster of the subject. Its links keep the order of messages: all messages from one member to another take
@@ -27,7 +23,6 @@ import java.util.function.UnaryOperator;
  */
 public final class BroadcastCluster {
 
-    private static final Duration LATENCY = Duration.ofMillis(5);
     /** Longer than any chain of members that wait for each other, each behind several dead ones. */
     private static final Duration REST = Duration.ofSeconds(20);
 
@@ -65,16 +60,12 @@ public final class BroadcastCluster {
                 .plus(config.graftTimeout())
                 .plus(config.retryTimeout())
                 .plusMillis(2L * slowest);
-        SimulationSettings settings = SimulationSettings.of(graph.members(), Subject.seedFor("broadcast cluster"))
-                .withLatency(LATENCY, LATENCY)
-                .withEventBudget(EVENTS_MAX);
-        group = BroadcastAdapter.group(config, settings, Roles.honest(), UnaryOperator.identity())
+        group = BroadcastAdapter.begin("broadcast cluster", graph.members(), config, EVENTS_MAX)
                 .blameEndlessRunOn(endless, AT_REST)
                 .watch(traffic::count);
         group.watch(step ->
                 demand(endless, group.messages() <= MESSAGES_MAX, AT_REST, "more than " + MESSAGES_MAX + " messages"));
         cluster = group.cluster();
-        Subject.began(new BroadcastWords(cluster).run());
         links = new Links(cluster);
         graph.links().forEach(links::add);
         graph.slowDown(cluster);

@@ -7,12 +7,9 @@ import gossipkit.broadcast.BroadcastSettings;
 import gossipkit.net.Bytes;
 import gossipkit.sim.BudgetExhausted;
 import gossipkit.sim.Cluster;
-import gossipkit.sim.SimulationSettings;
 import gossipkit.tests.Measurement;
-import gossipkit.tests.Subject;
 import gossipkit.tests.broadcast.harness.Traffic.Cost;
 import gossipkit.tests.protocol.Nodes;
-import gossipkit.tests.protocol.Roles;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,13 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** A cluster for the guarantees. It knows no rules, and only counts what is delivered and sent. */
 public final class ObservedCluster {
-
-    private static final Duration LATENCY = Duration.ofMillis(5);
 
     /** Several times what a correct class needs, also with timers that do nothing. */
     private static final long EVENTS_MAX = 20_000;
@@ -39,13 +33,9 @@ public final class ObservedCluster {
 
     private ObservedCluster(Graph graph, BroadcastSettings settings) {
         this.graph = graph;
-        SimulationSettings network = SimulationSettings.of(graph.members(), Subject.seedFor("observed cluster"))
-                .withLatency(LATENCY, LATENCY)
-                .withEventBudget(EVENTS_MAX);
-        cluster = BroadcastAdapter.group(settings, network, Roles.honest(), UnaryOperator.identity())
+        cluster = BroadcastAdapter.begin("observed cluster", graph.members(), settings, EVENTS_MAX)
                 .watch(traffic::count)
                 .cluster();
-        Subject.began(new BroadcastWords(cluster).run());
     }
 
     /** Links the members, and plays the script. A flood of messages ends it early. */
