@@ -2,7 +2,6 @@ package gossipkit.tests.repair.harness;
 
 import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
-import java.io.ByteArrayOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
@@ -42,6 +41,13 @@ public final class Tree {
         return children;
     }
 
+    /** The nodes directly above those. The root counts as its own parent. */
+    static SortedSet<String> parentsOf(Collection<String> paths) {
+        SortedSet<String> parents = new TreeSet<>();
+        paths.forEach(path -> parents.add(path.substring(0, Math.max(0, path.length() - 1))));
+        return parents;
+    }
+
     /** Those of the entries that lie in one of these buckets. */
     public static Map<String, Entry> in(Collection<String> buckets, int depth, Map<String, Entry> entries) {
         Map<String, Entry> found = new TreeMap<>(entries);
@@ -74,12 +80,12 @@ public final class Tree {
 
     /** SHA-256 of those hashes, joined; or of any other bytes. */
     public static Bytes sha256(Bytes... parts) {
-        ByteArrayOutputStream joined = new ByteArrayOutputStream();
-        for (Bytes part : parts) {
-            joined.writeBytes(part.toArray());
-        }
         try {
-            return Bytes.of(MessageDigest.getInstance("SHA-256").digest(joined.toByteArray()));
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (Bytes part : parts) {
+                digest.update(part.toArray());
+            }
+            return Bytes.of(digest.digest());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }
