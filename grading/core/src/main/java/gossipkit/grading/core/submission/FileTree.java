@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,14 +18,14 @@ final class FileTree implements SourceTree {
     /** Canvas writes {@code byronada_4711_99001_Gate.java}: the number before the file is that of the upload. */
     private static final Pattern UPLOAD_ID = Pattern.compile("_(\\d{1,18})_$");
 
-    private final SortedMap<String, Path> places;
+    private final Map<String, Path> places;
     private final Map<String, FolderTree> folders = new HashMap<>();
 
     /**
      * @param name the subject's name
      * @param places where each is, by the name that its author gave it; an archive may have been unpacked to a folder
      */
-    FileTree(String name, SortedMap<String, Path> places) throws IOException {
+    FileTree(String name, Map<String, Path> places) throws IOException {
         this.places = places;
         for (Map.Entry<String, Path> place : places.entrySet()) {
             if (Files.isDirectory(place.getValue())) {

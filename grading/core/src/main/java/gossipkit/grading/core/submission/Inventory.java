@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -37,6 +38,7 @@ final class Inventory {
 
     private final String name;
     private final SourceTree top;
+    private final UploadOrder order;
     private final UnpackLimit unpacked;
     private final UnpackLimit scanned;
     private final List<SourceFile> sources = new ArrayList<>();
@@ -50,13 +52,16 @@ final class Inventory {
      * Lists what lies outside of archives.
      *
      * @param name the subject's name
-     * @param unpacked what may still be unpacked of it
+     * @param uploads one folder, archive or Java file, or several files, by the names that their author gave them
      */
-    Inventory(String name, SourceTree top, UnpackLimit unpacked) throws IOException, Ungradable {
+    Inventory(String name, Map<String, Path> uploads) throws IOException, Ungradable {
         this.name = name;
-        this.top = top;
-        this.unpacked = unpacked;
+        this.unpacked = new UnpackLimit(name);
         this.scanned = new UnpackLimit(name);
+        String first = uploads.keySet().iterator().next();
+        this.top =
+                uploads.size() == 1 ? SourceTree.at(first, uploads.get(first), unpacked) : new FileTree(name, uploads);
+        this.order = new UploadOrder(top);
         add(top, 0);
     }
 
@@ -67,7 +72,6 @@ final class Inventory {
      * @param isAnswer whether a file is what its author wants graded
      */
     void openArchives(Predicate<SourceFile> isAnswer) throws IOException, Ungradable {
-        UploadOrder order = new UploadOrder(top);
         for (int depth = 1; depth <= DEPTH_MAX + 1; depth++) {
             List<SourceFile> answers =
                     sources.stream().filter(isAnswer).limit(Limits.SOURCE_FILES).toList();
@@ -81,6 +85,14 @@ final class Inventory {
                 open(path, closed.remove(path), depth);
             }
         }
+    }
+
+    String name() {
+        return name;
+    }
+
+    UploadOrder order() {
+        return order;
     }
 
     List<SourceFile> sources() {

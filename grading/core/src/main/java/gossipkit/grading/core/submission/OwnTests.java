@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Finds the sources of somebody's own tests in a folder, archive or .java file. */
@@ -27,8 +28,7 @@ public final class OwnTests {
         Path path = path(argument);
         String name = SubjectFinder.nameOf(path);
         try {
-            UnpackLimit limit = new UnpackLimit(name);
-            TestSearch search = new TestSearch(name, SubjectFinder.tree(name, path, limit), limit);
+            TestSearch search = new TestSearch(new Inventory(name, Map.of(name, path)));
             return search.find(lab.isPresent() ? lab.get() : labOf(search.labs(), name));
         } catch (IOException e) {
             throw SourceSearch.unreadable(name, e);

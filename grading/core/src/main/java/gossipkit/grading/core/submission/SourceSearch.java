@@ -25,19 +25,12 @@ final class SourceSearch {
 
     private final String name;
     private final Inventory inventory;
-    private final UploadOrder order;
     private final Map<String, String> passedOver = new LinkedHashMap<>();
 
-    /**
-     * For one search.
-     *
-     * @param name the subject's name
-     * @param limit what may still be unpacked of it
-     */
-    SourceSearch(String name, SourceTree tree, UnpackLimit limit) throws IOException, Ungradable {
-        this.name = name;
-        this.inventory = new Inventory(name, tree, limit);
-        this.order = new UploadOrder(tree);
+    /** For one search. */
+    SourceSearch(Inventory inventory) {
+        this.name = inventory.name();
+        this.inventory = inventory;
     }
 
     /**
@@ -73,9 +66,7 @@ final class SourceSearch {
 
     /** The labs whose class somebody has worked on, or else those whose class is there. */
     List<Lab> labs() throws IOException, Ungradable {
-        List<WantedClass> classes = Labs.all().stream()
-                .map(lab -> WantedClass.of(lab, lab.exercise()))
-                .toList();
+        List<WantedClass> classes = WantedClass.ofEach(Labs.all());
         inventory.openArchives(file -> classes.stream().anyMatch(one -> one.isWrittenIn(file)));
         boolean anyWritten = first(classes, WantedClass::isWrittenIn).isPresent();
         return present(classes, anyWritten ? WantedClass::isWrittenIn : WantedClass::mayBeIn)
@@ -114,7 +105,7 @@ final class SourceSearch {
 
     private UsedFiles used(WantedClass wanted, SourceFile main, TypeIndex<SourceFile> helpers)
             throws IOException, Ungradable {
-        return new UsedFiles(name, helpers, order, main).add(wanted.file(), main);
+        return new UsedFiles(inventory, helpers, main).add(wanted.file(), main);
     }
 
     /** An imported lab may ask for classes that its first class does not use. A missing one fails only its tests. */
@@ -172,7 +163,7 @@ final class SourceSearch {
         Lab lab = wanted.lab();
         String expected = SubjectPackage.ofLearners(lab);
         return copies.preferNoBackup()
-                .preferLatest(order)
+                .preferLatest(inventory.order())
                 .prefer(
                         file -> SubjectPackage.isAccepted(lab, file.outline().packageName()),
                         "it is not in the package " + expected)
@@ -189,7 +180,7 @@ final class SourceSearch {
     /** The answer is probably in what cannot be opened if all else is the starter, or an earlier upload of it. */
     private void requireNoBetterOneUnread(WantedClass wanted, SourceFile chosen) throws Ungradable {
         for (Map.Entry<String, Ungradable> problem : inventory.problems().entrySet()) {
-            if (!wanted.isWrittenIn(chosen) || order.replaces(problem.getKey(), chosen.path())) {
+            if (!wanted.isWrittenIn(chosen) || inventory.order().replaces(problem.getKey(), chosen.path())) {
                 throw problem.getValue();
             }
         }

@@ -1,5 +1,8 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -7,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /** Somewhere that sources may lie: a folder, an archive, or single files. */
@@ -42,6 +46,33 @@ interface SourceTree {
     /** The number that the platform gave a file at its top. Later uploads have higher ones. */
     default OptionalLong uploadId(String file) {
         return OptionalLong.empty();
+    }
+
+    /**
+     * What lies at a path.
+     *
+     * @throws UsageError if it is neither a folder, nor an archive, nor a file with Java in it
+     */
+    static SourceTree at(String name, Path path, UnpackLimit limit) throws IOException, Ungradable {
+        if (Files.isDirectory(path)) {
+            return new FolderTree(name, path);
+        }
+        // Nothing that blocks its reader, or never ends.
+        if (Files.isRegularFile(path)) {
+            if (ArchiveReader.isArchive(name)) {
+                return ArchiveTree.of(name, path, limit);
+            }
+            FileTree file = new FileTree(name, Map.of(name, path));
+            if (isJava(name) || mayBeSource(name) && beginsLikeJava(file, name)) {
+                return file;
+            }
+        }
+        throw new UsageError(name + " is neither a folder, nor a zip or .tar.gz, nor a .java file");
+    }
+
+    private static boolean beginsLikeJava(FileTree tree, String file) throws IOException, Ungradable {
+        return Outline.of(TextFile.decode(tree.read(file, Limits.SOURCE_FILE_BYTES)))
+                .beginsLikeJava();
     }
 
     /** At most so many bytes of an ordinary file. They are read in place: an archive may fill half of the heap. */

@@ -4,7 +4,6 @@ import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.OperatingSystem;
-import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -12,7 +11,6 @@ import gossipkit.grading.core.submission.Subject.AtPath;
 import gossipkit.grading.core.submission.Subject.Mutant;
 import gossipkit.grading.core.submission.Subject.Reference;
 import gossipkit.grading.core.submission.Subject.Starter;
-import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -20,7 +18,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Parses the SUBJECT of a command line, and reads the sources that it names. */
@@ -135,41 +132,10 @@ public final class SubjectFinder {
     }
 
     private static SubjectSources search(String name, List<Lab> labs, Path path) throws Ungradable {
-        UnpackLimit limit = new UnpackLimit(name);
         try {
-            return new SourceSearch(name, tree(name, path, limit), limit)
-                    .find(labs.stream()
-                            .map(lab -> WantedClass.of(lab, lab.exercise()))
-                            .toList());
+            return new SourceSearch(new Inventory(name, Map.of(name, path))).find(WantedClass.ofEach(labs));
         } catch (IOException e) {
             throw SourceSearch.unreadable(name, e);
         }
-    }
-
-    /**
-     * What lies at a path.
-     *
-     * @throws UsageError if it is neither a folder, nor an archive, nor a file with Java in it
-     */
-    static SourceTree tree(String name, Path path, UnpackLimit limit) throws IOException, Ungradable {
-        if (Files.isDirectory(path)) {
-            return new FolderTree(name, path);
-        }
-        // Nothing that blocks its reader, or never ends.
-        if (Files.isRegularFile(path)) {
-            if (ArchiveReader.isArchive(name)) {
-                return ArchiveTree.of(name, path, limit);
-            }
-            FileTree file = new FileTree(name, new TreeMap<>(Map.of(name, path)));
-            if (SourceTree.isJava(name) || SourceTree.mayBeSource(name) && beginsLikeJava(file, name)) {
-                return file;
-            }
-        }
-        throw new UsageError(name + " is neither a folder, nor a zip or .tar.gz, nor a .java file");
-    }
-
-    private static boolean beginsLikeJava(FileTree tree, String file) throws IOException, Ungradable {
-        return Outline.of(TextFile.decode(tree.read(file, Limits.SOURCE_FILE_BYTES)))
-                .beginsLikeJava();
     }
 }

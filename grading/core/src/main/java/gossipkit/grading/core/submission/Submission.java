@@ -48,7 +48,7 @@ public record Submission(
      * @throws Ungradable if there are no sources that could be graded
      */
     public SubjectSources read(Lab lab) throws Ungradable {
-        return search(all -> all.find(List.of(WantedClass.of(lab, lab.exercise()))));
+        return open(all -> new SourceSearch(all).find(List.of(WantedClass.of(lab, lab.exercise()))));
     }
 
     /**
@@ -61,7 +61,8 @@ public record Submission(
     public SubjectSources read(Lab lab, String file, String given) throws Ungradable {
         WantedClass wanted =
                 new WantedClass(lab, file.substring(0, file.lastIndexOf('.')), any -> false).withStarter(given);
-        return search(all -> new SubjectSources(name, lab, new TreeMap<>(Map.of(file, all.text(wanted)))));
+        String text = open(all -> new SourceSearch(all).text(wanted));
+        return new SubjectSources(name, lab, new TreeMap<>(Map.of(file, text)));
     }
 
     /**
@@ -70,8 +71,8 @@ public record Submission(
      * @param given its text, which loses against any other copy
      */
     public SubjectSources readChanged(Lab lab, String given) throws Ungradable {
-        return search(
-                all -> all.find(List.of(WantedClass.of(lab, lab.exercise()).withStarter(given))));
+        return open(all -> new SourceSearch(all)
+                .find(List.of(WantedClass.of(lab, lab.exercise()).withStarter(given))));
     }
 
     /**
@@ -80,7 +81,7 @@ public record Submission(
      * @throws Ungradable if there are none that could be graded
      */
     public SubjectSources readTests(Lab lab) throws Ungradable {
-        return open((tree, limit) -> new TestSearch(name, tree, limit).find(lab));
+        return open(all -> new TestSearch(all).find(lab));
     }
 
     /**
@@ -89,7 +90,7 @@ public record Submission(
      * @throws Ungradable if it cannot be opened
      */
     public List<Lab> labs() throws Ungradable {
-        return open((tree, limit) -> new SourceSearch(name, tree, limit).labs());
+        return open(all -> new SourceSearch(all).labs());
     }
 
     /**
@@ -98,19 +99,11 @@ public record Submission(
      * @throws Ungradable if it cannot be opened
      */
     public List<Lab> labsOfTests() throws Ungradable {
-        return open((tree, limit) -> new TestSearch(name, tree, limit).labs());
+        return open(all -> new TestSearch(all).labs());
     }
 
     private interface Reader<T> {
-        T read(SourceTree tree, UnpackLimit limit) throws IOException, Ungradable;
-    }
-
-    private interface Query {
-        SubjectSources ask(SourceSearch search) throws IOException, Ungradable;
-    }
-
-    private SubjectSources search(Query query) throws Ungradable {
-        return open((tree, limit) -> query.ask(new SourceSearch(name, tree, limit)));
+        T read(Inventory all) throws IOException, Ungradable;
     }
 
     private <T> T open(Reader<T> reader) throws Ungradable {
@@ -121,11 +114,7 @@ public record Submission(
             for (Path upload : uploads.values()) {
                 requireOrdinary(upload);
             }
-            UnpackLimit limit = new UnpackLimit(name);
-            SourceTree tree = uploads.size() == 1
-                    ? SubjectFinder.tree(uploads.firstKey(), path(), limit)
-                    : new FileTree(name, uploads);
-            return reader.read(tree, limit);
+            return reader.read(new Inventory(name, uploads));
         } catch (UsageError e) {
             throw new Ungradable(Verdict.NOT_FOUND, name, e.getMessage());
         } catch (IOException | RuntimeException e) {

@@ -34,12 +34,10 @@ final class TestSearch {
 
     private final String name;
     private final Inventory inventory;
-    private final UploadOrder order;
 
-    TestSearch(String name, SourceTree tree, UnpackLimit limit) throws IOException, Ungradable {
-        this.name = name;
-        this.inventory = new Inventory(name, tree, limit);
-        this.order = new UploadOrder(tree);
+    TestSearch(Inventory inventory) throws IOException, Ungradable {
+        this.name = inventory.name();
+        this.inventory = inventory;
         inventory.openArchives(file -> false);
     }
 
@@ -133,7 +131,7 @@ final class TestSearch {
         for (List<SourceFile> copies : byClass.values()) {
             chosen.add(new Copies(name, typeOf(copies.get(0)), copies)
                     .preferNoBackup()
-                    .preferLatest(order)
+                    .preferLatest(inventory.order())
                     .preferPlain()
                     .choose());
         }

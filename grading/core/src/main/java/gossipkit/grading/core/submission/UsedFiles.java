@@ -38,14 +38,13 @@ final class UsedFiles {
     /**
      * Starts with no file in use.
      *
-     * @param subject the subject's name
      * @param helpers the files that may be used
      * @param main the file of the lab's class: packages and folders are relative to it
      */
-    UsedFiles(String subject, TypeIndex<SourceFile> helpers, UploadOrder order, SourceFile main) {
-        this.subject = subject;
+    UsedFiles(Inventory inventory, TypeIndex<SourceFile> helpers, SourceFile main) {
+        this.subject = inventory.name();
         this.helpers = helpers;
-        this.order = order;
+        this.order = inventory.order();
         this.main = main;
         this.reader = new SourceReader(subject);
     }

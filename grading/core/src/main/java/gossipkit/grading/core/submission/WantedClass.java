@@ -4,6 +4,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -27,6 +28,11 @@ record WantedClass(Lab lab, String name, Predicate<SourceFile> isStarter) {
                         part.hasInterface() ? Modifier.isAbstract(method.getModifiers()) : !method.isSynthetic())
                 .count();
         return new WantedClass(lab, part.className(), file -> file.outline().stubs() >= Math.max(1, methods));
+    }
+
+    /** The class of each of those labs, without their bonuses. */
+    static List<WantedClass> ofEach(List<Lab> labs) {
+        return labs.stream().map(lab -> of(lab, lab.exercise())).toList();
     }
 
     /** This class, for learners who were also given that text as a starter. */
