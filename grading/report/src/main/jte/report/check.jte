@@ -26,7 +26,7 @@
 @endif
 @template.piece.failure(check = check)
 @if(check.diagram().isPresent())
-@template.report.drawing(drawing = Drawing.of(check.diagram().get()), name = check.inWords())
+@template.report.drawing(drawing = new Drawing(check.diagram().get()), name = check.inWords())
 @endif
 @template.piece.hints(hints = check.hints(page.hintSteps()))
 @if(check.suspects().areShownWith(page.hintSteps()))

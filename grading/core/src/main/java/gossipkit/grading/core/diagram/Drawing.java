@@ -1,28 +1,40 @@
 package gossipkit.grading.core.diagram;
 
 import gossipkit.grading.core.base.Harmless;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/**
- * A diagram with a place for everything, in pixels.
- *
- * @param diagram what is drawn
- * @param width of the whole
- * @param height of the whole
- * @param lifelines a column for each member
- * @param gaps where lines are left out
- * @param steps the rows
- * @param printed what the subject printed
- */
-public record Drawing(
-        Diagram diagram,
-        int width,
-        int height,
-        List<Lifeline> lifelines,
-        List<Gap> gaps,
-        List<Step> steps,
-        List<Printed> printed) {
+/** A diagram with a place for everything, in pixels. */
+public final class Drawing {
+
+    /** The height of a row. */
+    static final int ROW = 30;
+    /** The height of a printed line. */
+    private static final int PRINTED = 20;
+
+    /** The height of the columns' heads. */
+    private static final int HEAD = 32;
+    /** How much of a row's text is shown; all of it is told in its title. */
+    private static final int TEXT_CHARS_MAX = 56;
+
+    private static final int LAST_CALL_CHARS_MAX = 200;
+
+    private static final int TIME_WIDTH = 104;
+    private static final int PITCH_MIN = 116;
+    private static final int PITCH_MAX = 168;
+    private static final int MARGIN = 32;
+    private static final double CHAR_WIDTH = 7.3;
+
+    private final Diagram diagram;
+    private final List<DiagramRow> rows;
+    private final int columns;
+    private final int pitch;
+    private final int[] ys;
+    private final int height;
+    private final List<Gap> gaps = new ArrayList<>();
+    private final List<Printed> printed = new ArrayList<>();
 
     /**
      * A member's column.
@@ -48,49 +60,134 @@ public record Drawing(
      */
     public record Printed(int y, PrintedLine line) {}
 
-    /** That diagram, with a place for everything. */
-    public static Drawing of(Diagram diagram) {
-        Scale scale = new Scale(diagram);
-        List<DiagramRow> rows = diagram.rows();
-        return new Drawing(
-                diagram,
-                scale.width(),
-                scale.height(),
-                IntStream.range(0, diagram.members().size())
-                        .mapToObj(column -> lifeline(diagram, scale, column))
-                        .toList(),
-                IntStream.range(0, rows.size())
-                        .filter(row -> rows.get(row).leftOutBefore() > 0)
-                        .mapToObj(row -> new Gap(
-                                scale.y(row)
-                                        - Scale.ROW
-                                        - diagram.printedBefore(row).size() * Scale.PRINTED,
-                                rows.get(row).leftOutBefore() + " more lines"))
-                        .toList(),
-                IntStream.range(0, rows.size())
-                        .mapToObj(row -> Step.of(diagram, scale, row))
-                        .toList(),
-                IntStream.range(0, diagram.printed().size())
-                        .mapToObj(line -> new Printed(
-                                scale.printedY(line), diagram.printed().get(line)))
-                        .toList());
+    public Drawing(Diagram diagram) {
+        this.diagram = diagram;
+        rows = diagram.rows();
+        columns = diagram.members().size();
+        int wordLengthMax = Stream.concat(
+                        diagram.members().stream(),
+                        rows.stream().flatMap(row -> row.arrow().stream()).map(arrow -> arrow.label()))
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
+        pitch = Math.min(PITCH_MAX, Math.max(PITCH_MIN, width(wordLengthMax) + MARGIN));
+        ys = new int[rows.size()];
+        int y = HEAD;
+        for (int row = 0; row < ys.length; row++) {
+            if (rows.get(row).leftOutBefore() > 0) {
+                gaps.add(new Gap(y + ROW / 2, rows.get(row).leftOutBefore() + " more lines"));
+                y += ROW;
+            }
+            y = placePrinted(diagram.printedBefore(row), y) + ROW;
+            ys[row] = y - ROW / 2;
+        }
+        height = placePrinted(diagram.printedBefore(ys.length), y) + ROW / 4;
     }
 
-    private static Lifeline lifeline(Diagram diagram, Scale scale, int column) {
+    /** What is shown of the text of that row. */
+    static String text(DiagramRow row) {
+        return Harmless.line(row.text(), row.lastCall() ? LAST_CALL_CHARS_MAX : TEXT_CHARS_MAX);
+    }
+
+    /** Returns where they end. */
+    private int placePrinted(List<PrintedLine> lines, int top) {
+        for (int line = 0; line < lines.size(); line++) {
+            printed.add(new Printed(top + line * PRINTED + PRINTED / 2, lines.get(line)));
+        }
+        return top + lines.size() * PRINTED;
+    }
+
+    public Diagram diagram() {
+        return diagram;
+    }
+
+    public List<Gap> gaps() {
+        return gaps;
+    }
+
+    public List<Printed> printed() {
+        return printed;
+    }
+
+    /** A step for each row. */
+    public List<Step> steps() {
+        return IntStream.range(0, rows.size())
+                .mapToObj(row -> Step.of(this, row))
+                .toList();
+    }
+
+    /** A column for each member. */
+    public List<Lifeline> lifelines() {
+        return IntStream.range(0, columns).mapToObj(this::lifeline).toList();
+    }
+
+    private Lifeline lifeline(int column) {
         StringBuilder path = new StringBuilder();
-        int from = Scale.HEAD;
-        for (int row = 0; row < diagram.rows().size(); row++) {
-            DiagramRow here = diagram.rows().get(row);
-            int to = scale.y(row) + Scale.ROW / 2;
+        int from = HEAD;
+        for (int row = 0; row < rows.size(); row++) {
+            DiagramRow here = rows.get(row);
+            int to = y(row) + ROW / 2;
             if (!here.down().contains(column)) {
                 boolean crash = here.mark() == DiagramRow.CRASH
                         && here.column().filter(c -> c == column).isPresent();
-                path.append("M").append(scale.x(column)).append(' ').append(from);
-                path.append("V").append(crash ? scale.y(row) : to);
+                path.append("M").append(x(column)).append(' ').append(from);
+                path.append("V").append(crash ? y(row) : to);
             }
             from = to;
         }
-        String name = Harmless.line(diagram.members().get(column), scale.charsIn(1));
-        return new Lifeline(scale.x(column), name, path.toString());
+        String name = Harmless.line(diagram.members().get(column), charsBetweenColumns());
+        return new Lifeline(x(column), name, path.toString());
+    }
+
+    int x(int column) {
+        return TIME_WIDTH + column * pitch;
+    }
+
+    int y(int row) {
+        return ys[row];
+    }
+
+    int textX() {
+        // A lone member's messages reach nobody, at its right.
+        return x(columns - 1) + MARGIN + (columns == 1 ? pitch : 0);
+    }
+
+    public int width() {
+        int textLengthMax =
+                rows.stream().mapToInt(row -> text(row).length()).max().orElse(0);
+        int printedLengthMax = printed.stream()
+                .mapToInt(one -> one.line().text().length())
+                .max()
+                .orElse(0);
+        return Math.max(textX() + width(textLengthMax), TIME_WIDTH + width(printedLengthMax)) + MARGIN;
+    }
+
+    public int height() {
+        return height;
+    }
+
+    /** How many characters fit between neighbouring columns. */
+    int charsBetweenColumns() {
+        return (int) ((pitch - MARGIN) / CHAR_WIDTH) + 1;
+    }
+
+    /** Where a message ends that nobody receives: short of the next column. */
+    int nowhere(int from) {
+        boolean last = from == columns - 1 && columns > 1;
+        return x(from) + (last ? -1 : 1) * pitch * 2 / 3;
+    }
+
+    /** Where an instant is that is not before that row. Rows are evenly spaced, so that between two rows is enough. */
+    int yAt(int row, long at) {
+        for (int next = row + 1; next < ys.length; next++) {
+            if (rows.get(next).at() >= at) {
+                return rows.get(next).at() == at ? ys[next] : ys[next] - ROW / 2;
+            }
+        }
+        return height - ROW / 4;
+    }
+
+    private static int width(int chars) {
+        return (int) (chars * CHAR_WIDTH);
     }
 }

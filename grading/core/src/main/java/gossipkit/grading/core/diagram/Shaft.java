@@ -21,19 +21,19 @@ public record Shaft(int fromX, int fromY, int toX, int toY, boolean lost) {
     private static final int HEAD_HALF_WIDTH = 4;
 
     /** To each of its receivers, or to nobody. */
-    static List<Shaft> of(DiagramArrow arrow, Scale scale, int row) {
-        int x = scale.x(arrow.from());
-        int y = scale.y(row);
+    static List<Shaft> of(DiagramArrow arrow, Drawing drawing, int row) {
+        int x = drawing.x(arrow.from());
+        int y = drawing.y(row);
         if (arrow.to().isEmpty()) {
-            return List.of(new Shaft(x, y, scale.nowhere(arrow.from()), y, true));
+            return List.of(new Shaft(x, y, drawing.nowhere(arrow.from()), y, true));
         }
         return IntStream.range(0, arrow.to().size())
                 .mapToObj(i -> {
-                    int toX = scale.x(arrow.to().get(i));
+                    int toX = drawing.x(arrow.to().get(i));
                     int lostX = (int) (x + (toX - x) * LOST_SHARE);
                     int toY = arrow.arrivals().isEmpty()
                             ? y
-                            : scale.yAt(row, arrow.arrivals().get(i));
+                            : drawing.yAt(row, arrow.arrivals().get(i));
                     return arrow.lost() ? new Shaft(x, y, lostX, y, true) : new Shaft(x, y, toX, toY, false);
                 })
                 .toList();

@@ -59,35 +59,36 @@ public record Step(
      */
     public record Label(int x, int y, String text) {}
 
-    static Step of(Diagram diagram, Scale scale, int number) {
+    static Step of(Drawing drawing, int number) {
+        Diagram diagram = drawing.diagram();
         DiagramRow row = diagram.rows().get(number);
         boolean sameTime = number > 0 && diagram.rows().get(number - 1).at() == row.at();
         Optional<DiagramArrow> arrow = row.arrow().filter(sent -> !sent.isToItself());
         boolean input =
                 arrow.flatMap(sent -> row.column().filter(sent.to()::contains)).isPresent();
         List<Shaft> shafts = arrow.stream()
-                .flatMap(sent -> Shaft.of(sent, scale, number).stream())
+                .flatMap(sent -> Shaft.of(sent, drawing, number).stream())
                 .map(shaft -> input ? shaft.endingBeforeMark() : shaft)
                 .toList();
         return new Step(
-                scale.y(number),
+                drawing.y(number),
                 sameTime ? "" : Long.toString(row.at()),
                 title(diagram, row),
-                row.arrow().isPresent() || !Scale.text(row).equals(row.text()),
-                scale.textX(),
-                Scale.text(row),
+                row.arrow().isPresent() || !Drawing.text(row).equals(row.text()),
+                drawing.textX(),
+                Drawing.text(row),
                 row.column()
                         .filter(column -> row.mark() != DiagramRow.LIFE)
-                        .map(column -> new Mark(scale.x(column), row.mark())),
+                        .map(column -> new Mark(drawing.x(column), row.mark())),
                 shafts,
-                arrow.map(sent -> label(sent, shafts.get(0), scale)));
+                arrow.map(sent -> label(sent, shafts.get(0), drawing)));
     }
 
     /** On the first piece of the arrow, above the line. */
-    private static Label label(DiagramArrow arrow, Shaft first, Scale scale) {
+    private static Label label(DiagramArrow arrow, Shaft first, Drawing drawing) {
         int neighbour = arrow.from() + (first.fromX() < first.toX() ? 1 : -1);
-        int x = (scale.x(arrow.from()) + scale.x(neighbour)) / 2;
-        return new Label(x, first.yAt(x) - LIFT, Harmless.line(arrow.label(), scale.charsIn(1)));
+        int x = (drawing.x(arrow.from()) + drawing.x(neighbour)) / 2;
+        return new Label(x, first.yAt(x) - LIFT, Harmless.line(arrow.label(), drawing.charsBetweenColumns()));
     }
 
     private static String title(Diagram diagram, DiagramRow row) {

@@ -66,7 +66,7 @@ class DrawingTest {
         Drawing drawing = drawing(crash, after, after);
 
         assertThat(drawing.lifelines().get(0).path()).endsWith("V" + y(drawing, 0));
-        assertThat(drawing.lifelines().get(1).path()).endsWith("V" + (y(drawing, 2) + Scale.ROW / 2));
+        assertThat(drawing.lifelines().get(1).path()).endsWith("V" + (y(drawing, 2) + Drawing.ROW / 2));
     }
 
     @Test
@@ -83,7 +83,7 @@ class DrawingTest {
     }
 
     private static Drawing drawing(DiagramRow... rows) {
-        return Drawing.of(new Diagram(
+        return new Drawing(new Diagram(
                 "", "ms", List.of("node1", "node2", "node3"), List.of(), List.of(rows), rows.length, List.of()));
     }
 
