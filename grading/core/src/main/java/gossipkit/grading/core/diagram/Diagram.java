@@ -98,12 +98,12 @@ public record Diagram(
 
     /** Drawn with ASCII characters, lines separated by {@code \n}. */
     public String text() {
-        return text(Canvas.WIDTH_MAX);
+        return text(DiagramText.WIDTH_MAX);
     }
 
     /** The same with its texts wrapped for a screen with so many columns. */
     public String text(int columns) {
-        return new DiagramText(this, Math.min(columns, Canvas.WIDTH_MAX)).draw();
+        return new DiagramText(this, Math.min(columns, DiagramText.WIDTH_MAX)).draw();
     }
 
     /** How many lines it has as text. */

@@ -52,7 +52,7 @@ final class DiagramReader {
 
     private static Selection select(List<Row> rows, boolean whole, Optional<String> about) {
         int rowsMax = whole ? Diagram.WHOLE_ROWS_MAX : Diagram.LINES_MAX - HEAD_LINES;
-        return new Selection(rows, rowsMax, Canvas.MEMBERS_MAX, about);
+        return new Selection(rows, rowsMax, about);
     }
 
     private String unknown() {

@@ -30,10 +30,9 @@ final class Selection {
     /**
      * @param all the rows of a run
      * @param rowsMax for how many there is room
-     * @param membersMax for how many columns there is room
      * @param about the member in question, or none if all are
      */
-    Selection(List<Row> all, int rowsMax, int membersMax, Optional<String> about) {
+    Selection(List<Row> all, int rowsMax, Optional<String> about) {
         this.rows = new ArrayList<>(all);
         this.rowsMax = rowsMax;
         if (rows.size() > rowsMax) {
@@ -44,7 +43,7 @@ final class Selection {
             about.ifPresent(member -> leaveOut(row -> !row.isAbout(member), "line about others", "lines about others"));
             leaveOut(Row::isQuiet, rowsMax, "quiet Ping or Ack", "quiet Pings and Acks");
         }
-        members = chosen(about, membersMax);
+        members = chosen(about);
         if (!fits) {
             leaveOut(row -> !row.isSeenBy(members), "line of other members", "lines of other members");
             Set<Object> told = new HashSet<>();
@@ -91,7 +90,7 @@ final class Selection {
     /**
      * That in question, then those that play a part of their own, the last first, then those that are told with others.
      */
-    private List<String> chosen(Optional<String> about, int membersMax) {
+    private List<String> chosen(Optional<String> about) {
         Set<String> busy = new LinkedHashSet<>(about.stream().toList());
         for (int i = rows.size() - 1; i >= 0; i--) {
             busy.addAll(rows.get(i).protagonists());
@@ -100,8 +99,10 @@ final class Selection {
             busy.addAll(rows.get(i).members());
         }
         busy.retainAll(rows.stream().flatMap(row -> row.members().stream()).toList());
-        return new ArrayList<>(
-                busy.stream().limit(membersMax).sorted(Names.BY_NAME).toList());
+        return new ArrayList<>(busy.stream()
+                .limit(DiagramText.MEMBERS_MAX)
+                .sorted(Names.BY_NAME)
+                .toList());
     }
 
     private void leaveOut(Predicate<Row> which, String one, String many) {
