@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.LocalObject;
 import gossipkit.swim.AdvancedMembershipProtocol;
@@ -32,7 +33,7 @@ public final class AdvancedSpecimen extends Specimen implements AdvancedMembersh
     }
 
     /** A subject that does nothing, with that bonus. */
-    public static LoadedSubject with(Bonus bonus) {
+    public static LoadedSubject with(Bonus<Instances> bonus) {
         return new LoadedSubject("specimen", Swim.LAB, Isolation.NONE, idle().instances(), bonus, new Budget());
     }
 

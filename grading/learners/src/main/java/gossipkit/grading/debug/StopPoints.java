@@ -1,6 +1,5 @@
 package gossipkit.grading.debug;
 
-import gossipkit.grading.core.submission.CompiledBonus;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.host.DebugStop;
 import org.objectweb.asm.Opcodes;
@@ -29,9 +28,7 @@ final class StopPoints {
     private StopPoints() {}
 
     static CompiledSubject in(CompiledSubject subject) {
-        CompiledBonus bonus = subject.bonus();
-        return subject.rewritten(StopPoints::addTo)
-                .with(new CompiledBonus(bonus.subject().map(StopPoints::in), bonus.problem()));
+        return subject.rewritten(StopPoints::addTo).with(subject.bonus().map(StopPoints::in));
     }
 
     private static void addTo(ClassNode type) {

@@ -101,7 +101,7 @@ class BoxesTest {
         SubjectSources sources = found.sources(kit, port);
         RemoteInstances members = new RemoteInstances(
                 Hosts.startedBy(Jvm.host(box, jar)), Ungated.compile(sources), Swim.LAB.exercise(), new Budget());
-        return new LoadedSubject(entry, Swim.LAB, Isolation.NONE, members, Bonus.NONE, new Budget());
+        return new LoadedSubject(entry, Swim.LAB, Isolation.NONE, members, Bonus.none(), new Budget());
     }
 
     private static MembershipProtocol member(LoadedSubject subject) {

@@ -177,7 +177,7 @@ abstract class HostileCorpus {
         RemoteInstances members =
                 new RemoteInstances(Hosts.startedBy(host()), compiled, Swim.LAB.exercise(), new Budget());
         try (LoadedSubject loaded =
-                new LoadedSubject(entry.name(), Swim.LAB, subjects.isolation(), members, Bonus.NONE, new Budget())) {
+                new LoadedSubject(entry.name(), Swim.LAB, subjects.isolation(), members, Bonus.none(), new Budget())) {
             return UNGATED.grade(loaded, SEED, Optional.empty());
         }
     }

@@ -53,7 +53,7 @@ class BonusGradeTest {
     private static final Supplier<List<GossipAction>> TODO = () -> {
         throw new UnsupportedOperationException("TODO B1: antiEntropySync");
     };
-    private static final GradeReport BASE = grade(AdvancedSpecimen.with(Bonus.NONE), Optional.empty());
+    private static final GradeReport BASE = grade(AdvancedSpecimen.with(Bonus.none()), Optional.empty());
 
     private static GradeReport grade(LoadedSubject subject, Optional<Item> item) {
         return new Grader(Swim.checks(BonusSpecimens.ALL, List.of()), QUICK).grade(subject, 1, item);
@@ -141,7 +141,7 @@ class BonusGradeTest {
         GradeReport report = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly())
                 .grade(finished, 1, Optional.empty());
 
-        assertThat(finished.bonus().instances()).isPresent();
+        assertThat(finished.bonus().usable()).isPresent();
         assertThat(report.score()).hasToString("100.0");
         assertThat(report.bonusItems()).isEmpty();
         assertThat(report.bonusProblem()).isEmpty();
@@ -182,7 +182,7 @@ class BonusGradeTest {
 
     @Test
     void whoAsksForAnItemOfABonusThatIsNotThereIsToldSo() {
-        GradeReport report = grade(AdvancedSpecimen.with(Bonus.NONE), Optional.of(Swim.item("auto_tune")));
+        GradeReport report = grade(AdvancedSpecimen.with(Bonus.none()), Optional.of(Swim.item("auto_tune")));
 
         assertThat(report.bonusProblem()).contains("there is no AdvancedGossipProtocol");
         assertThat(report.passed()).isFalse();

@@ -50,9 +50,9 @@ class RandomAnswersTest {
                 reference.instances().makeAs(MembershipProtocol.class, arguments),
                 oneIn,
                 random.split()));
-        Bonus bonus = Bonus.of(arguments -> new LocalObject(RandomAnswers.of(
+        Bonus<Instances> bonus = Bonus.of(arguments -> new LocalObject(RandomAnswers.of(
                 AdvancedMembershipProtocol.class,
-                reference.bonus().instances().orElseThrow().makeAs(AdvancedMembershipProtocol.class, arguments),
+                reference.bonus().usable().orElseThrow().makeAs(AdvancedMembershipProtocol.class, arguments),
                 oneIn,
                 random.split())));
         return new LoadedSubject("random", Swim.LAB, Isolation.NONE, members, bonus, new Budget());

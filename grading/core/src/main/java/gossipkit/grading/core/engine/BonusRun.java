@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.submission.Bonus;
+import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,7 @@ final class BonusRun {
      * @param progress told about each check that has ended, those of the base before it counted
      */
     Result of(LoadedSubject subject, long seed, Progress progress) {
-        if (subject.bonus().instances().isEmpty()) {
+        if (subject.bonus().usable().isEmpty()) {
             return Result.without(subject.bonus().problem());
         }
         try {
@@ -60,7 +61,7 @@ final class BonusRun {
             before += essential.checks().size();
             SuiteResult others = suite.run(subject, seed, checks(false), after(before, progress));
             Optional<String> impure =
-                    Grader.findForbidden(subject.bonus().instances().get());
+                    Grader.findForbidden(subject.bonus().usable().get());
             return impure.isPresent() ? Result.without(impure) : joined(essential, others);
         } catch (GraderFault fault) {
             return Result.without(Optional.of("the grader itself failed: " + Grader.told(fault)));
@@ -69,11 +70,11 @@ final class BonusRun {
 
     /** What is to say of the bonus, if nothing but that item is graded. */
     static Result alone(LoadedSubject subject, Item item) {
-        Bonus bonus = subject.bonus();
-        return item.bonus() && bonus.instances().isEmpty()
+        Bonus<Instances> bonus = subject.bonus();
+        return item.bonus() && bonus.usable().isEmpty()
                 ? Result.without(bonus.problem()
                         .or(() -> subject.lab().bonus().map(part -> "there is no " + part.className())))
-                : Result.without(bonus.instances().filter(any -> item.bonus()).flatMap(Grader::findForbidden));
+                : Result.without(bonus.usable().filter(any -> item.bonus()).flatMap(Grader::findForbidden));
     }
 
     private List<CheckInfo> checks(boolean essential) {

@@ -33,7 +33,7 @@ final class CoverageRuns {
 
     /** The probes that the run reaches; empty if it has another outcome this time. */
     Optional<BitSet> of(CheckInfo check, List<Object> arguments, Outcome expected) throws CopyLostException {
-        Instances instances = check.item().bonus() ? copy.bonus().instances().orElseThrow() : copy.instances();
+        Instances instances = check.item().bonus() ? copy.bonus().usable().orElseThrow() : copy.instances();
         Binding.bind(recorded, seed);
         try {
             // In this process, a run that hung may have left probes marked as reached.

@@ -187,8 +187,8 @@ public final class Grader {
 
     /** Those that were asked for; of the bonus only if there is one. */
     private List<CheckInfo> runnable(LoadedSubject subject, Optional<Item> item) {
-        boolean missing = item.map(Item::bonus).orElse(false)
-                && subject.bonus().instances().isEmpty();
+        boolean missing =
+                item.map(Item::bonus).orElse(false) && subject.bonus().usable().isEmpty();
         return missing ? List.of() : checks(item);
     }
 

@@ -60,7 +60,7 @@ public final class MutationAnalysis {
     public MutationAnalysis(CheckCatalogue catalogue, LoadedSubject original, LoadedSubject probed, long seed) {
         this.original = original;
         this.player = new SamplePlayer(seed, new KillSwitch(KillSwitch.limit()));
-        List<CheckInfo> checks = original.bonus().instances().isPresent() ? catalogue.checks() : catalogue.base();
+        List<CheckInfo> checks = original.bonus().usable().isPresent() ? catalogue.checks() : catalogue.base();
         SuiteResult result =
                 new Suite(catalogue, SuiteSettings.explaining()).run(original, seed, checks, Progress.NONE);
         for (CheckResult check : result.checks()) {

@@ -10,7 +10,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Suspects;
-import gossipkit.grading.core.submission.CompiledBonus;
+import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Origin;
@@ -109,18 +109,18 @@ final class SuspectSearch {
     /** Empty if the subject cannot run with probes. */
     private Optional<Suspects> find(Origin origin, Evidence evidence) {
         boolean bonus = evidence.shown().check().item().bonus();
-        CompiledSubject classes = bonus ? origin.compiled().bonus().subject().orElseThrow() : origin.compiled();
+        CompiledSubject classes = bonus ? origin.compiled().bonus().usable().orElseThrow() : origin.compiled();
         Optional<Probes> probes = Probes.in(classes, origin.sources().files().keySet());
         if (probes.isEmpty()) {
             return Optional.empty();
         }
         CompiledSubject probed = probes.get().subject();
-        CompiledBonus second = bonus ? new CompiledBonus(Optional.of(probed), Optional.empty()) : CompiledBonus.NONE;
+        Bonus<CompiledSubject> second = bonus ? Bonus.of(probed) : Bonus.none();
         // The subject has printed the same before.
         PrintedOutput dropped = new PrintedOutput();
         try (dropped;
                 LoadedSubject copy = origin.loader().load(probed.with(second))) {
-            if (bonus && copy.bonus().instances().isEmpty()) {
+            if (bonus && copy.bonus().usable().isEmpty()) {
                 return Optional.empty();
             }
             long seed = evidence.shown().token().orElseThrow().seed();

@@ -2,7 +2,7 @@ package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.process.ChildProcess;
-import gossipkit.grading.core.submission.CompiledBonus;
+import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.LeftOut;
@@ -47,7 +47,7 @@ final class CompilerProcess implements AutoCloseable {
      */
     CompiledSubject compile(SubjectSources sources) throws Ungradable {
         CompiledSubject base = compile(CompilerHost.BASE, sources.base());
-        return base.with(CompiledBonus.of(sources, all -> compile(CompilerHost.BONUS, all)));
+        return base.with(Bonus.in(sources).then(all -> compile(CompilerHost.BONUS, all)));
     }
 
     private CompiledSubject compile(int kind, SubjectSources sources) throws Ungradable {

@@ -4,7 +4,6 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LinkedSubject;
@@ -106,8 +105,8 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
                                         .open(budget)))
                         : new RemoteInstances(hosts, compiled, lab.exercise(), budget),
                 compiled.bonus()
-                        .load(bonus -> Bonus.of(
-                                new RemoteInstances(hosts, bonus, lab.bonus().orElseThrow(), budget))),
+                        .map(bonus ->
+                                new RemoteInstances(hosts, bonus, lab.bonus().orElseThrow(), budget)),
                 budget);
     }
 

@@ -19,7 +19,7 @@ import org.objectweb.asm.tree.ClassNode;
  * @param bonus its expert part, compiled apart
  */
 public record CompiledSubject(
-        String name, Lab lab, String packageName, SortedMap<String, byte[]> classes, CompiledBonus bonus) {
+        String name, Lab lab, String packageName, SortedMap<String, byte[]> classes, Bonus<CompiledSubject> bonus) {
 
     /** Copies the map. */
     public CompiledSubject {
@@ -28,11 +28,11 @@ public record CompiledSubject(
 
     /** One without the expert part. */
     public CompiledSubject(String name, Lab lab, String packageName, SortedMap<String, byte[]> classes) {
-        this(name, lab, packageName, classes, CompiledBonus.NONE);
+        this(name, lab, packageName, classes, Bonus.none());
     }
 
     /** The same with that expert part. */
-    public CompiledSubject with(CompiledBonus other) {
+    public CompiledSubject with(Bonus<CompiledSubject> other) {
         return new CompiledSubject(name, lab, packageName, classes, other);
     }
 

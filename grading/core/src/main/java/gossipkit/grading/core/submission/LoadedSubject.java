@@ -22,19 +22,20 @@ public record LoadedSubject(
         Lab lab,
         Isolation isolation,
         Instances instances,
-        Bonus bonus,
+        Bonus<Instances> bonus,
         Budget budget,
         Optional<Origin> origin)
         implements AutoCloseable {
 
     /** One whose sources are not known. */
-    public LoadedSubject(String name, Lab lab, Isolation isolation, Instances instances, Bonus bonus, Budget budget) {
+    public LoadedSubject(
+            String name, Lab lab, Isolation isolation, Instances instances, Bonus<Instances> bonus, Budget budget) {
         this(name, lab, isolation, instances, bonus, budget, Optional.empty());
     }
 
     /** One in this process, without the second class, that has used up nothing yet. */
     public LoadedSubject(String name, Lab lab, Instances instances) {
-        this(name, lab, Isolation.NONE, instances, Bonus.NONE, new Budget());
+        this(name, lab, Isolation.NONE, instances, Bonus.none(), new Budget());
     }
 
     /** Loads what those sources were compiled to. */
@@ -52,7 +53,7 @@ public record LoadedSubject(
 
     /** What makes the objects of that part. Ask for the bonus only if the subject has a usable one. */
     public Instances instancesOf(Part part) {
-        return part == lab.exercise() ? instances : bonus.instances().orElseThrow();
+        return part == lab.exercise() ? instances : bonus.usable().orElseThrow();
     }
 
     /** This subject with a wrapper around each part; none in an imported lab, whose tests call it directly. */
@@ -60,33 +61,33 @@ public record LoadedSubject(
         if (lab.isImported()) {
             return this;
         }
-        Optional<Instances> ofBonus =
-                bonus.instances().map(own -> wrapper.apply(own, lab.bonus().orElseThrow()));
+        Bonus<Instances> ofBonus =
+                bonus.map(own -> wrapper.apply(own, lab.bonus().orElseThrow()));
         Instances ofBase = wrapper.apply(instances, lab.exercise());
-        return new LoadedSubject(name, lab, isolation, ofBase, new Bonus(ofBonus, bonus.problem()), budget);
+        return new LoadedSubject(name, lab, isolation, ofBase, ofBonus, budget);
     }
 
     /** How many round trips through a pipe it has cost so far, with its bonus. */
     public long roundTrips() {
         return instances.roundTrips()
-                + bonus.instances().map(Instances::roundTrips).orElse(0L);
+                + bonus.usable().map(Instances::roundTrips).orElse(0L);
     }
 
     /** A run is over, see {@link Instances#endRun()}. */
     public void endRun() {
         instances.endRun();
-        bonus.instances().ifPresent(Instances::endRun);
+        bonus.usable().ifPresent(Instances::endRun);
     }
 
     /** A run was given up, see {@link Instances#abandonRun()}. */
     public void abandonRun() {
         instances.abandonRun();
-        bonus.instances().ifPresent(Instances::abandonRun);
+        bonus.usable().ifPresent(Instances::abandonRun);
     }
 
     @Override
     public void close() {
         instances.close();
-        bonus.instances().ifPresent(Instances::close);
+        bonus.usable().ifPresent(Instances::close);
     }
 }

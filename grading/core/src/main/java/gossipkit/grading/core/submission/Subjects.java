@@ -110,7 +110,7 @@ public final class Subjects implements SubjectLoader {
      */
     public CompiledSubject compile(SubjectSources sources) throws Ungradable {
         CompiledSubject base = compileTogether(sources.base());
-        return base.with(CompiledBonus.of(sources, this::compileTogether));
+        return base.with(Bonus.in(sources).then(this::compileTogether));
     }
 
     /**
@@ -155,7 +155,7 @@ public final class Subjects implements SubjectLoader {
                 lab,
                 Isolation.NONE,
                 new SubjectClass(compiled, lab.exercise()).load(),
-                compiled.bonus().load(this::loadBonus),
+                compiled.bonus().then(this::loadBonus),
                 new Budget());
     }
 
@@ -165,8 +165,8 @@ public final class Subjects implements SubjectLoader {
      * @param compiled what {@link #compileTogether} made
      * @throws Ungradable if there is no usable second class among the classes
      */
-    public Bonus loadBonus(CompiledSubject compiled) throws Ungradable {
-        return Bonus.of(new SubjectClass(compiled, compiled.lab().bonus().orElseThrow()).load());
+    public Instances loadBonus(CompiledSubject compiled) throws Ungradable {
+        return new SubjectClass(compiled, compiled.lab().bonus().orElseThrow()).load();
     }
 
     /** The given types of an imported lab replace the submission's own. They pass the gate too, since it can call them. */

@@ -75,7 +75,7 @@ class HostFaultTest {
         Budget budget = new Budget();
         RemoteInstances members = new RemoteInstances(Hosts.startedBy(host), reference, Swim.LAB.exercise(), budget);
         try (LoadedSubject subject =
-                new LoadedSubject("right", Swim.LAB, Isolation.NONE, members, Bonus.NONE, budget)) {
+                new LoadedSubject("right", Swim.LAB, Isolation.NONE, members, Bonus.none(), budget)) {
             return new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly())
                     .grade(subject, 1, Optional.of(Swim.item("leave")), progress);
         }

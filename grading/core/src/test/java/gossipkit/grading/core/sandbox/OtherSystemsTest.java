@@ -59,7 +59,7 @@ class OtherSystemsTest {
         Budget budget = new Budget();
         RemoteInstances instances = new RemoteInstances(hosts, endless(lab), lab.exercise(), budget);
 
-        try (LoadedSubject subject = new LoadedSubject("kim", lab, Isolation.NONE, instances, Bonus.NONE, budget)) {
+        try (LoadedSubject subject = new LoadedSubject("kim", lab, Isolation.NONE, instances, Bonus.none(), budget)) {
             GradeReport report = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly())
                     .grade(subject, 1, Optional.of(lab.items().get(0)));
 

@@ -51,7 +51,7 @@ public final class BonusSources {
     }
 
     public static AdvancedMembershipProtocol member(LoadedSubject subject) {
-        return member(subject.bonus().instances().orElseThrow());
+        return member(subject.bonus().usable().orElseThrow());
     }
 
     public static AdvancedMembershipProtocol member(Instances bonus) {

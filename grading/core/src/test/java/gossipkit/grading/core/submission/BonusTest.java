@@ -78,7 +78,7 @@ class BonusTest {
 
         assertThat(compiled.classes()).containsExactlyEntriesOf(alone);
         assertThat(baseMember(loaded)).isNotNull();
-        assertThat(loaded.bonus().instances()).isEmpty();
+        assertThat(loaded.bonus().usable()).isEmpty();
         assertThat(loaded.bonus().problem()).get().asString().contains(reason);
     }
 
@@ -86,7 +86,7 @@ class BonusTest {
     void noFileIsNoBonusAndNothingIsSaid() throws Ungradable {
         LoadedSubject loaded = subjects.load(subjects.compile(Sources.subject(Sources.doNothing())));
 
-        assertThat(loaded.bonus()).isEqualTo(Bonus.NONE);
+        assertThat(loaded.bonus()).isEqualTo(Bonus.none());
     }
 
     @Test

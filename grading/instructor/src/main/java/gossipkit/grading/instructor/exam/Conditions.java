@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.submission.CompiledBonus;
+import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -44,8 +44,7 @@ final class Conditions {
     /** @throws Ungradable if a method has no room left */
     Conditions(SubjectSources sources, CompiledSubject compiled) throws Ungradable {
         try {
-            prepared =
-                    compiled.with(CompiledBonus.NONE).rewritten(type -> prepare(type, sources, compiled.packageName()));
+            prepared = compiled.with(Bonus.none()).rewritten(type -> prepare(type, sources, compiled.packageName()));
         } catch (MethodTooLargeException | ClassTooLargeException e) {
             throw new Ungradable(Verdict.NOT_COMPILED, sources.name(), e.getMessage());
         }

@@ -33,7 +33,7 @@ final class ChangedLines {
     /** @param reference the text of each file, by its name */
     static Set<Place> of(Map<String, String> reference, Origin mutant) {
         Map<String, String> files = mutant.sources().files();
-        CompiledSubject classes = mutant.compiled().bonus().subject().orElse(mutant.compiled());
+        CompiledSubject classes = mutant.compiled().bonus().usable().orElse(mutant.compiled());
         Set<Place> probed = Set.copyOf(
                 Probes.in(classes, files.keySet()).map(Probes::places).orElse(List.of()));
         Listing listing = new Listing(files);

@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.mutation;
 import gossipkit.grading.core.engine.MutationAnalysis;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
-import gossipkit.grading.core.submission.CompiledBonus;
+import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -11,7 +11,6 @@ import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Runs the checks on PIT's mutants of one correct class, in this process, and under the limits of a grade. */
 final class PitRun {
@@ -61,7 +60,6 @@ final class PitRun {
     }
 
     private LoadedSubject load(CompiledSubject classes) throws Ungradable {
-        return subjects.load(
-                sources.hasBonus() ? classes.with(new CompiledBonus(Optional.of(classes), Optional.empty())) : classes);
+        return subjects.load(sources.hasBonus() ? classes.with(Bonus.of(classes)) : classes);
     }
 }
