@@ -1,20 +1,18 @@
 package gossipkit.grading.core.result;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
-import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -24,14 +22,32 @@ import java.util.stream.Stream;
 
 /**
  * Writes a record of a sealed interface as its name and its components: {@code ["Claim",2,"SUSPECT"]}. Tokens of earlier
- * releases have a row without a name in its place, which the interface's method {@code ofRow} turns into a step.
+ * releases have a row without a name in its place, which the interface's method {@code ofRow} turns into a step. Any other
+ * record is an array of its components alone.
  */
-final class NamedSteps {
+final class NamedSteps extends JacksonAnnotationIntrospector {
 
-    private NamedSteps() {}
+    private static final long serialVersionUID = 1L;
 
-    static SimpleModule module() {
-        return new SimpleModule().setSerializerModifier(new Writing()).setDeserializerModifier(new Reading());
+    @Override
+    public JsonFormat.Value findFormat(Annotated annotated) {
+        return annotated.getRawType().isRecord()
+                ? JsonFormat.Value.forShape(JsonFormat.Shape.ARRAY)
+                : super.findFormat(annotated);
+    }
+
+    @Override
+    public Object findSerializer(Annotated annotated) {
+        return annotated instanceof AnnotatedClass && isNamed(annotated.getRawType())
+                ? new Writer()
+                : super.findSerializer(annotated);
+    }
+
+    @Override
+    public Object findDeserializer(Annotated annotated) {
+        Class<?> type = annotated.getRawType();
+        boolean isStep = type.isInterface() && type.isSealed() || isNamed(type);
+        return annotated instanceof AnnotatedClass && isStep ? new Reader(type) : super.findDeserializer(annotated);
     }
 
     private static boolean isNamed(Class<?> type) {
@@ -42,29 +58,6 @@ final class NamedSteps {
         return type.isSealed()
                 ? Stream.of(type.getPermittedSubclasses()).flatMap(NamedSteps::recordsOf)
                 : Stream.of(type);
-    }
-
-    private static final class Writing extends BeanSerializerModifier {
-
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public JsonSerializer<?> modifySerializer(
-                SerializationConfig config, BeanDescription bean, JsonSerializer<?> usual) {
-            return isNamed(bean.getBeanClass()) ? new Writer() : usual;
-        }
-    }
-
-    private static final class Reading extends BeanDeserializerModifier {
-
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public JsonDeserializer<?> modifyDeserializer(
-                DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> usual) {
-            Class<?> type = bean.getBeanClass();
-            return type.isInterface() && type.isSealed() || isNamed(type) ? new Reader(type) : usual;
-        }
     }
 
     private static final class Writer extends JsonSerializer<Object> {

@@ -1,7 +1,6 @@
 package gossipkit.grading.core.result;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
@@ -10,8 +9,6 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.UsageError;
@@ -31,8 +28,7 @@ import java.util.Optional;
 public final class SampleJson {
 
     private static final ObjectMapper MAPPER = JsonMapper.builder()
-            .annotationIntrospector(new RecordsAsArrays())
-            .addModule(NamedSteps.module())
+            .annotationIntrospector(new NamedSteps())
             .disable(MapperFeature.AUTO_DETECT_GETTERS, MapperFeature.AUTO_DETECT_IS_GETTERS)
             .visibility(PropertyAccessor.FIELD, Visibility.ANY)
             // Generated strings may hold half a surrogate pair, which UTF-8 cannot.
@@ -95,17 +91,5 @@ public final class SampleJson {
 
     private static UsageError doesNotFit() {
         return new UsageError("the replay token does not fit its check: it comes from another version of the kit");
-    }
-
-    private static final class RecordsAsArrays extends JacksonAnnotationIntrospector {
-
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public JsonFormat.Value findFormat(Annotated annotated) {
-            return annotated.getRawType().isRecord()
-                    ? JsonFormat.Value.forShape(JsonFormat.Shape.ARRAY)
-                    : super.findFormat(annotated);
-        }
     }
 }
