@@ -24,17 +24,14 @@ public interface Instances extends AutoCloseable {
     InvocationHandler make(Object... arguments) throws Throwable;
 
     /**
-     * Makes one, to be called as what it implements. A {@link LocalObject} is called directly.
+     * Makes one, to be called as what it implements.
      *
      * @param type the interface
      */
     default <T> T makeAs(Class<T> type, Object... arguments) {
         try {
             InvocationHandler object = make(arguments);
-            return type.cast(
-                    object instanceof LocalObject local
-                            ? local.itself()
-                            : Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, object));
+            return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, object));
         } catch (Throwable thrown) {
             throw AsItIs.thrown(thrown);
         }

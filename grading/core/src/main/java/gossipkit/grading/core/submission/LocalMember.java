@@ -4,6 +4,7 @@ import gossipkit.grading.remote.host.Footprint;
 import gossipkit.grading.remote.host.Statics;
 import gossipkit.grading.remote.host.SubmissionLoader;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 
 /**
@@ -14,16 +15,15 @@ import java.lang.reflect.Method;
  * @param statics its static fields
  * @param submission its classes
  */
-public record LocalMember(LocalObject object, Statics statics, SubmissionLoader submission)
-        implements InvocationHandler {
+public record LocalMember(Object object, Statics statics, SubmissionLoader submission) implements InvocationHandler {
 
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         statics.enter();
         try {
-            return Footprint.isAskedBy(method)
-                    ? statics.footprintOf(object.itself())
-                    : object.invoke(proxy, method, arguments);
+            return Footprint.isAskedBy(method) ? statics.footprintOf(object) : method.invoke(object, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
         } finally {
             submission.observations().requireAllowed();
         }

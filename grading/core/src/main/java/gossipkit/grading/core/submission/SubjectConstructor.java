@@ -58,7 +58,7 @@ final class SubjectConstructor implements Instances {
         Statics statics = submission.newMember(otherOrder);
         statics.enter();
         try {
-            return new LocalMember(new LocalObject((Object) constructor.invokeExact(own)), statics, submission);
+            return new LocalMember((Object) constructor.invokeExact(own), statics, submission);
         } catch (LinkageError e) {
             // A static initialiser throws once; from then on the JVM only says that the class is unusable.
             unusable = e;

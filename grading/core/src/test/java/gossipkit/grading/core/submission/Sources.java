@@ -44,7 +44,6 @@ public final class Sources {
     static ClassLoader loaderOf(Object member) {
         return ((LocalMember) Proxy.getInvocationHandler(member))
                 .object()
-                .itself()
                 .getClass()
                 .getClassLoader();
     }
