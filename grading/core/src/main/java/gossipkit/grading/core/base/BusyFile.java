@@ -6,6 +6,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.commons.io.function.IORunnable;
 
 /**
  * Windows does not move, replace or delete a file that another program has open. A virus scanner opens each new file,
@@ -18,25 +19,19 @@ public final class BusyFile {
 
     private BusyFile() {}
 
-    /** Moves, replaces or deletes a file. */
-    @FunctionalInterface
-    public interface Change {
-        void apply() throws IOException;
-    }
-
     /**
      * Makes that change as soon as the file is free.
      *
      * @throws IOException if it fails for another reason, or for two seconds
      */
-    public static void retry(Change change) throws IOException {
+    public static void retry(IORunnable change) throws IOException {
         retry(change, TRIES);
     }
 
-    static void retry(Change change, int tries) throws IOException {
+    static void retry(IORunnable change, int tries) throws IOException {
         for (int tried = 1; ; tried++) {
             try {
-                change.apply();
+                change.run();
                 return;
             } catch (FileSystemException refused) {
                 if (tried == tries || !mayBeOpen(refused)) {

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOConsumer;
 
 /** Where classes were loaded from. */
 public final class CodeSources {
@@ -43,14 +44,14 @@ public final class CodeSources {
         return classes;
     }
 
-    /** Reads the classes at one place of the class path, whether it is a jar or a folder. */
-    public static void read(Path place, Reader reader) throws IOException {
+    /** Gives the reader the top folder of one place of the class path, whether that is a jar or a folder. */
+    public static void read(Path place, IOConsumer<Path> reader) throws IOException {
         if (Files.isDirectory(place)) {
-            reader.read(place);
+            reader.accept(place);
             return;
         }
         try (FileSystem jar = FileSystems.newFileSystem(place)) {
-            reader.read(jar.getPath("/"));
+            reader.accept(jar.getPath("/"));
         }
     }
 
@@ -74,13 +75,5 @@ public final class CodeSources {
             }
         });
         return contents;
-    }
-
-    /** Does something with a tree of classes. */
-    @FunctionalInterface
-    public interface Reader {
-
-        /** The root is the folder of the package without a name. */
-        void read(Path root) throws IOException;
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.apache.commons.io.function.IOConsumer;
 
 /** Where reports go: each file appears whole or not at all. */
 public final class OutputFolder {
@@ -84,14 +85,14 @@ public final class OutputFolder {
      * @param content makes the file at the path that it is given, where there is none
      * @throws UsageError if it cannot be written
      */
-    public void write(String name, Content content) {
+    public void write(String name, IOConsumer<Path> content) {
         Path file = folder.resolve(name);
         try {
             // Not createTempFile: its files are for their owner only, and reports are for others to read.
             Path unfinished = folder.resolve(name + ".tmp");
             try {
                 Files.deleteIfExists(unfinished);
-                content.writeTo(unfinished);
+                content.accept(unfinished);
                 BusyFile.retry(() -> move(unfinished, file));
             } finally {
                 Files.deleteIfExists(unfinished);
@@ -112,14 +113,6 @@ public final class OutputFolder {
         } catch (IOException e) {
             throw unwritable(folder.resolve(name), e);
         }
-    }
-
-    /** The content of a file. */
-    @FunctionalInterface
-    public interface Content {
-
-        /** Makes that file. */
-        void writeTo(Path file) throws IOException;
     }
 
     private static void move(Path from, Path to) throws IOException {

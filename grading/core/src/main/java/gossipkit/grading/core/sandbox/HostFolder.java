@@ -1,7 +1,6 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.OwnerOnly;
 import gossipkit.grading.core.base.TemporaryFolder;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOConsumer;
 
 /** Temporary folders with what a host needs, readable for the user that a box runs it as. */
 final class HostFolder {
@@ -21,10 +21,10 @@ final class HostFolder {
      *
      * @throws GraderFault if there is no room for temporary files
      */
-    static TemporaryFolder with(OutputFolder.Content content) {
+    static TemporaryFolder with(IOConsumer<Path> content) {
         TemporaryFolder folder = TemporaryFolder.createForAll("host");
         try {
-            content.writeTo(folder.path());
+            content.accept(folder.path());
             for (Path file : OwnerOnly.isSupported() ? all(folder.path()) : List.<Path>of()) {
                 String access = Files.isDirectory(file) ? "rwxr-xr-x" : "rw-r--r--";
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(access));

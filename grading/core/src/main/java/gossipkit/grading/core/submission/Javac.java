@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
+import org.apache.commons.io.function.IOFunction;
 
 /** javac in this JVM, from memory to memory. No annotation processors: nothing of what it compiles runs here. */
 final class Javac {
@@ -31,12 +32,6 @@ final class Javac {
         this.options = Stream.of(OPTIONS, List.of(debug)).flatMap(List::stream).toList();
     }
 
-    /** What javac sees, and where it writes. */
-    @FunctionalInterface
-    interface World {
-        MemoryFiles around(StandardJavaFileManager files) throws IOException;
-    }
-
     /** What is asked of sources before their types are resolved. */
     @FunctionalInterface
     interface Inspection {
@@ -46,11 +41,16 @@ final class Javac {
     /**
      * The class files, by binary name.
      *
+     * @param world what javac sees, and where it writes
      * @param messages gets the errors
      * @throws Ungradable if the sources do not compile or pass the inspection, or there is no compiler here
      */
     SortedMap<String, byte[]> compile(
-            SubjectSources sources, World world, Inspection inspection, CompilerMessages messages) throws Ungradable {
+            SubjectSources sources,
+            IOFunction<StandardJavaFileManager, MemoryFiles> world,
+            Inspection inspection,
+            CompilerMessages messages)
+            throws Ungradable {
         if (compiler == null) {
             throw new Ungradable(
                     Verdict.GRADER_ERROR,
@@ -60,7 +60,7 @@ final class Javac {
         sources.lab().java().requireAvailable();
         try (StandardJavaFileManager files =
                 compiler.getStandardFileManager(messages, Locale.ENGLISH, StandardCharsets.UTF_8)) {
-            return compileIn(sources, world.around(files), inspection, messages);
+            return compileIn(sources, world.apply(files), inspection, messages);
         } catch (IOException | StackOverflowError | OutOfMemoryError | RuntimeException e) {
             throw new Ungradable(Verdict.NOT_COMPILED, sources.name(), surrender(e));
         }
