@@ -13,19 +13,6 @@ public final class KitVersion {
      * @throws GraderFault if it cannot be read: the kit is not built as it should be
      */
     public static String text() {
-        return property("version");
-    }
-
-    /**
-     * The release of Java that sources are written in.
-     *
-     * @throws GraderFault as {@link #text()}
-     */
-    public static String javaRelease() {
-        return property("java");
-    }
-
-    private static String property(String name) {
-        return Resource.properties(Resource.text(KitVersion.class, RESOURCE)).getProperty(name);
+        return Resource.properties(Resource.text(KitVersion.class, RESOURCE)).getProperty("version");
     }
 }
