@@ -1,7 +1,5 @@
 package gossipkit.grading.core.base;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.commons.csv.CSVFormat;
@@ -23,16 +21,7 @@ public final class CsvLine {
 
     /** The line with its end; cells are quoted where they must be. */
     public static String of(List<String> cells) {
-        StringBuilder line = new StringBuilder();
-        try {
-            for (int index = 0; index < cells.size(); index++) {
-                formatOf(cells.get(index)).print(cells.get(index), line, index == 0);
-            }
-            PLAIN.println(line);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return line.toString();
+        return cells.stream().map(cell -> formatOf(cell).format(cell)).collect(Collectors.joining(",", "", "\r\n"));
     }
 
     /** As {@link #of(List)}. */
