@@ -5,6 +5,9 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.linking.ImportedClasses;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /** The packages that a subject may lie in, and which one it does. */
 final class SubjectPackage {
@@ -46,43 +49,30 @@ final class SubjectPackage {
      * @throws Ungradable if the class of the lab is in none of those accepted, or another file neither in the same nor below it
      */
     static String of(SubjectSources subject, Iterable<? extends CompilationUnitTree> units) throws Ungradable {
-        String expected = expected(subject, units);
-        for (CompilationUnitTree unit : units) {
-            if (!(packageOf(unit) + ".").startsWith(expected + ".")) {
-                throw wrong(subject.name(), unit, expected);
+        Map<String, String> packages = new TreeMap<>();
+        // By name: javac wraps the files that it was given.
+        units.forEach(unit ->
+                packages.put(unit.getSourceFile().getName().substring(1), Objects.toString(unit.getPackageName(), "")));
+        String main = subject.lab().exercise().file();
+        String expected = packages.get(main);
+        if (expected == null) {
+            throw new IllegalArgumentException("no " + main + " among the sources");
+        }
+        if (!isAccepted(subject.lab(), expected)) {
+            throw wrong(subject.name(), main, expected, ofLearners(subject.lab()));
+        }
+        for (Map.Entry<String, String> file : packages.entrySet()) {
+            if (!(file.getValue() + ".").startsWith(expected + ".")) {
+                throw wrong(subject.name(), file.getKey(), file.getValue(), expected);
             }
         }
         return expected;
     }
 
-    private static String expected(SubjectSources subject, Iterable<? extends CompilationUnitTree> units)
-            throws Ungradable {
-        for (CompilationUnitTree unit : units) {
-            if (fileOf(unit).equals(subject.lab().exercise().file())) {
-                String found = packageOf(unit);
-                if (!isAccepted(subject.lab(), found)) {
-                    throw wrong(subject.name(), unit, ofLearners(subject.lab()));
-                }
-                return found;
-            }
-        }
-        throw new IllegalArgumentException("no " + subject.lab().exercise().file() + " among the sources");
-    }
-
-    private static Ungradable wrong(String subject, CompilationUnitTree unit, String expected) {
-        String found = packageOf(unit);
+    private static Ungradable wrong(String subject, String file, String found, String expected) {
         String mistake = found.isEmpty()
                 ? " names no package: begin it with \"package " + expected + ";\""
                 : " is in package " + found + ", not " + expected;
-        return new Ungradable(Verdict.NOT_FOUND, subject, fileOf(unit) + mistake);
-    }
-
-    private static String packageOf(CompilationUnitTree unit) {
-        return unit.getPackageName() == null ? "" : unit.getPackageName().toString();
-    }
-
-    private static String fileOf(CompilationUnitTree unit) {
-        // By name: javac wraps the files that it was given.
-        return unit.getSourceFile().getName().substring(1);
+        return new Ungradable(Verdict.NOT_FOUND, subject, file + mistake);
     }
 }
