@@ -1,7 +1,6 @@
 package gossipkit.grading.core.submission;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
@@ -11,38 +10,21 @@ final class ArchiveTree implements SourceTree {
 
     private final SortedMap<String, byte[]> files;
 
-    private ArchiveTree(SortedMap<String, byte[]> files) {
-        this.files = files;
-    }
-
     /**
-     * What is in an archive that is the whole submission.
+     * Unpacks an archive. The paths of its files begin with its own.
      *
      * @param name the subject's name
+     * @param path where the archive is in the subject; empty if it is the subject
+     * @param isNested whether it lies in another archive, and so gets no time of its own
      * @throws Ungradable if it cannot be unpacked, or holds too much
-     * @throws IOException if the file cannot be read
      */
-    static ArchiveTree of(String name, Path file, UnpackLimit limit) throws IOException, Ungradable {
-        byte[] archive = SourceTree.firstBytes(file, limit.bytesLeft() + 1);
-        limit.countBytes(archive.length);
-        limit.allowTimeFor(archive.length);
-        return new ArchiveTree(UnpackProcess.unpack(name, "", archive, limit));
-    }
-
-    /**
-     * What is in an archive in another tree. Its paths begin with that of the archive.
-     *
-     * @throws Ungradable as {@link #of}
-     * @throws IOException if the other tree cannot be read
-     */
-    static ArchiveTree inside(String name, SourceTree outer, String path, UnpackLimit limit)
+    ArchiveTree(String name, String path, byte[] archive, boolean isNested, UnpackLimit limit)
             throws IOException, Ungradable {
-        byte[] archive = outer.read(path, limit.bytesLeft() + 1);
         limit.countBytes(archive.length);
-        if (!(outer instanceof ArchiveTree)) {
+        if (!isNested) {
             limit.allowTimeFor(archive.length);
         }
-        return new ArchiveTree(UnpackProcess.unpack(name, path, archive, limit));
+        files = UnpackProcess.unpack(name, path, archive, limit);
     }
 
     @Override

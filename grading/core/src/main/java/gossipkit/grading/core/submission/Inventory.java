@@ -127,7 +127,8 @@ final class Inventory {
         }
         SourceTree inner;
         try {
-            inner = ArchiveTree.inside(name, outer, path, unpacked);
+            byte[] archive = outer.read(path, unpacked.bytesLeft() + 1);
+            inner = new ArchiveTree(name, path, archive, outer instanceof ArchiveTree, unpacked);
         } catch (Ungradable why) {
             problems.put(path, why);
             return;

@@ -60,7 +60,7 @@ interface SourceTree {
         // Nothing that blocks its reader, or never ends.
         if (Files.isRegularFile(path)) {
             if (ArchiveReader.isArchive(name)) {
-                return ArchiveTree.of(name, path, limit);
+                return new ArchiveTree(name, "", firstBytes(path, limit.bytesLeft() + 1), false, limit);
             }
             FileTree file = new FileTree(name, Map.of(name, path));
             if (isJava(name) || mayBeSource(name) && beginsLikeJava(file, name)) {
