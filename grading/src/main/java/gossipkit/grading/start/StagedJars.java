@@ -1,6 +1,7 @@
 package gossipkit.grading.start;
 
 import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.PathOrder;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -15,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /** Changes copies of the kit's jars, and puts them in place once all went well. */
 final class StagedJars {
@@ -34,11 +35,8 @@ final class StagedJars {
 
     /** The jars whose file names match. */
     List<Path> named(Pattern name) throws IOException {
-        try (Stream<Path> jars = Files.list(lib)) {
-            return jars.filter(jar -> name.matcher(jar.getFileName().toString()).matches())
-                    .sorted()
-                    .toList();
-        }
+        return PathOrder.list(
+                lib, jar -> name.matcher(jar.getFileName().toString()).matches());
     }
 
     /** The jar of that module, with the changes so far. */
@@ -66,14 +64,8 @@ final class StagedJars {
 
     private static void deleteWithEmptyFolders(Path entry) throws IOException {
         Files.delete(entry);
-        if (entry.getParent() != null && isEmpty(entry.getParent())) {
+        if (entry.getParent() != null && PathUtils.isEmptyDirectory(entry.getParent())) {
             deleteWithEmptyFolders(entry.getParent());
-        }
-    }
-
-    private static boolean isEmpty(Path folder) throws IOException {
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.findAny().isEmpty();
         }
     }
 

@@ -3,6 +3,7 @@ package gossipkit.grading.core.lab;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
@@ -161,16 +162,13 @@ public final class Labs {
         List<String> names = new ArrayList<>();
         try {
             CodeSources.read(CodeSources.of(Check.class), root -> {
-                try (Stream<Path> folders = Files.list(root.resolve(FOLDER))) {
-                    folders.map(folder -> folder.getFileName().toString().replace("/", ""))
-                            .filter(Labs::has)
-                            .sorted()
-                            .forEach(names::add);
+                for (Path folder : PathOrder.list(root.resolve(FOLDER), Files::isDirectory)) {
+                    names.add(folder.getFileName().toString());
                 }
             });
         } catch (IOException e) {
             throw new GraderFault("the labs of this kit cannot be read: " + e, e);
         }
-        return names;
+        return names.stream().filter(Labs::has).toList();
     }
 }
