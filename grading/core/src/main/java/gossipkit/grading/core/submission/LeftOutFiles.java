@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -21,7 +20,7 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
     FileSelection selection(UsedFiles used, Map<String, String> copies, List<String> remarks) {
         Map<String, String> reasons = new LinkedHashMap<>(copies);
         inventory.problems().forEach((path, why) -> reasons.put(path, why.reason()));
-        Optional<Relocation> relocation = Relocation.of(wanted.lab());
+        Relocation relocation = Relocation.of(wanted.lab());
         Set<String> mentioned = new HashSet<>();
         used.texts().values().forEach(text -> mentioned.addAll(new References(text).simple()));
         inventory.sources().stream()
@@ -44,14 +43,14 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
                 || path.contains("/exercise/src/") && !path.contains("/" + KitFolder.placeOf(wanted.lab()) + "/");
     }
 
-    private String reason(SourceFile file, Set<String> mentioned, Optional<Relocation> relocation) {
+    private String reason(SourceFile file, Set<String> mentioned, Relocation relocation) {
         String own = file.outline().packageName();
         String named = main.outline().packageName();
         String expected = named.isEmpty() ? SubjectPackage.ofLearners(wanted.lab()) : named;
         if (own.equals(wanted.lab().vocabulary()) || own.equals(SubmissionLoader.SHARED)) {
             return "the grader has its own " + own;
         }
-        if (relocation.filter(old -> old.isCopy(file.outline())).isPresent()) {
+        if (relocation.isCopy(file.outline())) {
             return "the grader has its own copy";
         }
         if (SubjectPackage.isProvided(own)) {

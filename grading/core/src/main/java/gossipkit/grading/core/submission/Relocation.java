@@ -4,9 +4,9 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Part;
 import java.io.IOException;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,23 +23,25 @@ import java.util.stream.Collectors;
  */
 public record Relocation(Set<String> from, SortedMap<String, String> names) {
 
-    /** For what learners hand in for an imported lab; empty for any other lab. */
-    static Optional<Relocation> of(Lab lab) {
-        return lab.exercise().imported().map(imported -> {
-            SortedMap<String, String> names = new TreeMap<>();
-            if (!lab.exercise().hasInterface()) {
-                imported.given().forEach(name -> names.put(name, SubjectPackage.ofLearners(lab) + "." + name));
-                return new Relocation(Set.copyOf(imported.packages()), names);
-            }
-            try {
-                CodeSources.packageOf(lab.exercise().type()).keySet().stream()
-                        .filter(name -> !name.contains("$"))
-                        .forEach(name -> names.put(name.substring(name.lastIndexOf('.') + 1), name));
-            } catch (IOException e) {
-                throw new GraderFault("the API types of " + lab + " cannot be read: " + e.getMessage(), e);
-            }
+    /** For what learners hand in for that lab. Only an imported lab has old packages, and types with a fixed place. */
+    static Relocation of(Lab lab) {
+        SortedMap<String, String> names = new TreeMap<>();
+        if (!lab.isImported()) {
+            return new Relocation(Set.of(), names);
+        }
+        Part.Imported imported = lab.exercise().imported().orElseThrow();
+        if (!lab.exercise().hasInterface()) {
+            imported.given().forEach(name -> names.put(name, SubjectPackage.ofLearners(lab) + "." + name));
             return new Relocation(Set.copyOf(imported.packages()), names);
-        });
+        }
+        try {
+            CodeSources.packageOf(lab.exercise().type()).keySet().stream()
+                    .filter(name -> !name.contains("$"))
+                    .forEach(name -> names.put(name.substring(name.lastIndexOf('.') + 1), name));
+        } catch (IOException e) {
+            throw new GraderFault("the API types of " + lab + " cannot be read: " + e.getMessage(), e);
+        }
+        return new Relocation(Set.copyOf(imported.packages()), names);
     }
 
     /** Whether a file is where the exercise was written, or in no package. */
@@ -55,8 +57,12 @@ public record Relocation(Set<String> from, SortedMap<String, String> names) {
                 && names.keySet().containsAll(file.types());
     }
 
-    /** Returns all files, with those that this relocation covers moved to that package. */
-    SortedMap<String, String> move(SortedMap<String, String> files, String target) {
+    /** Returns all files. For an imported lab, those that its relocation covers are moved to the learners' package. */
+    static SortedMap<String, String> intoLab(Lab lab, SortedMap<String, String> files) {
+        return lab.isImported() ? of(lab).move(files, SubjectPackage.ofLearners(lab)) : files;
+    }
+
+    private SortedMap<String, String> move(SortedMap<String, String> files, String target) {
         Set<String> packages = new TreeSet<>(from);
         files.values().stream().map(Outline::of).filter(this::covers).forEach(file -> packages.add(file.packageName()));
         Relocation all = new Relocation(packages, names);

@@ -39,10 +39,7 @@ final class SourceSearch {
      * @throws Ungradable if there is none, or it is not clear which file is meant, or its files are too large
      */
     SubjectSources find(List<WantedClass> classes) throws IOException, Ungradable {
-        inventory.openArchives(file -> classes.stream().anyMatch(one -> one.isWrittenIn(file)));
-        WantedClass wanted = first(classes, WantedClass::isWrittenIn)
-                .or(() -> first(classes, WantedClass::mayBeIn))
-                .orElse(classes.get(0));
+        WantedClass wanted = handedIn(classes).stream().findFirst().orElse(classes.get(0));
         TypeIndex<SourceFile> helpers = helpersOf(wanted);
         Copies copies = rank(wanted);
         SourceFile main = copies.choose(file -> used(wanted, file, helpers).codeHash());
@@ -55,10 +52,7 @@ final class SourceSearch {
         addOtherClasses(wanted.lab(), main, used);
         used = withBonus(wanted, main, helpers).orElse(used);
         passedOver.putAll(used.passedOver());
-        SortedMap<String, String> texts = used.texts();
-        SortedMap<String, String> files = Relocation.of(wanted.lab())
-                .map(old -> old.move(texts, SubjectPackage.ofLearners(wanted.lab())))
-                .orElse(texts);
+        SortedMap<String, String> files = Relocation.intoLab(wanted.lab(), used.texts());
         List<String> remarks = DefaultPackage.move(wanted.lab(), files).remarks();
         FileSelection selection = new LeftOutFiles(inventory, wanted, main).selection(used, passedOver, remarks);
         return new SubjectSources(name, wanted.lab(), files, Optional.of(selection));
@@ -67,11 +61,7 @@ final class SourceSearch {
     /** The labs whose class somebody has worked on, or else those whose class is there. */
     List<Lab> labs() throws IOException, Ungradable {
         List<WantedClass> classes = WantedClass.ofEach(Labs.all());
-        inventory.openArchives(file -> classes.stream().anyMatch(one -> one.isWrittenIn(file)));
-        boolean anyWritten = first(classes, WantedClass::isWrittenIn).isPresent();
-        return present(classes, anyWritten ? WantedClass::isWrittenIn : WantedClass::mayBeIn)
-                .map(WantedClass::lab)
-                .toList();
+        return handedIn(classes).stream().map(WantedClass::lab).toList();
     }
 
     /**
@@ -94,13 +84,17 @@ final class SourceSearch {
         return new Ungradable(Verdict.GRADER_ERROR, name, name + " cannot be read: " + why);
     }
 
-    private Optional<WantedClass> first(List<WantedClass> classes, BiPredicate<WantedClass, SourceFile> isIn) {
-        return present(classes, isIn).findFirst();
+    /** Those of the classes that somebody has worked on, or else those that are there. */
+    private List<WantedClass> handedIn(List<WantedClass> classes) throws IOException, Ungradable {
+        inventory.openArchives(file -> classes.stream().anyMatch(one -> one.isWrittenIn(file)));
+        List<WantedClass> written = present(classes, WantedClass::isWrittenIn);
+        return written.isEmpty() ? present(classes, WantedClass::mayBeIn) : written;
     }
 
-    private Stream<WantedClass> present(List<WantedClass> classes, BiPredicate<WantedClass, SourceFile> isIn) {
+    private List<WantedClass> present(List<WantedClass> classes, BiPredicate<WantedClass, SourceFile> isIn) {
         return classes.stream()
-                .filter(wanted -> inventory.sources().stream().anyMatch(file -> isIn.test(wanted, file)));
+                .filter(wanted -> inventory.sources().stream().anyMatch(file -> isIn.test(wanted, file)))
+                .toList();
     }
 
     private UsedFiles used(WantedClass wanted, SourceFile main, TypeIndex<SourceFile> helpers)
@@ -128,11 +122,10 @@ final class SourceSearch {
     /** Copies of the kit's types are no helpers: the grader has its own. Neither are other copies of the class. */
     private TypeIndex<SourceFile> helpersOf(WantedClass wanted) {
         String below = SubjectPackage.ofLearners(wanted.lab()) + ".";
-        Optional<Relocation> relocation = Relocation.of(wanted.lab());
+        Relocation relocation = Relocation.of(wanted.lab());
         TypeIndex<SourceFile> helpers = new TypeIndex<>(wanted.lab());
         inventory.sources().stream()
-                .filter(file ->
-                        relocation.filter(old -> old.isCopy(file.outline())).isEmpty())
+                .filter(file -> !relocation.isCopy(file.outline()))
                 .filter(file -> !file.declares(wanted.name())
                         || file.outline().packageName().startsWith(below))
                 .filter(file -> !SubjectPackage.isProvided(file.outline().packageName()))

@@ -72,21 +72,15 @@ final class TestSearch {
         }
         texts.values().removeIf(text -> text.contains(OF_TASKS));
         SortedMap<String, String> tests = testsAndHelpers(texts, lab);
-        return new SubjectSources(
-                name,
-                lab,
-                Relocation.of(lab)
-                        .map(old -> old.move(tests, SubjectPackage.ofLearners(lab)))
-                        .orElse(tests));
+        return new SubjectSources(name, lab, Relocation.intoLab(lab, tests));
     }
 
     private List<SourceFile> candidates(Lab lab) {
         List<Lab> others = Labs.all().stream().filter(one -> !one.equals(lab)).toList();
-        Optional<Relocation> relocation = Relocation.of(lab);
+        Relocation relocation = Relocation.of(lab);
         return inventory.sources().stream()
                 .filter(file -> !("/" + file.path()).contains("/src/main/"))
-                .filter(file ->
-                        relocation.filter(old -> old.isCopy(file.outline())).isEmpty())
+                .filter(file -> !relocation.isCopy(file.outline()))
                 .filter(file -> !SubjectPackage.isProvided(file.outline().packageName()))
                 .filter(file -> lab.parts().stream().noneMatch(part -> file.declares(part.className())))
                 .filter(file -> SubjectPackage.classesOf(lab).stream().noneMatch(file::declares))
