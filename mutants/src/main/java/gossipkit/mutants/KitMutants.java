@@ -1,5 +1,6 @@
 package gossipkit.mutants;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -14,45 +15,44 @@ import java.util.function.Supplier;
 /** What the grader gets to see of this module. */
 public final class KitMutants implements MutantModule {
 
-    private static List<MutantCatalogue> ofKit;
+    private static MutantCatalogue ofKit;
 
-    private final Supplier<List<MutantCatalogue>> catalogues;
+    private final Supplier<MutantCatalogue> catalogue;
 
     /** Of the diffs in this module. */
     public KitMutants() {
         this(KitMutants::ofKit);
     }
 
-    KitMutants(Supplier<List<MutantCatalogue>> catalogues) {
-        this.catalogues = catalogues;
+    KitMutants(Supplier<MutantCatalogue> catalogue) {
+        this.catalogue = catalogue;
     }
 
     /** Read once: the diffs are on the class path, and some hundred. */
-    private static synchronized List<MutantCatalogue> ofKit() {
+    static synchronized MutantCatalogue ofKit() {
         if (ofKit == null) {
-            ofKit = MutantCatalogue.ofKit();
+            ofKit = MutantCatalogue.in(CodeSources.of(KitMutants.class));
         }
         return ofKit;
     }
 
     public MutantModule with(SortedMap<Path, String> ofCourse) {
-        List<MutantCatalogue> all = MutantCatalogue.withCourse(catalogues.get(), ofCourse);
+        MutantCatalogue all = catalogue.get().with(ofCourse);
         return new KitMutants(() -> all);
     }
 
     @Override
     public List<KnownMutant> list() {
-        return catalogues.get().stream()
-                .flatMap(catalogue ->
-                        catalogue.diffs().stream().map(diff -> diff.header().mutant(catalogue.lab())))
+        return catalogue.get().entries().stream()
+                .map(entry -> entry.diff().header().mutant(entry.lab()))
                 .toList();
     }
 
     @Override
     public SortedMap<String, String> sources(KnownMutant mutant, Path solution) throws IOException {
-        MutantDiff diff = catalogues.get().stream()
-                .filter(catalogue -> catalogue.lab().equals(mutant.lab()))
-                .flatMap(catalogue -> catalogue.diffs().stream())
+        MutantDiff diff = catalogue.get().entries().stream()
+                .filter(entry -> entry.lab().equals(mutant.lab()))
+                .map(MutantCatalogue.Entry::diff)
                 .filter(one -> one.header().id().equals(mutant.id()))
                 .findFirst()
                 .orElseThrow();
@@ -92,7 +92,7 @@ public final class KitMutants implements MutantModule {
     @Override
     public Refreshed refresh(KitFolder kit, Lab lab) {
         try {
-            return CatalogueRefresh.run(kit.solution(lab), kit.diffs(lab));
+            return new Workshop(kit.solution(lab), kit.diffs(lab), kit.mutantDrafts()).refresh();
         } catch (IOException e) {
             throw new UsageError(e.getMessage());
         }

@@ -1,11 +1,14 @@
 package gossipkit.mutants;
 
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.submission.MutantModule.Refreshed;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -89,6 +92,45 @@ record Workshop(Path solution, Path diffs, Path drafts) {
         } catch (DirectoryNotEmptyException e) {
             // What else its user keeps there is not in the diff.
         }
+    }
+
+    /** Lays all diffs onto today's reference, and writes those anew whose numbers or context have changed. */
+    Refreshed refresh() throws IOException {
+        SortedMap<String, String> reference = Sources.read(solution);
+        Refreshed result = new Refreshed(new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
+        List<Path> files = PathOrder.list(diffs, file -> file.toString().endsWith(MutantCatalogue.EXTENSION));
+        for (String id : files.stream().map(MutantCatalogue::idOf).sorted().toList()) {
+            refresh(id, reference, result);
+        }
+        return result;
+    }
+
+    private void refresh(String id, SortedMap<String, String> reference, Refreshed result) throws IOException {
+        String old = TextFile.contentOf(diff(id));
+        try {
+            String text = refreshed(id, old, reference);
+            if (text.equals(old)) {
+                result.same().add(id);
+            } else {
+                Sources.replace(diff(id), text);
+                result.rewritten().add(id);
+            }
+        } catch (BrokenMutant e) {
+            result.stuck().put(id, e.getMessage());
+        }
+    }
+
+    private static String refreshed(String id, String old, SortedMap<String, String> reference) {
+        Refit refit = new Refit(old, reference);
+        if (!refit.misfits().isEmpty()) {
+            throw new BrokenMutant(String.join(", ", refit.misfits()));
+        }
+        String text = refit.text();
+        // Whatever was laid where: the catalogue must read the same mistake out of it.
+        if (!MutantDiff.parse(id, text).apply(reference).equals(refit.mutated())) {
+            throw new BrokenMutant("cannot be laid onto the reference without doubt");
+        }
+        return text;
     }
 
     private Path folder(String id) {

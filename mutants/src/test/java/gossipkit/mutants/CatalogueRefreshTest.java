@@ -59,7 +59,7 @@ class CatalogueRefreshTest {
         diffs = Files.createDirectory(folder.resolve("kit"));
         copyDiffs(KIT_DIFFS);
 
-        Refreshed result = CatalogueRefresh.run(KIT_SOLUTION, diffs);
+        Refreshed result = refresh(KIT_SOLUTION);
 
         assertThat(result.stuck()).isEmpty();
         assertThat(result.rewritten()).isEmpty();
@@ -72,14 +72,14 @@ class CatalogueRefreshTest {
         String counts = Files.readString(diffs.resolve("subtracts.diff"));
         edit("GossipProtocol.java", "int leave() {", "int leaving() {");
 
-        Refreshed result = CatalogueRefresh.run(solution, diffs);
+        Refreshed result = refresh(solution);
 
         assertThat(result.stuck()).isEmpty();
         assertThat(result.rewritten()).contains("adds-one-too-many");
         assertThat(result.same()).containsExactly("subtracts");
         assertThat(diffs.resolve("subtracts.diff")).hasContent(counts);
         assertThat(diffs.resolve("adds-one-too-many.diff")).content().contains(" int leaving() {");
-        assertThat(CatalogueRefresh.run(solution, diffs).rewritten()).isEmpty();
+        assertThat(refresh(solution).rewritten()).isEmpty();
     }
 
     @Test
@@ -88,7 +88,7 @@ class CatalogueRefreshTest {
         edit("Counter.java", "value += amount;", "value = value + amount;");
         edit("GossipProtocol.java", "int leave() {", "int leaving() {");
 
-        Refreshed result = CatalogueRefresh.run(solution, diffs);
+        Refreshed result = refresh(solution);
 
         assertThat(result.rewritten()).containsExactly("adds-one-too-many");
         assertThat(result.stuck())
@@ -96,5 +96,9 @@ class CatalogueRefreshTest {
                 .containsOnlyKeys("adds-nothing", "subtracts");
         assertThat(diffs.resolve("subtracts.diff")).hasContent(stuck);
         assertThat(files(diffs).keySet()).noneMatch(name -> name.endsWith(".tmp"));
+    }
+
+    private Refreshed refresh(Path reference) throws IOException {
+        return new Workshop(reference, diffs, diffs.resolveSibling("drafts")).refresh();
     }
 }

@@ -7,7 +7,6 @@ import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -15,9 +14,7 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -37,15 +34,9 @@ class CornerMistakesTest {
     private static final int SEEDS = 3;
 
     @TestFactory
-    Stream<DynamicTest> isCaughtByItsItemWithEachSeed() throws IOException {
-        List<MutantCatalogue> catalogues = new ArrayList<>();
-        try (Stream<Path> folders = Files.list(CORNERS)) {
-            for (Path folder : folders.sorted().toList()) {
-                catalogues.add(
-                        MutantCatalogue.in(folder, Labs.of(folder.getFileName().toString())));
-            }
-        }
-        KitMutants corners = new KitMutants(() -> catalogues);
+    Stream<DynamicTest> isCaughtByItsItemWithEachSeed() {
+        MutantCatalogue catalogue = MutantCatalogue.in(CORNERS);
+        KitMutants corners = new KitMutants(() -> catalogue);
         return corners.list().stream()
                 .map(mutant -> DynamicTest.dynamicTest(mutant.id(), () -> assertCaught(corners, mutant)));
     }

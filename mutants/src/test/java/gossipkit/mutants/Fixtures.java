@@ -1,10 +1,13 @@
 package gossipkit.mutants;
 
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A small reference, and diffs against it. */
@@ -28,11 +31,9 @@ final class Fixtures {
     }
 
     static MutantCatalogue catalogue() {
-        try {
-            return MutantCatalogue.in(FOLDER.resolve("diffs"), Labs.flagship());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        SortedMap<Path, String> diffs = new TreeMap<>();
+        CourseFolder.entries(FOLDER.resolve("diffs")).forEach(file -> diffs.put(file, Labs.FLAGSHIP));
+        return new MutantCatalogue(List.of()).with(diffs);
     }
 
     private static String read(Path file) {

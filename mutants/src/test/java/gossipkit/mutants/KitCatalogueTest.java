@@ -3,10 +3,9 @@ package gossipkit.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -19,13 +18,11 @@ class KitCatalogueTest {
     private static final KitFolder KIT = new KitFolder(Path.of(".."));
 
     @Test
-    void listsEveryDiffOfEachLab() throws IOException {
-        for (MutantCatalogue catalogue : MutantCatalogue.ofKit()) {
-            Lab lab = catalogue.lab();
-            assertThat(catalogue.diffs())
-                    .isNotEmpty()
-                    .hasSameSizeAs(MutantCatalogue.in(KIT.diffs(lab), lab).diffs());
-        }
+    void listsEveryDiffOfEachLab() {
+        assertThat(KitMutants.ofKit().entries())
+                .isNotEmpty()
+                .isEqualTo(MutantCatalogue.in(KIT.diffs(Labs.flagship()).getParent())
+                        .entries());
     }
 
     @TestFactory

@@ -12,7 +12,6 @@ import gossipkit.grading.core.submission.MutantModule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,7 @@ class KitMutantsTest {
     @TempDir
     Path folder;
 
-    private final KitMutants mutants = new KitMutants(() -> List.of(Fixtures.catalogue()));
+    private final KitMutants mutants = new KitMutants(Fixtures::catalogue);
     private KitFolder kit;
 
     @BeforeEach
@@ -144,10 +143,11 @@ class KitMutantsTest {
 
     @Test
     void aBrokenCatalogueIsOneLine() throws IOException {
-        Files.writeString(folder.resolve("empty.diff"), "");
+        Files.writeString(
+                Files.createDirectories(folder.resolve("broken/" + LAB)).resolve("empty.diff"), "");
 
         assertThatExceptionOfType(UsageError.class)
-                .isThrownBy(() -> MutantCatalogue.in(folder, LAB))
+                .isThrownBy(() -> MutantCatalogue.in(folder.resolve("broken")))
                 .withMessage("empty.diff: holds no diff: no line starts with ---");
     }
 }

@@ -77,9 +77,9 @@ class SeveralBugsTest {
     }
 
     private static List<MutantDiff> shuffledDiffs(Lab lab, Random random) {
-        List<MutantDiff> diffs = MutantCatalogue.ofKit().stream()
-                .filter(catalogue -> catalogue.lab().equals(lab))
-                .flatMap(catalogue -> catalogue.diffs().stream())
+        List<MutantDiff> diffs = KitMutants.ofKit().entries().stream()
+                .filter(entry -> entry.lab().equals(lab))
+                .map(MutantCatalogue.Entry::diff)
                 .filter(diff -> !diff.header().mutant(lab).bonus())
                 .collect(Collectors.toCollection(ArrayList::new));
         Collections.shuffle(diffs, random);
