@@ -68,14 +68,6 @@ public record Diagram(
         return Harmless.part(Legible.line(text), CHARS_MAX);
     }
 
-    /**
-     * The row of the last call, after which the check stopped; empty if nobody was called. Where a model judges each
-     * call, this is the call that failed, or a query or a timer that showed its mistake directly after it.
-     */
-    public Optional<DiagramRow> lastCall() {
-        return rows.stream().filter(DiagramRow::lastCall).findFirst();
-    }
-
     /** The same without what the subject printed. */
     public Diagram withoutPrinted() {
         return new Diagram(header, unit, members, notes, rows, rowsInAll, List.of());

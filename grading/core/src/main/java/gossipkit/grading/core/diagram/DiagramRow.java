@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param arrow the message that was sent, if one was
  * @param down the columns of those whose process is down
  * @param text what stands at the right
- * @param lastCall whether it shows the last call of the run
+ * @param lastCall whether it shows the last call of the run, after which the check stopped. Where a model judges each
+ *     call, this is the call that failed, or a query or a timer that showed its mistake directly after it
  */
 public record DiagramRow(
         int leftOutBefore,

@@ -31,11 +31,6 @@ public record Message(
 
     private static final int AWKWARD_MAX = 3;
 
-    /** One about neither a guarantee nor a classic mistake. */
-    public Message(Optional<Rule> rule, Failure failure) {
-        this(rule, failure, Optional.empty(), Optional.empty(), Optional.empty());
-    }
-
     /** What the card of that lab makes of a failure of that check. */
     static Message of(Lab lab, String check, Failure failure) {
         return new Message(

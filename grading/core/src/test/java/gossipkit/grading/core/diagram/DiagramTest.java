@@ -247,7 +247,10 @@ class DiagramTest {
         Diagram diagram =
                 Diagram.of(SwimWords.run(trace).story(), Optional.empty()).orElseThrow();
 
-        assertThat(diagram.lastCall().map(DiagramRow::text)).contains("leave()");
+        assertThat(diagram.rows())
+                .filteredOn(DiagramRow::lastCall)
+                .map(DiagramRow::text)
+                .startsWith("leave()");
         assertThat(diagram.rows().stream()
                         .mapToInt(row -> 1 + row.leftOutBefore())
                         .sum())

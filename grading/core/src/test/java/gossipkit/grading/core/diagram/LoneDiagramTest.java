@@ -50,7 +50,9 @@ class LoneDiagramTest {
                        0  o           |       handleTimer("a"); returned nothing
                        0  o           |       handleTimer("b"); returned only the timer "c" (1500 ms)
                        0  o<--Ping 8--|       returned nothing""");
-        assertThat(diagram().lastCall()).contains(diagram().rows().get(4));
+        assertThat(diagram().rows())
+                .filteredOn(DiagramRow::lastCall)
+                .containsExactly(diagram().rows().get(4));
     }
 
     @Test
@@ -61,7 +63,9 @@ class LoneDiagramTest {
                 .containsExactly(
                         "       0  o           receives Ping 7 from its own address",
                         "       0  |           sends Ack 7 to itself");
-        assertThat(diagram().lastCall()).contains(diagram().rows().get(0));
+        assertThat(diagram().rows())
+                .filteredOn(DiagramRow::lastCall)
+                .containsExactly(diagram().rows().get(0));
     }
 
     @Test

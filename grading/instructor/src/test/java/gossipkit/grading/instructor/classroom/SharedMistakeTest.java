@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import gossipkit.grading.core.diagram.Diagrams;
+import gossipkit.grading.core.fixtures.Messages;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.GradeReport;
@@ -57,7 +58,7 @@ class SharedMistakeTest {
     }
 
     private static GradeReport report(Outcome outcome, Failure failure, String task) {
-        Message message = new Message(failure.rule().map(Swim::rule), failure);
+        Message message = Messages.of(failure.rule().map(Swim::rule), failure);
         return Classes.graded(outcome, check -> message, Diagrams.of("sent"), Swim.item(task));
     }
 }

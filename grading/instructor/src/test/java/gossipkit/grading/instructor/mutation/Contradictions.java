@@ -136,7 +136,9 @@ public final class Contradictions {
     }
 
     private void inDiagram(Diagram diagram) {
-        require(diagram.rows().isEmpty() || diagram.lastCall().isPresent(), "the last call is not drawn");
+        require(
+                diagram.rows().isEmpty() || diagram.rows().stream().anyMatch(row -> row.lastCall()),
+                "the last call is not drawn");
         require(
                 diagram.rowsInAll() > Diagram.WHOLE_ROWS_MAX
                         || diagram.rows().stream().allMatch(row -> row.leftOutBefore() == 0),

@@ -217,7 +217,7 @@ class ReportTest {
                 id,
                 false,
                 Outcome.FAILED,
-                new Message(message.rule(), message.failure().after(calls)));
+                Messages.of(message.rule(), message.failure().after(calls)));
     }
 
     private static CheckReport failed(String id) {
