@@ -70,44 +70,28 @@ public record Failure(
 
     /** The subject threw. */
     public static Failure thrown(String found, Optional<Todo> todo, Optional<Place> place) {
-        return withoutRule(found, Optional.empty(), todo, place);
+        return of(Optional.empty(), Optional.empty(), found, Optional.empty(), todo, place);
     }
 
-    private static Failure withoutRule(
-            String found, Optional<String> about, Optional<Todo> todo, Optional<Place> place) {
-        return new Failure(
-                Optional.empty(),
-                Optional.empty(),
-                found,
-                about,
-                todo,
-                place,
-                0,
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                List.of());
+    private static Failure of(
+            Optional<String> clause,
+            Optional<String> expected,
+            String found,
+            Optional<String> about,
+            Optional<Todo> todo,
+            Optional<Place> place) {
+        Optional<String> rule = clause.map(RuleBroken::ruleOf);
+        return new Failure(rule, expected, found, about, todo, place, 0, Optional.empty(), false, clause, List.of());
     }
 
     /** That clause is broken, or that rule. */
     public static Failure ofRule(String clause, String expected, String found, Optional<String> about) {
-        return new Failure(
-                Optional.of(RuleBroken.ruleOf(clause)),
-                Optional.of(expected),
-                found,
-                about,
-                Optional.empty(),
-                Optional.empty(),
-                0,
-                Optional.empty(),
-                false,
-                Optional.of(clause),
-                List.of());
+        return of(Optional.of(clause), Optional.of(expected), found, about, Optional.empty(), Optional.empty());
     }
 
     /** A guarantee is broken, as those figures show. */
     public static Failure ofGuarantee(String figures, Optional<String> about) {
-        return withoutRule(figures, about, Optional.empty(), Optional.empty());
+        return of(Optional.empty(), Optional.empty(), figures, about, Optional.empty(), Optional.empty());
     }
 
     /** This, as the symptom of a classic mistake. */
