@@ -36,12 +36,11 @@ public final class CardNode {
 
     /** @throws UsageError if the text is no YAML */
     public static CardNode read(String file, String text) {
-        return readIfAny(file, text, "the file").orElseThrow(() -> new UsageError(file + " is empty"));
+        return readIfAny(file, text).orElseThrow(() -> new UsageError(file + " is empty"));
     }
 
-    /** @param name what errors call the whole */
-    static Optional<CardNode> readIfAny(String file, String text, String name) {
-        return YamlText.parse(file, text).map(root -> new CardNode(file, name, root, root));
+    static Optional<CardNode> readIfAny(String file, String text) {
+        return YamlText.parse(file, text).map(root -> new CardNode(file, "the file", root, root));
     }
 
     /** Each single value in it after the keys that lead there, as in {@code /hours/pass=5}, in the order of the file. */

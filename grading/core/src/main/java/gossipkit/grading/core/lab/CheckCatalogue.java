@@ -156,7 +156,7 @@ public final class CheckCatalogue {
         Class<?> inner = nested.isEmpty() ? type : nested.get(nested.size() - 1);
         Stream<CheckInfo> own =
                 ReflectionSupport.findMethods(inner, CheckCatalogue::isCheck, HierarchyTraversalMode.TOP_DOWN).stream()
-                        .map(method -> CheckInfo.of(lab, item, hidden, type, nested, method));
+                        .map(method -> CheckInfo.of(lab, item, hidden, type, nested, method, ""));
         Stream<CheckInfo> deeper = ReflectionSupport.findNestedClasses(inner, CheckCatalogue::mayHoldChecks).stream()
                 .filter(one -> one != type && !nested.contains(one))
                 .flatMap(one -> checksIn(

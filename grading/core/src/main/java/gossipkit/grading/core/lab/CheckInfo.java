@@ -44,20 +44,17 @@ public record CheckInfo(
         Method method,
         List<Class<?>> nested) {
 
-    static CheckInfo of(Lab lab, Item item, boolean hidden, Class<?> type, List<Class<?>> nested, Method method) {
-        String id = Stream.concat(nested.stream().map(Class::getSimpleName), Stream.of(method.getName()))
-                .map(CheckInfo::kebab)
-                .collect(Collectors.joining("-", item.id() + ".", ""));
-        return of(lab, id, item, hidden, type, nested, method);
-    }
-
     /** This check under another id, because its own is taken. */
     CheckInfo renamed(String suffix) {
-        return of(lab, id + suffix, item, hidden, type, nested, method);
+        return of(lab, item, hidden, type, nested, method, suffix);
     }
 
-    private static CheckInfo of(
-            Lab lab, String id, Item item, boolean hidden, Class<?> type, List<Class<?>> nested, Method method) {
+    /** @param suffix what the id ends with, after the method's name */
+    static CheckInfo of(
+            Lab lab, Item item, boolean hidden, Class<?> type, List<Class<?>> nested, Method method, String suffix) {
+        String id = Stream.concat(nested.stream().map(Class::getSimpleName), Stream.of(method.getName()))
+                .map(CheckInfo::kebab)
+                .collect(Collectors.joining("-", item.id() + ".", suffix));
         Optional<Check> check = Optional.ofNullable(method.getAnnotation(Check.class));
         List<Rule> rules = check.stream()
                 .flatMap(one -> Stream.of(one.rules()))

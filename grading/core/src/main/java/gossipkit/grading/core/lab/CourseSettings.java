@@ -33,9 +33,8 @@ public final class CourseSettings {
      * @throws UsageError if something in it is wrong or unknown, with the line
      */
     static CourseSettings read(String file, String text, List<String> labs, Function<String, Lab> cards) {
-        Map<String, CardNode> top = CardNode.readIfAny(file, text, "the file")
-                .map(root -> top(root, labs))
-                .orElse(Map.of());
+        Map<String, CardNode> top =
+                CardNode.readIfAny(file, text).map(root -> top(root, labs)).orElse(Map.of());
         Optional<String> name = Optional.ofNullable(top.get(NAME)).map(CourseSettings::name);
         Map<String, Lab> changed = new TreeMap<>();
         if (top.containsKey(LABS)) {
@@ -73,7 +72,7 @@ public final class CourseSettings {
     /** That lab as the course sets it. */
     Lab applyTo(Lab card) {
         return changed.getOrDefault(
-                card.id(), card.with(card.passMark(), Item::points, card.classicMistakes(), terms()));
+                card.id(), card.with(card.passMark(), Item::points, card.classicMistakes(), terms(), card.java()));
     }
 
     /** A file that sets those labs as they are, without the comments and the other labs of the instructor's file. */

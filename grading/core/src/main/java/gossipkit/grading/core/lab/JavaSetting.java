@@ -13,7 +13,7 @@ public final class JavaSetting {
 
     /** Parses the text of a {@code course.yaml}; errors name that file. */
     public JavaSetting(String file, String text) {
-        root = CardNode.readIfAny(file, text, "the file");
+        root = CardNode.readIfAny(file, text);
     }
 
     /** The release of the labs that set none of their own. */

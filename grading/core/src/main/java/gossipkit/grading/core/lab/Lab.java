@@ -67,17 +67,13 @@ public record Lab(
         }
     }
 
-    /** The same as a course sets it. What is dropped is not in it. */
-    Lab with(int mark, ToIntFunction<Item> points, List<ClassicMistake> mistakes, CourseTerms others) {
-        return with(mark, points, mistakes, others, java);
-    }
-
     /** This lab, compiled for that release. */
     public Lab with(JavaRelease release) {
         return with(passMark, Item::points, classicMistakes, terms, release);
     }
 
-    private Lab with(
+    /** The same as a course sets it. What is dropped is not in it. */
+    Lab with(
             int mark,
             ToIntFunction<Item> points,
             List<ClassicMistake> mistakes,
@@ -108,17 +104,9 @@ public record Lab(
 
     /** The same without those items, for a worker: the batch that it works for awards the points. */
     public Lab without(Collection<String> dropped) {
-        return with(
-                passMark,
-                Item::points,
-                classicMistakes,
-                new CourseTerms(
-                        terms.course(),
-                        terms.deadline(),
-                        terms.hints(),
-                        new TreeSet<>(dropped),
-                        terms.late(),
-                        terms.parts()));
+        CourseTerms others = new CourseTerms(
+                terms.course(), terms.deadline(), terms.hints(), new TreeSet<>(dropped), terms.late(), terms.parts());
+        return with(passMark, Item::points, classicMistakes, others, java);
     }
 
     /** The learner's class, and that of the bonus if there is one. */

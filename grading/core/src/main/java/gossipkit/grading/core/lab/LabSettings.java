@@ -63,7 +63,8 @@ final class LabSettings {
                         find(keys, HINTS).map(node -> node.number(0, HINTS_MAX)),
                         dropped,
                         find(keys, LATE).map(LatePolicy::read),
-                        find(keys, PARTS).map(LabSettings::parts).orElse(Map.of())));
+                        find(keys, PARTS).map(LabSettings::parts).orElse(Map.of())),
+                card.java());
     }
 
     private static Map<String, CardNode> keys(CardNode settings, Lab card) {
