@@ -13,6 +13,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -75,16 +76,17 @@ final class CourseCompiler {
             files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
             JavacTask task = (JavacTask)
                     javac.getTask(Writer.nullWriter(), files, messages, ThisJava.compilerOptions(release), null, units);
-            Iterable<? extends CompilationUnitTree> trees = task.parse();
-            requireNoError(messages, units);
-            trees.forEach(tree -> requirePackage(tree, sourceOf(tree.getSourceFile(), units)));
+            // One tree for each unit, in their order.
+            Iterator<? extends CompilationUnitTree> trees = task.parse().iterator();
+            requireNoError(messages);
+            units.forEach(unit -> requirePackage(trees.next(), unit.source));
             task.generate();
         }
         List<Diagnostic<? extends JavaFileObject>> errors = errorsIn(messages);
         List<Unit> rewritten =
                 units.stream().map(unit -> unit.withoutOldForms(errors)).toList();
         if (rewritten.equals(units)) {
-            requireNoError(messages, units);
+            requireNoError(messages);
         } else {
             javac(rewritten, release, classPath, classes);
         }
@@ -115,30 +117,21 @@ final class CourseCompiler {
                 .toList();
     }
 
-    private static void requireNoError(DiagnosticCollector<JavaFileObject> messages, List<Unit> units) {
+    private static void requireNoError(DiagnosticCollector<JavaFileObject> messages) {
         List<Diagnostic<? extends JavaFileObject>> errors = errorsIn(messages);
         if (errors.isEmpty()) {
             return;
         }
         Diagnostic<? extends JavaFileObject> first = errors.get(0);
-        String place = first.getSource() == null
-                ? "the course"
-                : sourceOf(first.getSource(), units).file() + ", line " + first.getLineNumber();
+        String place = first.getSource() instanceof Unit unit
+                ? unit.source.file() + ", line " + first.getLineNumber()
+                : "the course";
         String cause = first.getMessage(Locale.ENGLISH)
                 .lines()
                 .map(line -> line.strip().replaceAll(" +", " "))
                 .collect(Collectors.joining("; "));
         throw new UsageError(place + ": does not compile: " + cause
                 + (errors.size() > 1 ? " (the first of " + errors.size() + " errors)" : ""));
-    }
-
-    /** The compiler hands out wrappers of the files that it got. */
-    private static Source sourceOf(JavaFileObject file, List<Unit> units) {
-        return units.stream()
-                .filter(unit -> unit.toUri().equals(file.toUri()))
-                .findFirst()
-                .orElseThrow()
-                .source;
     }
 
     /** The text that was hashed, even if the file is saved again meanwhile. */
@@ -155,10 +148,7 @@ final class CourseCompiler {
         Unit withoutOldForms(List<Diagnostic<? extends JavaFileObject>> errors) {
             String text = OldForm.replaceAll(
                     source.text(),
-                    errors.stream()
-                            .filter(error -> error.getSource() != null
-                                    && error.getSource().toUri().equals(toUri()))
-                            .toList());
+                    errors.stream().filter(error -> error.getSource() == this).toList());
             return text.equals(source.text())
                     ? this
                     : new Unit(new Source(
