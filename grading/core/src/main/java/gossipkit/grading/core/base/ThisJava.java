@@ -23,6 +23,9 @@ public final class ThisJava {
     /** The launcher sets it under {@code ulimit -v}, where Java would reserve more addresses than it may have. */
     private static final String HEAP_MAX = "gossipkit.heapMax";
 
+    /** Every JVM takes options from these variables of the environment. */
+    private static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
     private ThisJava() {}
 
     /** Where it is installed. */
@@ -40,16 +43,16 @@ public final class ThisJava {
 
     /** The beginning of a command line, to be added to. The launchers have the same flags. */
     public static List<String> command() {
-        return command(JavaOptions.inherited());
+        return command(System.getenv());
     }
 
-    /** The same for a process that does not inherit the user's {@link JavaOptions}. */
+    /** The same for a process that does not inherit the user's environment. */
     public static List<String> commandInEmptyEnvironment() {
-        return command(new JavaOptions(Map.of()));
+        return command(Map.of());
     }
 
-    static List<String> command(JavaOptions ofUser) {
-        boolean yields = !ofUser.tuning().isEmpty();
+    static List<String> command(Map<String, String> environment) {
+        boolean yields = !tuning(environment).isEmpty();
         List<String> command =
                 new ArrayList<>(List.of(home().resolve("bin/java").toString()));
         command.addAll(QUICK_START);
@@ -60,5 +63,12 @@ public final class ThisJava {
             command.addAll(yields ? List.of() : List.of("-Xmx" + heapMax));
         }
         return command;
+    }
+
+    /** The variables that tune the JVM, themselves or by a file: the kit's own collector and heap may clash with them. */
+    public static List<String> tuning(Map<String, String> environment) {
+        return VARIABLES.stream()
+                .filter(name -> environment.getOrDefault(name, "").matches("(?s).*(-X|@).*"))
+                .toList();
     }
 }
