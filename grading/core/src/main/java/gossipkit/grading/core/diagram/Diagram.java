@@ -68,14 +68,6 @@ public record Diagram(
         return Harmless.part(Legible.line(text), CHARS_MAX);
     }
 
-    /**
-     * The row of the last call, after which the check stopped; empty if nobody was called. Where a model judges each
-     * call, this is the call that failed, or a query or a timer that showed its mistake directly after it.
-     */
-    public Optional<DiagramRow> lastCall() {
-        return rows.stream().filter(DiagramRow::lastCall).findFirst();
-    }
-
     /** The same without what the subject printed. */
     public Diagram withoutPrinted() {
         return new Diagram(header, unit, members, notes, rows, rowsInAll, List.of());
@@ -98,12 +90,12 @@ public record Diagram(
 
     /** Drawn with ASCII characters, lines separated by {@code \n}. */
     public String text() {
-        return text(Canvas.WIDTH_MAX);
+        return text(DiagramText.WIDTH_MAX);
     }
 
     /** The same with its texts wrapped for a screen with so many columns. */
     public String text(int columns) {
-        return new DiagramText(this, Math.min(columns, Canvas.WIDTH_MAX)).draw();
+        return new DiagramText(this, Math.min(columns, DiagramText.WIDTH_MAX)).draw();
     }
 
     /** How many lines it has as text. */

@@ -25,19 +25,12 @@ final class SourceSearch {
 
     private final String name;
     private final Inventory inventory;
-    private final UploadOrder order;
     private final Map<String, String> passedOver = new LinkedHashMap<>();
 
-    /**
-     * For one search.
-     *
-     * @param name the subject's name
-     * @param limit what may still be unpacked of it
-     */
-    SourceSearch(String name, SourceTree tree, UnpackLimit limit) throws IOException, Ungradable {
-        this.name = name;
-        this.inventory = new Inventory(name, tree, limit);
-        this.order = new UploadOrder(tree);
+    /** For one search. */
+    SourceSearch(Inventory inventory) {
+        this.name = inventory.name();
+        this.inventory = inventory;
     }
 
     /**
@@ -46,10 +39,7 @@ final class SourceSearch {
      * @throws Ungradable if there is none, or it is not clear which file is meant, or its files are too large
      */
     SubjectSources find(List<WantedClass> classes) throws IOException, Ungradable {
-        inventory.openArchives(file -> classes.stream().anyMatch(one -> one.isWrittenIn(file)));
-        WantedClass wanted = first(classes, WantedClass::isWrittenIn)
-                .or(() -> first(classes, WantedClass::mayBeIn))
-                .orElse(classes.get(0));
+        WantedClass wanted = handedIn(classes).stream().findFirst().orElse(classes.get(0));
         TypeIndex<SourceFile> helpers = helpersOf(wanted);
         Copies copies = rank(wanted);
         SourceFile main = copies.choose(file -> used(wanted, file, helpers).codeHash());
@@ -62,10 +52,7 @@ final class SourceSearch {
         addOtherClasses(wanted.lab(), main, used);
         used = withBonus(wanted, main, helpers).orElse(used);
         passedOver.putAll(used.passedOver());
-        SortedMap<String, String> texts = used.texts();
-        SortedMap<String, String> files = Relocation.of(wanted.lab())
-                .map(old -> old.move(texts, SubjectPackage.ofLearners(wanted.lab())))
-                .orElse(texts);
+        SortedMap<String, String> files = Relocation.intoLab(wanted.lab(), used.texts());
         List<String> remarks = DefaultPackage.move(wanted.lab(), files).remarks();
         FileSelection selection = new LeftOutFiles(inventory, wanted, main).selection(used, passedOver, remarks);
         return new SubjectSources(name, wanted.lab(), files, Optional.of(selection));
@@ -73,14 +60,8 @@ final class SourceSearch {
 
     /** The labs whose class somebody has worked on, or else those whose class is there. */
     List<Lab> labs() throws IOException, Ungradable {
-        List<WantedClass> classes = Labs.all().stream()
-                .map(lab -> WantedClass.of(lab, lab.exercise()))
-                .toList();
-        inventory.openArchives(file -> classes.stream().anyMatch(one -> one.isWrittenIn(file)));
-        boolean anyWritten = first(classes, WantedClass::isWrittenIn).isPresent();
-        return present(classes, anyWritten ? WantedClass::isWrittenIn : WantedClass::mayBeIn)
-                .map(WantedClass::lab)
-                .toList();
+        List<WantedClass> classes = WantedClass.ofEach(Labs.all());
+        return handedIn(classes).stream().map(WantedClass::lab).toList();
     }
 
     /**
@@ -103,18 +84,22 @@ final class SourceSearch {
         return new Ungradable(Verdict.GRADER_ERROR, name, name + " cannot be read: " + why);
     }
 
-    private Optional<WantedClass> first(List<WantedClass> classes, BiPredicate<WantedClass, SourceFile> isIn) {
-        return present(classes, isIn).findFirst();
+    /** Those of the classes that somebody has worked on, or else those that are there. */
+    private List<WantedClass> handedIn(List<WantedClass> classes) throws IOException, Ungradable {
+        inventory.openArchives(file -> classes.stream().anyMatch(one -> one.isWrittenIn(file)));
+        List<WantedClass> written = present(classes, WantedClass::isWrittenIn);
+        return written.isEmpty() ? present(classes, WantedClass::mayBeIn) : written;
     }
 
-    private Stream<WantedClass> present(List<WantedClass> classes, BiPredicate<WantedClass, SourceFile> isIn) {
+    private List<WantedClass> present(List<WantedClass> classes, BiPredicate<WantedClass, SourceFile> isIn) {
         return classes.stream()
-                .filter(wanted -> inventory.sources().stream().anyMatch(file -> isIn.test(wanted, file)));
+                .filter(wanted -> inventory.sources().stream().anyMatch(file -> isIn.test(wanted, file)))
+                .toList();
     }
 
     private UsedFiles used(WantedClass wanted, SourceFile main, TypeIndex<SourceFile> helpers)
             throws IOException, Ungradable {
-        return new UsedFiles(name, helpers, order, main).add(wanted.file(), main);
+        return new UsedFiles(inventory, helpers, main).add(wanted.file(), main);
     }
 
     /** An imported lab may ask for classes that its first class does not use. A missing one fails only its tests. */
@@ -137,11 +122,10 @@ final class SourceSearch {
     /** Copies of the kit's types are no helpers: the grader has its own. Neither are other copies of the class. */
     private TypeIndex<SourceFile> helpersOf(WantedClass wanted) {
         String below = SubjectPackage.ofLearners(wanted.lab()) + ".";
-        Optional<Relocation> relocation = Relocation.of(wanted.lab());
+        Relocation relocation = Relocation.of(wanted.lab());
         TypeIndex<SourceFile> helpers = new TypeIndex<>(wanted.lab());
         inventory.sources().stream()
-                .filter(file ->
-                        relocation.filter(old -> old.isCopy(file.outline())).isEmpty())
+                .filter(file -> !relocation.isCopy(file.outline()))
                 .filter(file -> !file.declares(wanted.name())
                         || file.outline().packageName().startsWith(below))
                 .filter(file -> !SubjectPackage.isProvided(file.outline().packageName()))
@@ -172,7 +156,7 @@ final class SourceSearch {
         Lab lab = wanted.lab();
         String expected = SubjectPackage.ofLearners(lab);
         return copies.preferNoBackup()
-                .preferLatest(order)
+                .preferLatest(inventory.order())
                 .prefer(
                         file -> SubjectPackage.isAccepted(lab, file.outline().packageName()),
                         "it is not in the package " + expected)
@@ -189,7 +173,7 @@ final class SourceSearch {
     /** The answer is probably in what cannot be opened if all else is the starter, or an earlier upload of it. */
     private void requireNoBetterOneUnread(WantedClass wanted, SourceFile chosen) throws Ungradable {
         for (Map.Entry<String, Ungradable> problem : inventory.problems().entrySet()) {
-            if (!wanted.isWrittenIn(chosen) || order.replaces(problem.getKey(), chosen.path())) {
+            if (!wanted.isWrittenIn(chosen) || inventory.order().replaces(problem.getKey(), chosen.path())) {
                 throw problem.getValue();
             }
         }
