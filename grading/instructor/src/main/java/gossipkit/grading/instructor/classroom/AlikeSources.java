@@ -82,7 +82,7 @@ public record AlikeSources(List<String> submissions, List<String> known, boolean
         return found;
     }
 
-    private static Prints prints(Entry entry) {
+    static Prints prints(Entry entry) {
         return entry.sources().orElseThrow().prints();
     }
 

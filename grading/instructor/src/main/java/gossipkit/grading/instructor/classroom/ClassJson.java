@@ -19,9 +19,9 @@ final class ClassJson {
 
     private ClassJson() {}
 
-    static String of(ClassReport report) {
+    static String of(ClassReport report, ClassSchema schema) {
         ObjectNode root = object();
-        root.put("schema", ClassReport.SCHEMA);
+        root.put("schema", schema == ClassSchema.FIRST ? 1 : 2);
         root.put("kit", report.setting().kit());
         root.put("fingerprint", Fingerprint.of(report.setting().lab()));
         root.put("exercise", report.setting().lab().id());
@@ -40,7 +40,7 @@ final class ClassJson {
         root.set("rules", array(report.rules(), ClassJson::tree));
         report.withoutMutants().ifPresent(why -> root.put("withoutMutants", why));
         root.set("mutants", MAPPER.valueToTree(report.mutants()));
-        root.set("similar", MAPPER.valueToTree(report.alike()));
+        root.set("similar", MAPPER.valueToTree(schema == ClassSchema.FIRST ? SimilarPairs.of(report) : report.alike()));
         root.set("submissions", array(report.rows(), ClassJson::tree));
         return JsonText.of(root);
     }
@@ -93,6 +93,8 @@ final class ClassJson {
         tree.set("failed", MAPPER.valueToTree(entry.failed()));
         tree.set("sameChecksAs", MAPPER.valueToTree(row.likeness().exact()));
         tree.set("nearlySameChecksAs", MAPPER.valueToTree(row.likeness().near()));
+        tree.set("exactlyLike", tree.get("sameChecksAs"));
+        tree.set("nearlyLike", tree.get("nearlySameChecksAs"));
         return tree;
     }
 

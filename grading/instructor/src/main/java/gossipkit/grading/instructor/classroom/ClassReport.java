@@ -48,9 +48,6 @@ public record ClassReport(
         List<AlikeSources> alike,
         List<Row> rows) {
 
-    /** The version of the report's format. */
-    public static final int SCHEMA = 2;
-
     /** By what nobody knows of others: an order by name would tell whoever has the list of names. */
     private static final Comparator<Entry> SECRET_ORDER = Comparator.comparing(
                     (Entry entry) -> entry.sources().map(Entry.Sources::hash).orElse(""))

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.classroom;
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.instructor.classroom.ClassReport.Row;
 import gossipkit.grading.instructor.classroom.Likeness.Near;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ final class ClassTables {
     private ClassTables() {}
 
     /** The content of each file by its name. */
-    static Map<String, String> of(ClassReport report) {
+    static Map<String, String> of(ClassReport report, ClassSchema schema) {
         Map<String, String> files = new TreeMap<>();
         files.put("scores.csv", scores(report.scores()));
         files.put("histogram.csv", histogram(report.scores()));
@@ -26,8 +27,10 @@ final class ClassTables {
         files.put("items.csv", items(report));
         files.put("rules.csv", rules(report));
         files.put("mutants.csv", mutants(report));
-        files.put("similar.csv", similar(report.alike()));
-        files.put("submissions.csv", submissions(report));
+        files.put(
+                "similar.csv",
+                schema == ClassSchema.FIRST ? SimilarPairs.of(report).csv() : similar(report));
+        files.put("submissions.csv", submissions(report, schema));
         files.put("times.csv", times(report));
         return files;
     }
@@ -81,43 +84,57 @@ final class ClassTables {
                 + lines(report.mutants(), one -> CsvLine.of(one.id(), one.title(), one.exact(), one.near()));
     }
 
-    private static String similar(List<AlikeSources> alike) {
-        return CsvLine.of("kind", "percent", "submissions", "known")
+    private static String similar(ClassReport report) {
+        return CsvLine.of("kind", "percent", "submissions", "known", "one", "other")
+                + lines(report.alike(), ClassTables::group);
+    }
+
+    private static String group(AlikeSources group) {
+        List<String> names = group.submissions();
+        List<String> others = names.size() > 1 ? names.subList(1, names.size()) : group.known();
+        return CsvLine.of(
+                group.identical() ? "identical" : "similar",
+                group.percent(),
+                CsvLine.texts(names),
+                CsvLine.texts(group.known()),
+                CsvLine.text(names.get(0)),
+                CsvLine.texts(others));
+    }
+
+    private static String submissions(ClassReport report, ClassSchema schema) {
+        List<String> header = new ArrayList<>(List.of("name", "score", "bonus", "verdict", "passed", "failed"));
+        header.addAll(
+                schema == ClassSchema.FIRST
+                        ? List.of("exactly like", "nearly like", "failed checks")
+                        : List.of(
+                                "same checks as",
+                                "nearly same checks as",
+                                "failed checks",
+                                "exactly like",
+                                "nearly like"));
+        return CsvLine.of(header)
                 + lines(
-                        alike,
-                        group -> CsvLine.of(
-                                group.identical() ? "identical" : "similar",
-                                group.percent(),
-                                CsvLine.texts(group.submissions()),
-                                CsvLine.texts(group.known())));
+                        report.rows(),
+                        row -> CsvLine.of(cells(row).subList(0, header.size()).toArray()));
     }
 
-    private static String submissions(ClassReport report) {
-        return CsvLine.of(
-                        "name",
-                        "score",
-                        "bonus",
-                        "verdict",
-                        "passed",
-                        "failed",
-                        "same checks as",
-                        "nearly same checks as",
-                        "failed checks")
-                + lines(report.rows(), ClassTables::submission);
-    }
-
-    private static String submission(Row row) {
+    /** The first schema lacks the last two cells. */
+    private static List<Object> cells(Row row) {
         Entry entry = row.entry();
-        return CsvLine.of(
+        String exact = String.join(AND, row.likeness().exact());
+        String near = row.likeness().near().stream().map(Near::toString).collect(Collectors.joining(AND));
+        return List.of(
                 CsvLine.text(entry.name()),
                 entry.scoreText(),
                 entry.bonusText(),
                 entry.verdict(),
                 entry.passed(),
                 entry.isGraded() ? entry.failed().size() : "",
-                String.join(AND, row.likeness().exact()),
-                row.likeness().near().stream().map(Near::toString).collect(Collectors.joining(AND)),
-                String.join(AND, entry.failed()));
+                exact,
+                near,
+                String.join(AND, entry.failed()),
+                exact,
+                near);
     }
 
     private static String times(ClassReport report) {

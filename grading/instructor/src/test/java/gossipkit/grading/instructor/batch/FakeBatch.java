@@ -12,7 +12,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.classroom.ClassFiles;
+import gossipkit.grading.instructor.classroom.ClassSchema;
 import gossipkit.grading.instructor.classroom.Comments;
 import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
@@ -110,7 +110,7 @@ public final class FakeBatch {
                         new Subjects(),
                         grader(),
                         failures -> KnownMistakes.absent("none"),
-                        ClassFiles::of)
+                        ClassSchema.SECOND::files)
                 .run(graders, progress -> {}, notices);
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** All files of a class report say the same. */
 class ClassFilesTest {
 
-    private final Map<String, String> files = ClassFiles.of(new Classes()
+    private final Map<String, String> files = ClassSchema.SECOND.files(new Classes()
             .with("alice", Swim.item("leave"))
             .withBonus("bob", Swim.item("leave"), Swim.item("refutation"), Swim.item("auto_tune"))
             .with(
@@ -103,8 +103,8 @@ class ClassFilesTest {
 
     @Test
     void aBonusThatNobodyTriedHasNoTable() {
-        Map<String, String> without =
-                ClassFiles.of(new Classes().with("alice", Swim.item("leave")).report());
+        Map<String, String> without = ClassSchema.SECOND.files(
+                new Classes().with("alice", Swim.item("leave")).report());
 
         assertThat(without.get("class.html")).doesNotContainIgnoringCase("bonus");
         assertThat(without.get("class.md")).doesNotContain("of the bonus");
@@ -184,7 +184,7 @@ class ClassFilesTest {
     void noNameIsMarkdownOrAFormula() {
         String name = "`|[a](https://hostile.example)|<b>\\";
         Map<String, String> hostile =
-                ClassFiles.of(new Classes().with(name).with("=1+1").report());
+                ClassSchema.SECOND.files(new Classes().with(name).with("=1+1").report());
         String rendered = HtmlRenderer.builder()
                 .extensions(List.of(TablesExtension.create()))
                 .build()

@@ -62,8 +62,9 @@ class ClassReportTest {
 
         assertThat(report.scores().spread()).isEmpty();
         assertThat(report.items()).isEmpty();
-        assertThat(ClassFiles.of(report).get("class.md")).contains("# Cohort report: 0 of 0 passed");
-        assertThat(ClassFiles.of(report).get("submissions.csv")).contains("eve,,,GRADER_ERROR,false,,,,\r\n");
+        assertThat(ClassSchema.SECOND.files(report).get("class.md")).contains("# Cohort report: 0 of 0 passed");
+        assertThat(ClassSchema.SECOND.files(report).get("submissions.csv"))
+                .contains("eve,,,GRADER_ERROR,false,,,,,,\r\n");
     }
 
     @Test
@@ -134,7 +135,9 @@ class ClassReportTest {
                 Diagrams.of("x"),
                 Swim.item("leave"));
 
-        assertThat(ClassFiles.of(all.with("bob", thrown, "A").report()).values())
+        assertThat(ClassSchema.SECOND
+                        .files(all.with("bob", thrown, "A").report())
+                        .values())
                 .noneMatch(text -> text.contains("Alice"));
     }
 
@@ -173,9 +176,11 @@ class ClassReportTest {
         ClassReport report =
                 all.with("alice", Swim.item("leave")).report(KnownMistakes.absent("this kit has no mutants"));
 
-        assertThat(ClassFiles.of(report).get("class.md")).contains("Not compared: this kit has no mutants.");
-        assertThat(ClassFiles.of(report).get("class.html")).contains("Not compared: this kit has no mutants.");
-        assertThat(ClassFiles.of(report).get("class.json")).contains("\"withoutMutants\": \"this kit has no mutants\"");
+        assertThat(ClassSchema.SECOND.files(report).get("class.md")).contains("Not compared: this kit has no mutants.");
+        assertThat(ClassSchema.SECOND.files(report).get("class.html"))
+                .contains("Not compared: this kit has no mutants.");
+        assertThat(ClassSchema.SECOND.files(report).get("class.json"))
+                .contains("\"withoutMutants\": \"this kit has no mutants\"");
     }
 
     @Test
@@ -237,7 +242,8 @@ class ClassReportTest {
         all.with("alice", passing, "").with("bob", passing.withGuarantees(passing.failures()), "");
 
         assertThat(all.report().scores().histogram()).contains(new Scores.Bin(90, 2, 1));
-        assertThat(ClassFiles.of(all.report()).get("class.html")).containsOnlyOnce("\"passed\" style=\"height: 50");
+        assertThat(ClassSchema.SECOND.files(all.report()).get("class.html"))
+                .containsOnlyOnce("\"passed\" style=\"height: 50");
     }
 
     @Test
@@ -267,7 +273,7 @@ class ClassReportTest {
         assertThat(report.alike())
                 .extracting(AlikeSources::submissions)
                 .containsExactly(List.of("submission-03", "submission-04"));
-        assertThat(ClassFiles.of(report).values())
+        assertThat(ClassSchema.SECOND.files(report).values())
                 .noneMatch(text -> text.contains("alice")
                         || text.contains("carol")
                         || text.contains("dora")
@@ -276,12 +282,12 @@ class ClassReportTest {
 
     @Test
     void theOrderOfArrivalDoesNotShow() {
-        Map<String, String> one = ClassFiles.of(new Classes()
+        Map<String, String> one = ClassSchema.SECOND.files(new Classes()
                 .with("a\u0001", Swim.item("leave"))
                 .with("a\u0002")
                 .with("b", Swim.item("leave"), Swim.item("bootstrap"))
                 .report());
-        Map<String, String> other = ClassFiles.of(new Classes()
+        Map<String, String> other = ClassSchema.SECOND.files(new Classes()
                 .with("b", Swim.item("leave"), Swim.item("bootstrap"))
                 .with("a\u0002")
                 .with("a\u0001", Swim.item("leave"))

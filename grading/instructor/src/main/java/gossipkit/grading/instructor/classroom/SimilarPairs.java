@@ -1,10 +1,6 @@
-package gossipkit.grading.instructor.compat;
+package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.CsvLine;
-import gossipkit.grading.instructor.classroom.AlikeSources;
-import gossipkit.grading.instructor.classroom.ClassReport;
-import gossipkit.grading.instructor.classroom.Entry;
-import gossipkit.grading.instructor.classroom.Prints;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -49,7 +45,7 @@ record SimilarPairs(List<List<String>> identical, List<Pair> pairs, int pairsLef
         for (int index = 0; index < entries.size(); index++) {
             Entry one = entries.get(index);
             for (Entry other : entries.subList(index + 1, entries.size())) {
-                int percent = prints(one).percentAlike(prints(other));
+                int percent = AlikeSources.prints(one).percentAlike(AlikeSources.prints(other));
                 if (percent >= AlikeSources.PERCENT_MIN) {
                     pairs.add(new Pair(one.name(), other.name(), percent));
                 }
@@ -57,10 +53,6 @@ record SimilarPairs(List<List<String>> identical, List<Pair> pairs, int pairsLef
         }
         pairs.sort(Comparator.comparing(Pair::percent).reversed());
         return pairs;
-    }
-
-    private static Prints prints(Entry entry) {
-        return entry.sources().orElseThrow().prints();
     }
 
     String csv() {
