@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Outcome;
 
 /**
- * Why a test that has run scores nothing.
+ * Why a test that has run scores nothing. {@code tests.json} has the components as they are.
  *
  * @param on the implementation, as in {@link Implementation#name()}
  * @param outcome what came of it there

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.classroom;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,9 +12,6 @@ import java.util.function.Function;
 
 /** {@code class.json}: its keys and their order are a contract. No times: the same grades give the same bytes. */
 final class ClassJson {
-
-    /** For what is written component by component. */
-    private static final JsonMapper MAPPER = new JsonMapper();
 
     private ClassJson() {}
 
@@ -30,17 +26,17 @@ final class ClassJson {
         root.put("isolation", report.setting().isolation());
         root.put("anonymous", report.setting().anonymous());
         root.put("total", report.rows().size());
-        root.set("verdicts", MAPPER.valueToTree(report.verdicts()));
-        root.set("attention", MAPPER.valueToTree(report.attention()));
+        root.putPOJO("verdicts", report.verdicts());
+        root.putPOJO("attention", report.attention());
         root.set("scores", tree(report.setting().lab(), report.scores()));
         root.put("graded", report.graded());
-        root.set("shared", MAPPER.valueToTree(report.shared()));
+        root.putPOJO("shared", report.shared());
         root.set("items", array(report.items(), ClassJson::tree));
         root.set("bonus", array(report.bonus(), standing -> tree(standing).put("tried", standing.graded())));
         root.set("rules", array(report.rules(), ClassJson::tree));
         report.withoutMutants().ifPresent(why -> root.put("withoutMutants", why));
-        root.set("mutants", MAPPER.valueToTree(report.mutants()));
-        root.set("similar", MAPPER.valueToTree(schema == ClassSchema.FIRST ? SimilarPairs.of(report) : report.alike()));
+        root.putPOJO("mutants", report.mutants());
+        root.putPOJO("similar", schema == ClassSchema.FIRST ? SimilarPairs.of(report) : report.alike());
         root.set("submissions", array(report.rows(), ClassJson::tree));
         return JsonText.of(root);
     }
@@ -55,7 +51,7 @@ final class ClassJson {
                         .put("median", spread.median().doubleValue())
                         .put("upperQuartile", spread.upper().doubleValue())
                         .put("mean", spread.mean().doubleValue()));
-        tree.set("histogram", MAPPER.valueToTree(scores.histogram()));
+        tree.putPOJO("histogram", scores.histogram());
         return tree;
     }
 
@@ -90,9 +86,9 @@ final class ClassJson {
         }
         entry.bonus().ifPresent(bonus -> tree.put("bonus", bonus.value()));
         tree.put("passed", entry.passed());
-        tree.set("failed", MAPPER.valueToTree(entry.failed()));
-        tree.set("sameChecksAs", MAPPER.valueToTree(row.likeness().exact()));
-        tree.set("nearlySameChecksAs", MAPPER.valueToTree(row.likeness().near()));
+        tree.putPOJO("failed", entry.failed());
+        tree.putPOJO("sameChecksAs", row.likeness().exact());
+        tree.putPOJO("nearlySameChecksAs", row.likeness().near());
         tree.set("exactlyLike", tree.get("sameChecksAs"));
         tree.set("nearlyLike", tree.get("nearlySameChecksAs"));
         return tree;

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
-import gossipkit.grading.core.owntests.Fault;
 import gossipkit.grading.core.owntests.OwnTest;
 import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
@@ -29,16 +28,14 @@ public final class OwnTestsJson {
         report.reason().ifPresent(reason -> root.put("reason", reason));
         root.put("score", report.score().value());
         root.put("maxScore", OwnTestsReport.MAX.value());
-        ArrayNode tests = root.putArray("tests");
-        report.tests().forEach(test -> tests.add(tree(test)));
-        ArrayNode mutants = root.putArray("mutants");
-        report.mutants().forEach(mutant -> mutants.add(tree(mutant)));
+        root.putPOJO("tests", report.tests().stream().map(OwnTestsJson::tree).toList());
+        root.putPOJO(
+                "mutants", report.mutants().stream().map(OwnTestsJson::tree).toList());
         root.put("killed", report.killed());
         root.put("total", report.mutants().size());
         ArrayNode leftOut = root.putArray("leftOut");
         report.results().leftOut().forEach(one -> leftOut.add(tree(one)));
-        ArrayNode rules = root.putArray("rules");
-        report.rules().forEach(rule -> rules.add(tree(rule)));
+        root.putPOJO("rules", report.rules().stream().map(OwnTestsJson::tree).toList());
         report.results()
                 .remarks()
                 .forEach(remark -> root.withArrayProperty("remarks").add(remark));
@@ -63,21 +60,13 @@ public final class OwnTestsJson {
     private static ObjectNode tree(OwnTest test) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.put("name", test.name());
-        test.fault().ifPresent(fault -> fill(node.putObject("fault"), fault));
-        ArrayNode kills = node.putArray("kills");
-        test.kills().forEach(kills::add);
-        test.wrongRows().forEach(row -> fill(node.withArrayProperty("wrongRows").addObject(), row));
+        test.fault().ifPresent(fault -> node.putPOJO("fault", fault));
+        node.putPOJO("kills", test.kills());
+        test.wrongRows().forEach(row -> node.withArrayProperty("wrongRows").addPOJO(row));
         test.contradictedBy()
                 .forEach(name -> node.withArrayProperty("contradictedBy").add(name));
         test.disputed().forEach(id -> node.withArrayProperty("disputed").add(id));
         return node;
-    }
-
-    private static void fill(ObjectNode node, Fault fault) {
-        node.put("on", fault.on());
-        node.put("outcome", fault.outcome().name());
-        node.put("message", fault.message());
-        node.put("place", fault.place());
     }
 
     private static ObjectNode tree(MutantScore score) {
@@ -87,10 +76,8 @@ public final class OwnTestsJson {
         node.put("rule", score.mutant().rule());
         score.checks().ifPresent(checks -> node.put("checks", checks));
         node.put("points", score.points().value());
-        ArrayNode killedBy = node.putArray("killedBy");
-        score.killedBy().forEach(killedBy::add);
-        ArrayNode reachedBy = node.putArray("reachedBy");
-        score.reachedBy().forEach(reachedBy::add);
+        node.putPOJO("killedBy", score.killedBy());
+        node.putPOJO("reachedBy", score.reachedBy());
         return node;
     }
 }
