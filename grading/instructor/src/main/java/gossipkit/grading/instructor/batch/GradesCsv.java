@@ -1,41 +1,43 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.CsvLine;
-import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.report.text.Result;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 
-/** {@code grades.csv}: a head, and a line for each submission. */
+/** {@code grades.csv}: a head, and a line for each submission, sorted by name. */
 final class GradesCsv {
 
-    private GradesCsv() {}
+    private static final int REASON_CHARS_MAX = 300;
 
-    /** A line for each grade, in that order. */
-    static String of(Lab lab, Collection<Grade> grades) {
-        Stream<String> items = lab.exercise().items().stream().map(Item::id);
-        String head = CsvLine.of(Stream.of(
-                        Stream.of("name", "score"), items, Stream.of("bonus", "verdict", "folder", "passed", "reason"))
-                .flatMap(cells -> cells)
-                .toList());
-        return head + grades.stream().map(GradesCsv::row).collect(Collectors.joining());
+    private final Map<String, String> lines = new ConcurrentSkipListMap<>();
+
+    /** Adds a submission's line, from any thread. */
+    void add(String name, String folder, GradeReport report) {
+        List<String> cells = new ArrayList<>(List.of(CsvLine.text(name), points(report, report.score())));
+        report.items().forEach(item -> cells.add(points(report, item.points())));
+        cells.add(points(report, report.bonus()));
+        cells.addAll(List.of(report.verdict().name(), folder, Boolean.toString(report.passed())));
+        String reason = Result.reason(report).orElse("").replaceAll("\\s+", " ");
+        cells.add(CsvLine.text(Harmless.line(reason, REASON_CHARS_MAX)));
+        lines.put(name, CsvLine.of(cells));
     }
 
-    private static String row(Grade grade) {
-        List<String> cells = new ArrayList<>(List.of(CsvLine.text(grade.name()), points(grade, grade.score())));
-        grade.items().forEach(points -> cells.add(points(grade, points)));
-        cells.add(points(grade, grade.bonus()));
-        cells.addAll(List.of(grade.verdict().name(), grade.folder(), Boolean.toString(grade.passed())));
-        cells.add(CsvLine.text(grade.reason()));
-        return CsvLine.of(cells);
+    String text(Lab lab) {
+        List<String> head = new ArrayList<>(List.of("name", "score"));
+        lab.exercise().items().forEach(item -> head.add(item.id()));
+        head.addAll(List.of("bonus", "verdict", "folder", "passed", "reason"));
+        return CsvLine.of(head) + String.join("", lines.values());
     }
 
     /** No points at all where there is no grade: an empty cell is not a zero. */
-    private static String points(Grade grade, Points points) {
-        return grade.counts() ? points.toString() : "";
+    private static String points(GradeReport report, Points points) {
+        return report.verdict().hasScore() ? points.toString() : "";
     }
 }

@@ -9,6 +9,7 @@ import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +24,19 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
     /** Writes the reports of each submission as soon as there is a result, from whichever thread it comes. */
     public interface Reports {
 
+        /** What is graded of each submission. */
+        JobKind kind();
+
         /** Those files of it are graded. */
         default void found(Submission submission, SubjectSources sources) {}
 
-        /** Returns its verdict. */
-        Verdict write(Submission submission, JobResult result);
+        Grade write(Submission submission, JobResult result);
 
         /** @param wasRead whether the files that were {@link #found} are still its files */
         void write(Submission submission, Ungradable why, boolean wasRead);
+
+        /** Writes the files on the whole cohort, once each submission has its report. */
+        void finish(OutputFolder out);
     }
 
     private final BatchOrder order;
@@ -39,6 +45,7 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
     private final Consumer<String> notices;
     private final OutputFolder out;
     private final GradeStore store;
+    private final List<Grade> grades = new ArrayList<>();
     private BatchProgress progress;
 
     /**
@@ -56,21 +63,15 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
         this.store = new GradeStore(order, notices);
     }
 
-    /** The folder for results. */
-    public OutputFolder out() {
-        return out;
-    }
-
     /**
      * Returns when each submission has its report.
      *
-     * @return how many jobs the graders got
      * @throws StoppedException if this process is ending
      */
-    public int run(JobKind kind, List<Submission> submissions, Graders graders) {
+    public BatchResult run(List<Submission> submissions, Graders graders) {
         progress = new BatchProgress(0, submissions.size(), 0, 0);
         List<Job> open = new ArrayList<>();
-        for (Job job : jobs(kind, submissions)) {
+        for (Job job : jobs(reports.kind(), submissions)) {
             store.find(job)
                     .or(() -> store.findWider(job))
                     .ifPresentOrElse(kept -> write(job, kept), () -> open.add(job));
@@ -81,7 +82,8 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
         if (!open.isEmpty()) {
             graders.grade(open, this);
         }
-        return open.size();
+        grades.sort(Comparator.comparing(Grade::name));
+        return new BatchResult(grades, open.size());
     }
 
     /** One job for all submissions that are identical; a submission that cannot be read has its report already. */
@@ -135,21 +137,20 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
 
     private void write(Submission submission, Ungradable why, boolean wasRead) {
         reports.write(submission, why, wasRead);
-        count(why.verdict());
+        count(new Grade(submission.name(), why.verdict(), false));
     }
 
-    private synchronized void count(Verdict verdict) {
-        int ungraded = progress.ungraded() + (verdict == Verdict.GRADED ? 0 : 1);
+    private synchronized void count(Grade grade) {
+        grades.add(grade);
+        int ungraded = progress.ungraded() + (grade.verdict() == Verdict.GRADED ? 0 : 1);
         progress = new BatchProgress(progress.done() + 1, progress.total(), progress.before(), ungraded);
         listener.accept(progress);
     }
 
-    /**
-     * Moves the reports of earlier batches out of the way.
-     *
-     * @param written the names of the folders that this batch has written
-     */
-    public void setAsideAllBut(List<String> written) {
+    /** Writes the files on the whole cohort, and moves the reports of earlier batches out of the way. */
+    public void finish(List<Submission> submissions) {
+        reports.finish(out);
+        List<String> written = submissions.stream().map(Submission::folder).toList();
         StaleReports.setAside(order.out(), written, notices);
         StaleReports.setAside(
                 order.out().resolve(BatchOrder.PRIVATE), order.seed().hidden() ? written : List.of(), notices);

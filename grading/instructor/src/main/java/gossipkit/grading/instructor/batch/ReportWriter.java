@@ -1,7 +1,9 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.FileSelection;
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
@@ -10,28 +12,33 @@ import gossipkit.grading.core.engine.Rubric;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.classroom.Comments;
+import gossipkit.grading.instructor.classroom.ClassReport;
+import gossipkit.grading.instructor.classroom.ClassReport.Setting;
+import gossipkit.grading.instructor.classroom.ClassSchema;
 import gossipkit.grading.instructor.classroom.Entry;
 import gossipkit.grading.instructor.classroom.Gathering;
 import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.KnownMistakes;
 import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.Score;
 import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.text.NotGraded;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
-/** Writes the reports on learners' classes. */
-final class ReportWriter implements Pipeline.Reports {
+/** Writes the reports on learners' classes, {@code grades.csv} and the class report. */
+public final class ReportWriter implements Pipeline.Reports {
 
     private static final int HASH_CHARS = 16;
 
@@ -39,22 +46,50 @@ final class ReportWriter implements Pipeline.Reports {
     private final Grader grader;
     private final Gathering gathering;
     private final Gradebook gradebook;
-    private final Comments comments;
-    private final List<Grade> grades = new ArrayList<>();
+    private final Course course;
+    private final Function<List<List<String>>, KnownMistakes> mistakes;
+    private final ClassSchema schema;
+    private final GradesCsv grades = new GradesCsv();
     private final Map<String, Optional<FileSelection>> files = new ConcurrentHashMap<>();
     private final Map<String, Entry.Sources> comparedByHash = new HashMap<>();
     private final Map<String, Entry.Sources> comparedByName = new ConcurrentHashMap<>();
 
     /**
+     * @param subjects has the starter
      * @param grader writes the reports of those that cannot be graded
-     * @param gathering for the class report
+     * @param mistakes given {@link Gathering#failures}, what submissions are compared with; not asked if there are none
      */
-    ReportWriter(BatchOrder order, Grader grader, Gathering gathering, Gradebook gradebook, Comments comments) {
+    public ReportWriter(
+            BatchOrder order,
+            Course course,
+            Subjects subjects,
+            Grader grader,
+            Function<List<List<String>>, KnownMistakes> mistakes,
+            ClassSchema schema) {
         this.order = order;
+        this.course = course;
+        this.gradebook = course.gradebook();
         this.grader = grader;
-        this.gathering = gathering;
-        this.gradebook = gradebook;
-        this.comments = comments;
+        this.mistakes = mistakes;
+        this.schema = schema;
+        this.gathering = new Gathering(starter(subjects));
+        course.known()
+                .forEach(known ->
+                        gathering.compareWith(known.name(), known.files().values()));
+    }
+
+    /** What everybody was given. */
+    private Collection<String> starter(Subjects subjects) {
+        try {
+            return subjects.starter(order.lab()).sources().files().values();
+        } catch (Ungradable why) {
+            throw new GraderFault("the starter cannot be read: " + why.reason(), why);
+        }
+    }
+
+    @Override
+    public JobKind kind() {
+        return JobKind.classes(order.lab());
     }
 
     /** Submissions that share a grade each have their own selection of files. */
@@ -70,11 +105,14 @@ final class ReportWriter implements Pipeline.Reports {
 
     /** The marking may have changed since it was graded. */
     @Override
-    public Verdict write(Submission submission, JobResult result) {
+    public Grade write(Submission submission, JobResult result) {
         TimedReport graded = (TimedReport) result;
         GradeReport report = Rubric.scoredAnew(graded.report());
-        write(submission, report, Optional.of(comparedByName.get(submission.name())), OptionalLong.of(graded.millis()));
-        return report.verdict();
+        return write(
+                submission,
+                report,
+                Optional.of(comparedByName.get(submission.name())),
+                OptionalLong.of(graded.millis()));
     }
 
     @Override
@@ -89,7 +127,7 @@ final class ReportWriter implements Pipeline.Reports {
         return grader.ungradable(why, isolation, order.seed().value(), Optional.empty());
     }
 
-    private void write(
+    private Grade write(
             Submission submission, GradeReport shared, Optional<Entry.Sources> compared, OptionalLong millis) {
         GradeReport full = shared.withFiles(files.getOrDefault(submission.name(), Optional.empty()));
         GradeReport report = order.view().of(full);
@@ -103,15 +141,16 @@ final class ReportWriter implements Pipeline.Reports {
             feedback.add("the score and the verdict below count only the checks of your code");
         }
         gradebook.handIns().noteOn(submission.name()).ifPresent(feedback::add);
-        feedback.addAll(comments.on(report));
+        feedback.addAll(course.comments().on(report));
         // Its author has the submission at home; the instructor's commands replay it where it is.
         writeFiles(order.out(), submission, report, Subject.Starter.argumentFor(report.lab()), feedback);
         if (order.seed().hidden()) {
             writeFiles(
                     order.privateOut(), submission, full, PathOrder.withSlashes(placeOf(submission, full)), feedback);
         }
-        add(Grade.of(submission, report));
+        grades.add(submission.name(), submission.folder(), report);
         gathering.add(Entry.of(submission.name(), submission.folder(), report, compared, millis), report);
+        return new Grade(submission.name(), report.verdict(), report.passed());
     }
 
     /** Loose files lie among those of others, and unpacked ones are temporary: a replay needs them in a folder. */
@@ -140,12 +179,21 @@ final class ReportWriter implements Pipeline.Reports {
                 .forEach(folder::write);
     }
 
-    private synchronized void add(Grade grade) {
-        grades.add(grade);
+    @Override
+    public void finish(OutputFolder out) {
+        out.write("grades.csv", grades.text(order.lab()));
+        gradebook.write(out);
+        schema.files(classReport()).forEach(out::write);
     }
 
-    /** The grades so far, sorted by name. */
-    synchronized List<Grade> grades() {
-        return grades.stream().sorted(Comparator.comparing(Grade::name)).toList();
+    private ClassReport classReport() {
+        if (order.anonymous()) {
+            gathering.mask(gradebook.mask(course.submissions().all()));
+        }
+        List<List<String>> failures = gathering.failures();
+        KnownMistakes known = failures.isEmpty() ? KnownMistakes.of(List.of()) : mistakes.apply(failures);
+        Setting setting =
+                new Setting(order.lab(), KitVersion.text(), order.seed().told(), order.isolation(), order.anonymous());
+        return ClassReport.of(gathering, known, setting, gradebook.sheet(), course.comments());
     }
 }

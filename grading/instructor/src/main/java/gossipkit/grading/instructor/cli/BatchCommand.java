@@ -10,14 +10,9 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
-import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.StoppedException;
-import gossipkit.grading.core.result.LearnersView;
-import gossipkit.grading.instructor.batch.Batch;
 import gossipkit.grading.instructor.batch.BatchOrder;
-import gossipkit.grading.instructor.batch.BatchResult;
 import gossipkit.grading.instructor.batch.Course;
 import gossipkit.grading.instructor.batch.GradeQueue;
 import gossipkit.grading.instructor.batch.Graders;
@@ -25,6 +20,7 @@ import gossipkit.grading.instructor.batch.Job;
 import gossipkit.grading.instructor.batch.LocalGraders;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueuedGraders;
+import gossipkit.grading.instructor.batch.ReportWriter;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.batch.Unpacked;
 import gossipkit.grading.instructor.classroom.ClassSchema;
@@ -32,9 +28,10 @@ import gossipkit.grading.instructor.classroom.KnownMistakes;
 import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.SubmittedLab;
 import gossipkit.grading.instructor.compat.EarlierQueue;
+import gossipkit.grading.instructor.exam.OwnTestsGrader;
+import gossipkit.grading.instructor.exam.TestsReports;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
@@ -121,7 +118,7 @@ final class BatchCommand extends Subcommand {
     }
 
     private ExitStatus grade(Path handedIn, Unpacked unpacked) {
-        BatchOfTests.requireOwnFolder(out(), tests);
+        BatchRun.requireOwnFolder(out(), tests);
         Optional<QueueAddress> address = workers.queue();
         if (address.isPresent() && (workers.isCountGiven() || isolation.insideGrader())) {
             throw new UsageError("with --queue, kit worker does the grading: give --jobs to kit worker, and"
@@ -153,21 +150,39 @@ final class BatchCommand extends Subcommand {
 
     private Function<Graders, ExitStatus> batch(BatchOrder order, GradebookOptions.Opened opened) {
         boolean testsPart = opened.gradebook().scheme().hasTestsPart();
-        BatchOfTests.requireOwnOptions(spec.commandLine(), tests, testsPart, isolation);
+        BatchRun.requireOwnOptions(spec.commandLine(), tests, testsPart, isolation);
+        BatchRun run = new BatchRun(terminal, order, opened);
         if (tests) {
-            return ofTests(order, opened)::run;
+            TestsReports reports = testsReports(order, opened);
+            return graders -> run.grade(reports, graders);
         }
-        Course known = course(order, opened);
-        Function<Graders, ExitStatus> code = graders -> run(graders, order, known);
+        Course known = course.course(equipment, order, opened);
+        Function<Graders, ExitStatus> code = graders -> run.grade(codeReports(order, known), graders);
         if (!testsPart) {
             return code;
         }
-        BatchOfTests first = ofTests(order, opened);
-        return graders -> first.runBefore(code, graders);
+        TestsReports first = testsReports(order, opened);
+        return graders -> run.gradeBefore(first, code, graders);
     }
 
-    private BatchOfTests ofTests(BatchOrder order, GradebookOptions.Opened opened) {
-        return new BatchOfTests(terminal, equipment.kit(), order, opened, hideMutants.isGiven());
+    private TestsReports testsReports(BatchOrder order, GradebookOptions.Opened opened) {
+        OwnTestsGrader grader = new OwnTestsGrader(equipment.kit(), order.lab());
+        return new TestsReports(order, grader, opened.gradebook(), hideMutants.isGiven());
+    }
+
+    private ReportWriter codeReports(BatchOrder order, Course known) {
+        ClassSchema format = ClassSchema.choose(schema, order.out(), terminal::notice);
+        Function<List<List<String>>, KnownMistakes> mistakes = failures -> mistakes(order, failures);
+        return new ReportWriter(order, known, equipment.subjects(), equipment.grader(order.lab()), mistakes, format);
+    }
+
+    private KnownMistakes mistakes(BatchOrder order, List<List<String>> failures) {
+        if (withoutMutants) {
+            return KnownMistakes.absent("the batch ran with --no-mutants");
+        }
+        try (ProgressLine progress = terminal.progress("mutants")) {
+            return new MutantComparison(equipment, order, progress, terminal::notice).mistakes(failures);
+        }
     }
 
     private BatchOrder order(Seed seed, Lab graded) {
@@ -218,41 +233,6 @@ final class BatchCommand extends Subcommand {
                 + (seed.hidden() ? " with the same --hidden-seed (" + seed + ")" : "");
     }
 
-    private ExitStatus run(Graders graders, BatchOrder order, Course known) {
-        try (ProgressLine submissions = terminal.progress("submissions");
-                ProgressLine mutants = terminal.progress("mutants")) {
-            ClassSchema format = ClassSchema.choose(schema, order.out(), terminal::notice);
-            Batch batch = new Batch(
-                    order,
-                    known,
-                    equipment.subjects(),
-                    equipment.grader(order.lab()),
-                    mistakes(order, mutants),
-                    format::files);
-            BatchResult result = batch.run(
-                    graders, progress -> submissions.show(progress.text(submissions.elapsed())), terminal::notice);
-            submissions.close();
-            mutants.close();
-            show(result, order);
-            return result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT;
-        }
-    }
-
-    private Course course(BatchOrder order, GradebookOptions.Opened opened) {
-        CheckCatalogue checks = equipment.checks().apply(order.lab());
-        Map<String, String> names = new LearnersView(hidden.shown(), true).names(checks);
-        List<String> ids = checks.base().stream()
-                .map(check -> names.getOrDefault(check.id(), check.id()))
-                .toList();
-        return course.course(equipment.kit(), order, ids, opened);
-    }
-
-    private Function<List<List<String>>, KnownMistakes> mistakes(BatchOrder order, Progress progress) {
-        return withoutMutants
-                ? failures -> KnownMistakes.absent("the batch ran with --no-mutants")
-                : new MutantComparison(equipment, order, progress, terminal::notice)::mistakes;
-    }
-
     private Path out() {
         if (out != null) {
             return out;
@@ -270,13 +250,5 @@ final class BatchCommand extends Subcommand {
     private void tellOfInterruption() {
         terminal.err().println();
         terminal.notice("stopped. All grades so far are saved: run the same command to resume");
-    }
-
-    private void show(BatchResult result, BatchOrder order) {
-        terminal.print(result.summary(order));
-        if (result.faults() > 0) {
-            terminal.notice("the grader itself failed on " + result.faults()
-                    + " submissions: see GRADER_ERROR in grades.csv, and run the command again");
-        }
     }
 }

@@ -1,8 +1,11 @@
 package gossipkit.grading.instructor.cli;
 
+import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
@@ -17,8 +20,8 @@ import gossipkit.grading.instructor.classroom.SharedMistake;
 import gossipkit.grading.instructor.mutation.Samples;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
@@ -47,17 +50,19 @@ final class CourseOptions {
             description = "Of each git clone, grade the last commit before the deadline or the learner's extension.")
     private boolean atDeadline;
 
-    /**
-     * @param checks the ids that reports use
-     * @throws UsageError if one of the files is wrong
-     */
-    Course course(KitFolder kit, BatchOrder order, Collection<String> checks, GradebookOptions.Opened opened) {
+    /** @throws UsageError if one of the files is wrong */
+    Course course(Equipment equipment, BatchOrder order, GradebookOptions.Opened opened) {
         Lab lab = order.lab();
+        CheckCatalogue catalogue = equipment.checks().apply(lab);
+        Map<String, String> names = new LearnersView(order.hiddenChecks(), true).names(catalogue);
+        List<String> checks = catalogue.base().stream()
+                .map(check -> names.getOrDefault(check.id(), check.id()))
+                .toList();
         Comments said = opened.terms()
                 .table("comments", comments, Comments.LAYOUT)
                 .map(table -> Comments.of(table, SharedMistake.possibleKeys(lab, checks)))
                 .orElse(Comments.NONE);
-        List<SubjectSources> known = new ArrayList<>(Samples.right(lab, kit));
+        List<SubjectSources> known = new ArrayList<>(Samples.right(lab, equipment.kit()));
         earlier.forEach(folder -> addEarlier(folder, order, known, opened.terms()::tell));
         return new Course(opened.submissions(), opened.gradebook(), said, known);
     }

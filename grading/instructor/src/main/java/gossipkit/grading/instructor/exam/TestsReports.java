@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.Grade;
 import gossipkit.grading.instructor.batch.JobKind;
 import gossipkit.grading.instructor.batch.JobResult;
 import gossipkit.grading.instructor.batch.Pipeline;
@@ -42,13 +43,13 @@ public final class TestsReports implements Pipeline.Reports {
         this.seed = TestsWorker.seedOfTests(order.seed());
     }
 
-    /** The kind of job whose results these are. */
+    @Override
     public JobKind kind() {
         return new JobKind(order.lab(), Optional.of(grader.hash()));
     }
 
     @Override
-    public Verdict write(Submission submission, JobResult result) {
+    public Grade write(Submission submission, JobResult result) {
         TestsGrade grade = (TestsGrade) result;
         String name = submission.name();
         OwnTestsReport report = grade.verdict() == Verdict.GRADED
@@ -59,7 +60,7 @@ public final class TestsReports implements Pipeline.Reports {
                         seed,
                         grade.isolation());
         write(submission, report);
-        return report.verdict();
+        return new Grade(name, report.verdict(), false);
     }
 
     @Override
@@ -86,19 +87,10 @@ public final class TestsReports implements Pipeline.Reports {
         rows.add(new TestsClassReport.Row(name, submission.folder(), report));
     }
 
-    /** On how many submissions the grader itself has failed. */
-    public synchronized long faults() {
-        return rows.stream()
-                .filter(row -> row.report().verdict() == Verdict.GRADER_ERROR)
-                .count();
-    }
-
-    /** Writes the files on the whole class, once each submission has its report. */
-    public synchronized TestsClassReport finish(OutputFolder out) {
+    @Override
+    public synchronized void finish(OutputFolder out) {
         rows.sort(Comparator.comparing(TestsClassReport.Row::name));
-        TestsClassReport all = new TestsClassReport(order, List.copyOf(rows), gradebook.sheet());
-        all.write(out);
+        new TestsClassReport(order, rows, gradebook.sheet()).write(out);
         gradebook.write(out);
-        return all;
     }
 }

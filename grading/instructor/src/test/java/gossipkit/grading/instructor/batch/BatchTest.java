@@ -220,7 +220,8 @@ class BatchTest {
 
         BatchResult result = run();
 
-        assertThat(result.submissions().leftOut()).containsExactly(".DS_Store");
+        assertThat(result.grades()).extracting(Grade::name).doesNotContain(".DS_Store");
+        assertThat(Submissions.in(submissions, out).leftOut()).containsExactly(".DS_Store");
         assertThat(rows())
                 .extracting(row -> row.replaceAll(",.*,(NOT_\\w+|UNREADABLE),.*", " $1"))
                 .containsExactly(

@@ -104,14 +104,13 @@ public final class FakeBatch {
                 found.download(),
                 Schemes.plain(MarkingScheme.Work.CODE));
         Course course = new Course(found, gradebook, Comments.NONE, List.of());
-        return new Batch(
-                        order,
-                        course,
-                        new Subjects(),
-                        grader(),
-                        failures -> KnownMistakes.absent("none"),
-                        ClassSchema.SECOND::files)
-                .run(graders, progress -> {}, notices);
+        ReportWriter reports = new ReportWriter(
+                order, course, new Subjects(), grader(), failures -> KnownMistakes.absent("none"), ClassSchema.SECOND);
+        try (Pipeline pipeline = new Pipeline(order, reports, progress -> {}, notices)) {
+            BatchResult result = pipeline.run(found.all(), graders);
+            pipeline.finish(found.all());
+            return result;
+        }
     }
 
     /** What the workers were given, in that order. */

@@ -10,6 +10,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.BatchResult;
 import gossipkit.grading.instructor.batch.Job;
 import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.Submissions;
@@ -97,13 +98,13 @@ class TestsBatchTest {
                 Schemes.plain(MarkingScheme.Work.TESTS));
         TestsReports reports = new TestsReports(order, grader, gradebook, true);
         try (Pipeline pipeline = new Pipeline(order, reports, progress -> {}, notice -> {})) {
-            int graded = pipeline.run(reports.kind(), all, (jobs, answers) -> {
+            BatchResult result = pipeline.run(all, (jobs, answers) -> {
                 for (Job job : jobs) {
                     answers.graded(job, worker.grade(assertDoesNotThrow(job::request), HIDDEN));
                 }
             });
-            reports.finish(pipeline.out());
-            return graded;
+            pipeline.finish(all);
+            return result.gradedNow();
         }
     }
 }

@@ -1,0 +1,131 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.IsolationOption;
+import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.cli.Terminal;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.BatchResult;
+import gossipkit.grading.instructor.batch.Graders;
+import gossipkit.grading.instructor.batch.Pipeline;
+import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.MarkingScheme;
+import gossipkit.grading.instructor.exam.TestsClassReport;
+import gossipkit.grading.instructor.exam.TestsReports;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import picocli.CommandLine;
+
+/** Runs a batch of code or of tests, and shows its progress and its summary. */
+final class BatchRun {
+
+    private static final int LEFT_OUT_CHARS_MAX = 200;
+    private static final List<String> FOR_CLASSES_ONLY =
+            List.of("--hint", "--show-hidden", "--comments", "--earlier", "--no-mutants");
+
+    private final Terminal terminal;
+    private final BatchOrder order;
+    private final Submissions submissions;
+    private final Gradebook gradebook;
+
+    BatchRun(Terminal terminal, BatchOrder order, GradebookOptions.Opened opened) {
+        this.terminal = terminal;
+        this.order = order;
+        this.submissions = opened.submissions();
+        this.gradebook = opened.gradebook();
+    }
+
+    /** @throws UsageError if a batch of the other kind has written there: its marks would be overwritten */
+    static void requireOwnFolder(Path out, boolean tests) {
+        boolean holdsTests = Files.exists(out.resolve(TestsClassReport.FOUND));
+        if (Files.exists(out.resolve("grades.csv")) && holdsTests != tests) {
+            throw new UsageError(out + " has the grades of " + (holdsTests ? "tests" : "classes")
+                    + ": name another folder with --out");
+        }
+    }
+
+    /** @throws UsageError if an option is for the other kind of batch */
+    static void requireOwnOptions(CommandLine command, boolean tests, boolean testsPart, IsolationOption isolation) {
+        List<String> forTests = testsPart ? List.of() : List.of(InstructorOptions.HideMutants.NAME);
+        for (String option : tests ? FOR_CLASSES_ONLY : forTests) {
+            if (command.getParseResult().hasMatchedOption(option)) {
+                throw new UsageError(
+                        option + (tests ? " does not work with" : " works only with") + " --tests: leave it out");
+            }
+        }
+        if ((tests || testsPart) && isolation.insideGrader()) {
+            throw new UsageError("tests always run in a separate process: leave out --isolation none");
+        }
+    }
+
+    /** Grades the tests as a part of the mark, and then runs the batch of the code. */
+    ExitStatus gradeBefore(TestsReports tests, Function<Graders, ExitStatus> code, Graders graders) {
+        BatchResult result;
+        try (ProgressLine line = terminal.progress("submissions' tests");
+                Pipeline pipeline = pipeline(tests, line)) {
+            result = pipeline.run(submissions.all(), graders);
+        }
+        terminal.println("tests graded now: " + result.gradedNow());
+        ExitStatus status = code.apply(graders);
+        if (result.faults() == 0) {
+            return status;
+        }
+        terminal.notice(
+                "the grader itself failed on the tests of " + result.faults() + " submissions: run the command again");
+        return ExitStatus.FAULT;
+    }
+
+    /** Grades what has no grade yet, and writes all results. */
+    ExitStatus grade(Pipeline.Reports reports, Graders graders) {
+        BatchResult result;
+        try (ProgressLine line = terminal.progress("submissions");
+                Pipeline pipeline = pipeline(reports, line)) {
+            result = pipeline.run(submissions.all(), graders);
+            pipeline.finish(submissions.all());
+        }
+        show(result);
+        if (result.faults() > 0) {
+            terminal.notice("the grader itself failed on " + result.faults()
+                    + " submissions: see GRADER_ERROR in grades.csv, and run the command again");
+        }
+        return result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT;
+    }
+
+    private Pipeline pipeline(Pipeline.Reports reports, ProgressLine line) {
+        return new Pipeline(order, reports, progress -> line.show(progress.text(line.elapsed())), terminal::notice);
+    }
+
+    private void show(BatchResult result) {
+        boolean ofCode = gradebook.scheme().work() == MarkingScheme.Work.CODE;
+        String all = result.grades().size() + " submissions";
+        List<String> lines = new ArrayList<>();
+        if (ofCode) {
+            lines.add(all + ": " + result.counts(grade -> grade.passed() ? "passed" : "not passed"));
+            lines.add("graded as the lab " + order.lab());
+        } else {
+            lines.add("tests of " + all + ", lab " + order.lab() + ": " + result.counts(grade -> "graded"));
+        }
+        order.lab().terms().heading().ifPresent(lines::add);
+        lines.add(submissions.naming());
+        lines.add("graded now: " + result.gradedNow()
+                + "; the others were graded before, are identical to another one, or could not be read");
+        lines.add("grades: " + order.out().resolve("grades.csv"));
+        lines.add("cohort report: " + order.out().resolve("class.html"));
+        lines.add("reports: " + order.out().resolve("reports") + ", a folder for each");
+        if (ofCode && order.seed().hidden()) {
+            lines.add("private reports with replay tokens, only for you: "
+                    + order.out().resolve("private"));
+        }
+        if (ofCode && !submissions.leftOut().isEmpty()) {
+            lines.add("skipped, since they are no submissions: "
+                    + Harmless.line(String.join(", ", submissions.leftOut()), LEFT_OUT_CHARS_MAX));
+        }
+        terminal.print(String.join("\n", lines) + "\n" + gradebook.summary(order.out()));
+    }
+}
