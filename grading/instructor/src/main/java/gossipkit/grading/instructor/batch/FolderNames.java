@@ -2,11 +2,9 @@ package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.Sha256;
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -23,28 +21,17 @@ public final class FolderNames {
     private static final Pattern DEVICE =
             Pattern.compile("(con|prn|aux|nul|com\\d|lpt\\d)(\\..*)?", Pattern.CASE_INSENSITIVE);
 
-    private FolderNames() {}
+    private final Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-    /** A name for each, in the same order; no two are equal, also where upper and lower case are the same. */
-    static List<String> of(List<String> names) {
-        List<String> folders = new ArrayList<>();
-        Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        for (String name : names) {
-            String folder = unused(taken::contains, name);
-            taken.add(folder);
-            folders.add(folder);
-        }
-        return folders;
+    /** @param taken the folders that exist already */
+    public FolderNames(List<String> taken) {
+        this.taken.addAll(taken);
     }
 
-    /** One more, which is none of those that are taken. */
-    public static String beside(List<String> taken, String name) {
-        return unused(folder -> taken.stream().anyMatch(folder::equalsIgnoreCase), name);
-    }
-
-    private static String unused(Predicate<String> isTaken, String name) {
+    /** A new folder for that name. It equals no other, also where upper and lower case are the same. */
+    public String add(String name) {
         String folder = of(name);
-        for (int again = 1; isTaken.test(folder); again++) {
+        for (int again = 1; !taken.add(folder); again++) {
             folder = withHash(safe(name), name + "/" + again);
         }
         return folder;

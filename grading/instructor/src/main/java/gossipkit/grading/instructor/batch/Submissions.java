@@ -8,12 +8,12 @@ import gossipkit.grading.instructor.classroom.DownloadName;
 import gossipkit.grading.instructor.classroom.Roster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * What lies in the folder that was handed in, each entry a submission, whatever it is: who handed in something useless
@@ -70,15 +70,13 @@ public record Submissions(List<Submission> all, Download download) {
     }
 
     private static List<Submission> named(Download download) {
-        List<String> names = List.copyOf(download.uploads().keySet());
-        List<String> folders = FolderNames.of(names);
-        return IntStream.range(0, names.size())
-                .mapToObj(i -> new Submission(
-                        names.get(i),
-                        download.latestOf(names.get(i)).flatMap(DownloadName::id),
-                        folders.get(i),
-                        download.uploads().get(names.get(i))))
-                .toList();
+        FolderNames folders = new FolderNames(List.of());
+        List<Submission> all = new ArrayList<>();
+        download.uploads().forEach((name, uploads) -> {
+            Optional<String> id = download.latestOf(name).flatMap(DownloadName::id);
+            all.add(new Submission(name, id, folders.add(name), uploads));
+        });
+        return all;
     }
 
     /** The entries that are no submissions. */

@@ -108,8 +108,7 @@ public final class Hunt {
                 bugs,
                 Comparator.comparing((Bug one) -> Collections.frequency(used, one.mutant()))
                         .thenComparing(one -> draw(secret, name, one.mutant().id())));
-        String own =
-                FolderNames.beside(dealt.values().stream().map(Dealt::folder).toList(), name);
+        String own = new FolderNames(dealt.values().stream().map(Dealt::folder).toList()).add(name);
         OutputFolder files = new OutputFolder(learners().resolve(own));
         files.write(lab.exercise().file(), bug.rearranged(draw(secret, name, "order")));
         files.write(HuntTask.TEST, task.test());

@@ -14,7 +14,7 @@ class FolderNamesTest {
     @ParameterizedTest
     @ValueSource(strings = {"alice", "alice.zip", "Bob Smith_1234_file", "a-b.java", "1"})
     void harmlessNamesAreKept(String name) {
-        assertThat(FolderNames.of(List.of(name))).containsExactly(name);
+        assertThat(foldersOf(List.of(name))).containsExactly(name);
     }
 
     @ParameterizedTest
@@ -45,35 +45,39 @@ class FolderNamesTest {
                 "=1+1"
             })
     void allOthersBecomeOneSafeNameWithAHash(String name) {
-        String folder = FolderNames.of(List.of(name)).get(0);
+        String folder = foldersOf(List.of(name)).get(0);
 
         assertThat(folder).matches("[A-Za-z0-9_][A-Za-z0-9_. -]*-[0-9a-f]{8}");
         assertThat(Path.of("out").resolve(folder).normalize()).isEqualTo(Path.of("out", folder));
-        assertThat(FolderNames.of(List.of(name))).containsExactly(folder);
+        assertThat(foldersOf(List.of(name))).containsExactly(folder);
     }
 
     @Test
     void accentsAreDroppedSoThatTheNameStaysReadable() {
-        assertThat(FolderNames.of(List.of("Jörg Müller.zip")).get(0)).startsWith("Jorg Muller.zip-");
+        assertThat(foldersOf(List.of("Jörg Müller.zip")).get(0)).startsWith("Jorg Muller.zip-");
     }
 
     @Test
     void longNamesAreCut() {
-        List<String> folders = FolderNames.of(List.of("x".repeat(250) + "1", "x".repeat(250) + "2"));
+        List<String> folders = foldersOf(List.of("x".repeat(250) + "1", "x".repeat(250) + "2"));
 
         assertThat(folders).doesNotHaveDuplicates().allMatch(folder -> folder.length() <= 89);
     }
 
     @Test
     void noTwoAreTheSameAlsoWhereCaseDoesNotCount() {
-        String pretender = FolderNames.of(List.of("a/b")).get(0);
+        String pretender = foldersOf(List.of("a/b")).get(0);
         List<String> folders =
-                FolderNames.of(List.of("Alice", "ALICE", "alice", "é", "e\u0301", "a?b", "a*b", pretender, "a/b"));
+                foldersOf(List.of("Alice", "ALICE", "alice", "é", "e\u0301", "a?b", "a*b", pretender, "a/b"));
 
         assertThat(folders)
                 .hasSize(9)
                 .extracting(folder -> folder.toLowerCase(Locale.ROOT))
                 .doesNotHaveDuplicates();
         assertThat(folders.get(0)).isEqualTo("Alice");
+    }
+
+    private static List<String> foldersOf(List<String> names) {
+        return names.stream().map(new FolderNames(List.of())::add).toList();
     }
 }
