@@ -93,7 +93,8 @@ final class Attribution {
 
     /** A group may be a tutorial, so a file with one member's name is never the others' too. */
     String teamHint(Learner learner) {
-        Optional<Teams.Team> team = roster.teams().of(learner).filter(found -> found.size() <= TEAM_SIZE_MAX);
+        Optional<Teams.Team> team =
+                roster.teams().of(learner).filter(found -> found.members().size() <= TEAM_SIZE_MAX);
         List<Submission> ofMembers = team.stream()
                 .flatMap(found -> found.members().stream())
                 .flatMap(member -> submissionsOf(member).stream())

@@ -25,42 +25,23 @@ final class Teams {
 
     private final Map<String, Team> byName = new LinkedHashMap<>();
     private final Map<Learner, Team> byMember = new HashMap<>();
-    private final NameIndex<Team> index = NameIndex.forTeams();
+    private final NameIndex<String> index = NameIndex.forTeams();
 
     /** Two teams whose names differ only in punctuation stay two teams. */
-    static final class Team {
-
-        private final String name;
-        private final Set<Learner> members = new LinkedHashSet<>();
-
-        private Team(String name) {
-            this.name = name;
-        }
-
-        String name() {
-            return name;
-        }
-
-        int size() {
-            return members.size();
-        }
-
-        List<Learner> members() {
-            return List.copyOf(members);
-        }
-    }
+    record Team(String name, Set<Learner> members) {}
 
     /** @param header of the column that names the team: "1" under "Group" is also called "Group 1" */
     void add(Learner member, String name, String header) {
         if (isNoTeam(name)) {
             return;
         }
-        Team team = byName.computeIfAbsent(name.toLowerCase(Locale.ROOT), first -> new Team(name));
+        String key = name.toLowerCase(Locale.ROOT);
+        Team team = byName.computeIfAbsent(key, first -> new Team(name, new LinkedHashSet<>()));
         team.members.add(member);
         byMember.put(member, team);
-        index.add(name, team);
-        index.add(header + " " + name, team);
-        index.add(Platform.spellingOf(name), team);
+        index.add(name, key);
+        index.add(header + " " + name, key);
+        index.add(Platform.spellingOf(name), key);
     }
 
     static boolean isNoTeam(String name) {
@@ -68,7 +49,7 @@ final class Teams {
     }
 
     List<Team> named(String name) {
-        List<Team> found = index.find(name);
+        List<Team> found = index.find(name).stream().map(byName::get).toList();
         return found.isEmpty() && GARBLED.matcher(name).find() ? withLostLetters(name) : found;
     }
 
