@@ -102,7 +102,7 @@ final class Authorship {
                     && !named.isEmpty()
                     && !owners.isEmpty()
                     && Match.common(named, owners).isEmpty();
-            return contradicts ? TypedNames.contradiction(named, owners) : Match.of(named);
+            return contradicts ? Match.contradiction(named, owners) : Match.of(named);
         }
         boolean hidden = roster.is(RosterFormat::isOfOneAssignment) && Platform.isHiddenName(name);
         List<Learner> agreeing = owners.stream()
@@ -115,11 +115,8 @@ final class Authorship {
     }
 
     private Match disagreement(List<Learner> named, List<Learner> owners) {
-        if (owners.isEmpty()) {
-            return Match.unclear(named, "has the name of " + named.get(0).name() + ", but another id");
-        }
         if (!named.isEmpty()) {
-            return TypedNames.contradiction(named, owners);
+            return Match.contradiction(named, owners);
         }
         Learner owner = owners.get(0);
         return Match.unclear(

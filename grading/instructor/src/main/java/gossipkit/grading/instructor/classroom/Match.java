@@ -60,4 +60,11 @@ record Match(List<Learner> learners, Optional<String> doubt) {
     static List<Learner> common(List<Learner> some, List<Learner> others) {
         return some.stream().filter(others::contains).toList();
     }
+
+    /** The match for a name that came with an id which is not its own. The id may have no owners. */
+    static Match contradiction(List<Learner> named, List<Learner> owners) {
+        String id =
+                owners.isEmpty() ? "another id" : "the id of " + owners.get(0).name();
+        return unclear(union(named, owners), "has the name of " + named.get(0).name() + ", but " + id);
+    }
 }

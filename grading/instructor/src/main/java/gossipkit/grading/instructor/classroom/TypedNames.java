@@ -58,21 +58,8 @@ final class TypedNames {
         if (!both.isEmpty()) {
             return Optional.of(Match.of(both));
         }
-        if (!owners.isEmpty()) {
-            return Optional.of(contradiction(named, owners));
-        }
-        return Optional.of(
-                named.stream()
-                                .anyMatch(learner ->
-                                        !learner.id().isEmpty() || NameParts.isIdLike(number) && learner.hasNumber())
-                        ? Match.unclear(named, "has the name of " + named.get(0).name() + ", but another id")
-                        : Match.of(named));
-    }
-
-    static Match contradiction(List<Learner> named, List<Learner> owners) {
-        return Match.unclear(
-                Match.union(named, owners),
-                "has the name of " + named.get(0).name() + ", but the id of "
-                        + owners.get(0).name());
+        boolean hasOtherId = named.stream()
+                .anyMatch(learner -> !learner.id().isEmpty() || NameParts.isIdLike(number) && learner.hasNumber());
+        return Optional.of(hasOtherId || !owners.isEmpty() ? Match.contradiction(named, owners) : Match.of(named));
     }
 }
