@@ -3,6 +3,8 @@ package gossipkit.grading.instructor.classroom;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.lab.LatePolicy;
+import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -63,16 +65,36 @@ public final class HandIns {
             throw new UsageError("--late-from-roster needs Moodle's grading worksheet, with its column Status, as"
                     + " --roster. With another roster, use --late");
         }
-        Lateness lateness = new Lateness(policy, deadline);
         for (Learner learner : roster.learners()) {
             LearnerTerms terms = adjustments.of(learner);
             boolean handedIn =
                     attribution.submissionsOf(learner).stream().anyMatch(one -> !unusable.contains(one.name()));
             if (handedIn && terms.lateDays.isEmpty()) {
-                lateness.count(terms, () -> handInOf(learner), statusOf(learner))
+                count(learner, terms, deadline)
                         .ifPresent(doubt -> doubts.put(learner, new Caution(Caution.Kind.HAND_IN, doubt)));
             }
         }
+    }
+
+    /** Sets the learner's late days, and returns what the instructor should check. */
+    private Optional<String> count(Learner learner, LearnerTerms terms, Optional<Deadline> deadline) {
+        Optional<Duration> reported = statusOf(learner).delay();
+        Optional<Duration> measured = terms.extension
+                .or(() -> deadline)
+                .flatMap(due -> handInOf(learner).delayAfter(due.lastMinute()));
+        // The platform knows nothing of an extension in the instructor's table.
+        Optional<Duration> comparable = reported.filter(any -> terms.extension.isEmpty());
+        Optional<Long> days = measured.or(() -> comparable).map(policy::daysOf);
+        terms.lateDays = Optional.of(BigDecimal.valueOf(days.orElse(0L)));
+        if (days.isEmpty()) {
+            return Optional.of(
+                    "counts as on time, since the hand-in time is unknown: enter any late days with --adjust");
+        }
+        return comparable
+                .map(policy::daysOf)
+                .filter(other -> !other.equals(days.get()))
+                .map(other -> "late days: " + days.get() + " by the course's deadline, which counts, but " + other
+                        + " by the roster's status: compare the due dates and the time zones");
     }
 
     private HandIn handInOf(Learner learner) {
