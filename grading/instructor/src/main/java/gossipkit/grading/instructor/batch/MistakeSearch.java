@@ -9,8 +9,6 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.KnownMutant;
-import gossipkit.grading.instructor.classroom.KnownMistakes;
-import gossipkit.grading.instructor.classroom.KnownMistakes.KnownMistake;
 import gossipkit.grading.instructor.classroom.Likeness;
 import gossipkit.grading.instructor.mutation.FailureRecord;
 import gossipkit.grading.instructor.mutation.MutantRun;
@@ -66,7 +64,7 @@ public final class MistakeSearch {
      * @param notices told if mutants have to be graded
      * @throws gossipkit.grading.core.base.GraderFault if a mutant cannot be graded
      */
-    public KnownMistakes find(
+    public Map<KnownMutant, List<String>> find(
             List<List<String>> failures, CourseTerms terms, Progress progress, Consumer<String> notices) {
         List<KnownMutant> missing = record.missing(mutants);
         tellOfGrading(missing, notices);
@@ -95,10 +93,7 @@ public final class MistakeSearch {
                     submission, recorded.stream().filter(failed::containsKey).toList(), terms);
             progress.ended(++done, total);
         }
-        return KnownMistakes.of(mutants.stream()
-                .filter(failed::containsKey)
-                .map(mutant -> new KnownMistake(mutant.id(), mutant.title(), failed.get(mutant)))
-                .toList());
+        return failed;
     }
 
     private void tellOfGrading(List<KnownMutant> missing, Consumer<String> notices) {

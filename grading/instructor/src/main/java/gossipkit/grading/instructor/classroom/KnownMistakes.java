@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,27 +18,11 @@ public record KnownMistakes(List<KnownMistake> all, Optional<String> absence) {
      * @param title the mistake in a few words
      * @param failed the ids of the checks that it fails
      */
-    public record KnownMistake(String id, String title, List<String> failed) {
-
-        private KnownMistake named(Map<String, String> names) {
-            return new KnownMistake(
-                    id,
-                    title,
-                    failed.stream()
-                            .map(check -> names.getOrDefault(check, check))
-                            .toList());
-        }
-    }
+    public record KnownMistake(String id, String title, List<String> failed) {}
 
     /** Those. */
     public static KnownMistakes of(List<KnownMistake> all) {
         return new KnownMistakes(List.copyOf(all), Optional.empty());
-    }
-
-    /** The same, with other names for some checks. */
-    public KnownMistakes named(Map<String, String> names) {
-        return new KnownMistakes(
-                all.stream().map(mistake -> mistake.named(names)).toList(), absence);
     }
 
     /** None, for that reason. */

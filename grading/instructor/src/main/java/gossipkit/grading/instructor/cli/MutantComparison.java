@@ -14,6 +14,7 @@ import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.MistakeSearch;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
+import gossipkit.grading.instructor.classroom.KnownMistakes.KnownMistake;
 import gossipkit.grading.instructor.mutation.MutantRun;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +47,14 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
                 new Grader(catalogue, SuiteSettings.outcomesOnly()),
                 order.seed().value(),
                 1);
-        return new MistakeSearch(mutants, run, equipment.kit().failures(order.lab()), order.seed(), order.kept())
-                .find(byIds, order.lab().terms(), progress, notices)
-                .named(names);
+        Map<KnownMutant, List<String>> failed = new MistakeSearch(
+                        mutants, run, equipment.kit().failures(order.lab()), order.seed(), order.kept())
+                .find(byIds, order.lab().terms(), progress, notices);
+        failed.replaceAll((mutant, checks) ->
+                checks.stream().map(id -> names.getOrDefault(id, id)).toList());
+        return KnownMistakes.of(mutants.stream()
+                .filter(failed::containsKey)
+                .map(mutant -> new KnownMistake(mutant.id(), mutant.title(), failed.get(mutant)))
+                .toList());
     }
 }

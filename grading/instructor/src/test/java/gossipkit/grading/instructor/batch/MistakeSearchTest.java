@@ -13,7 +13,6 @@ import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.Subjects;
-import gossipkit.grading.instructor.classroom.KnownMistakes.KnownMistake;
 import gossipkit.grading.instructor.mutation.FailureRecord;
 import gossipkit.grading.instructor.mutation.MutantRun;
 import gossipkit.tests.Check;
@@ -208,10 +207,9 @@ class MistakeSearchTest {
 
     /** What the mutant is found to fail, in a class of one submission that fails those checks. */
     private List<String> failed(long seed, String... ofSubmission) {
-        List<KnownMistake> found = new MistakeSearch(mutants, run(), file(), Seed.of(seed), folder.resolve("kept"))
+        return new MistakeSearch(mutants, run(), file(), Seed.of(seed), folder.resolve("kept"))
                 .find(List.of(List.of(ofSubmission)), terms, Progress.NONE, notices::add)
-                .all();
-        return found.get(0).failed();
+                .get(mutants.get(0));
     }
 
     private FailureRecord committed() {
