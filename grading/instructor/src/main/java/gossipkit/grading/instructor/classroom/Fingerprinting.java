@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
@@ -33,10 +32,8 @@ public final class Fingerprinting {
 
     /** The prints of a submission with files of those texts. */
     public Prints of(Collection<String> texts) {
-        Set<Long> prints = new TreeSet<>();
-        texts.forEach(text -> prints.addAll(chosen(runs(JavaTokens.of(text)))));
-        prints.removeAll(given);
-        return new Prints(prints);
+        LongStream all = texts.stream().flatMapToLong(text -> chosen(runs(JavaTokens.of(text))));
+        return new Prints(all.filter(print -> !given.contains(print)));
     }
 
     /** A hash for each run of {@link #RUN} tokens, in their order. */
@@ -57,14 +54,12 @@ public final class Fingerprinting {
     }
 
     /** The least hash of each window. */
-    private static Set<Long> chosen(long[] runs) {
-        Set<Long> chosen = new TreeSet<>();
+    private static LongStream chosen(long[] runs) {
+        LongStream.Builder chosen = LongStream.builder();
         for (int start = 0; start == 0 || start + WINDOW <= runs.length; start++) {
-            LongStream.range(start, Math.min(start + WINDOW, runs.length))
-                    .map(at -> runs[(int) at])
-                    .min()
-                    .ifPresent(chosen::add);
+            int end = Math.min(start + WINDOW, runs.length);
+            Arrays.stream(runs, start, end).min().ifPresent(chosen::add);
         }
-        return chosen;
+        return chosen.build();
     }
 }

@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
-import java.util.Collection;
+import java.util.stream.LongStream;
 
 /** The fingerprints of one submission's own code. */
 public final class Prints {
@@ -12,8 +12,8 @@ public final class Prints {
 
     private final long[] sorted;
 
-    Prints(Collection<Long> hashes) {
-        sorted = hashes.stream().mapToLong(Long::longValue).sorted().distinct().toArray();
+    Prints(LongStream hashes) {
+        sorted = hashes.sorted().distinct().toArray();
     }
 
     /** How many there are: about one for every six tokens. */
