@@ -6,7 +6,6 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.NotGraded;
 import java.util.List;
@@ -95,12 +94,7 @@ public record Entry(
 
     /** The checks that a submission is to answer for: where there is no grade, none has run. */
     static List<CheckReport> failures(GradeReport report) {
-        return report.verdict() == Verdict.GRADED
-                ? report.items().stream()
-                        .map(ItemReport::failures)
-                        .flatMap(List::stream)
-                        .toList()
-                : List.of();
+        return report.verdict() == Verdict.GRADED ? report.failures() : List.of();
     }
 
     /** Whether the checks have run. */

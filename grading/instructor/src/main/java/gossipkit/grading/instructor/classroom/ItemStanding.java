@@ -17,18 +17,8 @@ import java.util.List;
  */
 public record ItemStanding(Item item, int graded, long tenths, int full, int zero) {
 
-    /** The items of the exercise, the hardest first. */
-    static List<ItemStanding> of(List<Entry> graded) {
-        return of(false, graded);
-    }
-
-    /** The items of the bonus, the hardest first; none if nobody tried it. */
-    static List<ItemStanding> ofBonus(List<Entry> graded) {
-        return of(
-                true, graded.stream().filter(entry -> entry.bonus().isPresent()).toList());
-    }
-
-    private static List<ItemStanding> of(boolean bonus, List<Entry> graded) {
+    /** The items of the exercise, or of the bonus, the hardest first. Only those who tried the bonus have its items. */
+    static List<ItemStanding> of(List<Entry> graded, boolean bonus) {
         return graded.stream()
                 .flatMap(entry -> entry.items().keySet().stream())
                 .filter(item -> item.bonus() == bonus)
@@ -40,7 +30,8 @@ public record ItemStanding(Item item, int graded, long tenths, int full, int zer
 
     private static ItemStanding of(Item item, List<Entry> graded) {
         List<Points> points = graded.stream()
-                .map(entry -> entry.items().getOrDefault(item, Points.ZERO))
+                .filter(entry -> entry.items().containsKey(item))
+                .map(entry -> entry.items().get(item))
                 .toList();
         return new ItemStanding(
                 item,

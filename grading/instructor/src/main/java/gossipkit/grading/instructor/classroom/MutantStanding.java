@@ -1,7 +1,9 @@
 package gossipkit.grading.instructor.classroom;
 
+import static java.util.Collections.frequency;
+
 import gossipkit.grading.instructor.classroom.ClassReport.Row;
-import gossipkit.grading.instructor.classroom.KnownMistakes.KnownMistake;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -17,26 +19,19 @@ public record MutantStanding(String id, String title, int exact, int near) {
 
     /** Those that fail the same checks as any submission, the commonest first. */
     static List<MutantStanding> of(List<Row> rows, KnownMistakes mistakes) {
+        List<String> exact = new ArrayList<>();
+        List<String> near = new ArrayList<>();
+        for (Row row : rows) {
+            exact.addAll(row.likeness().exact());
+            row.likeness().near().forEach(one -> near.add(one.mutant()));
+        }
         return mistakes.all().stream()
-                .map(mistake -> of(rows, mistake))
+                .map(one -> new MutantStanding(
+                        one.id(), one.title(), frequency(exact, one.id()), frequency(near, one.id())))
                 .filter(standing -> standing.exact + standing.near > 0)
                 .sorted(Comparator.comparing(MutantStanding::exact)
                         .thenComparing(MutantStanding::near)
                         .reversed())
                 .toList();
-    }
-
-    private static MutantStanding of(List<Row> rows, KnownMistake mistake) {
-        List<Likeness> all = rows.stream().map(Row::likeness).toList();
-        return new MutantStanding(
-                mistake.id(),
-                mistake.title(),
-                (int) all.stream()
-                        .filter(likeness -> likeness.exact().contains(mistake.id()))
-                        .count(),
-                (int) all.stream()
-                        .filter(likeness -> likeness.near().stream()
-                                .anyMatch(near -> near.mutant().equals(mistake.id())))
-                        .count());
     }
 }
