@@ -56,18 +56,16 @@ public final class MutantPoints {
     /** The points of each, {@code 100.0} in all: what rounding leaves goes to those that lost most by it. */
     public Map<String, Points> of(List<KnownMutant> mutants) {
         int all = mutants.stream().mapToInt(this::shares).sum();
-        Map<String, Integer> tenths = new LinkedHashMap<>();
-        mutants.forEach(mutant -> tenths.put(mutant.id(), ALL_TENTHS * shares(mutant) / all));
-        int left = ALL_TENTHS
-                - tenths.values().stream().mapToInt(Integer::intValue).sum();
+        Map<String, Points> points = new LinkedHashMap<>();
+        mutants.forEach(mutant -> points.put(mutant.id(), new Points(ALL_TENTHS * shares(mutant) / all)));
+        int left =
+                ALL_TENTHS - points.values().stream().mapToInt(Points::tenths).sum();
         mutants.stream()
                 .sorted(Comparator.comparing((KnownMutant mutant) -> ALL_TENTHS * shares(mutant) % all)
                         .reversed()
                         .thenComparing(KnownMutant::id))
                 .limit(left)
-                .forEach(mutant -> tenths.merge(mutant.id(), 1, Integer::sum));
-        Map<String, Points> points = new LinkedHashMap<>();
-        tenths.forEach((id, own) -> points.put(id, new Points(own)));
+                .forEach(mutant -> points.merge(mutant.id(), new Points(1), Points::plus));
         return points;
     }
 

@@ -61,13 +61,6 @@ public record OwnTestsReport(
             List<String> reachedBy,
             List<String> disputedIn) {
 
-        /** Copies the lists. */
-        public MutantScore {
-            killedBy = List.copyOf(killedBy);
-            reachedBy = List.copyOf(reachedBy);
-            disputedIn = List.copyOf(disputedIn);
-        }
-
         /** Whether its points are earned. */
         public boolean isKilled() {
             return !killedBy.isEmpty();
@@ -110,11 +103,6 @@ public record OwnTestsReport(
     public static final Points MAX = Points.of(100);
 
     private static final int NAME_CHARS_MAX = 150;
-
-    /** Copies the list. */
-    public OwnTestsReport {
-        mutants = List.copyOf(mutants);
-    }
 
     /** The report on tests that could not be run. */
     public static OwnTestsReport notGraded(Lab lab, Ungradable why, long seed, Isolation isolation) {
@@ -192,7 +180,7 @@ public record OwnTestsReport(
                 verdict,
                 reason,
                 new TestResults(tests, results.leftOut(), results.remarks()),
-                numbered);
+                List.copyOf(numbered));
     }
 
     /** How many tests have a fault. */

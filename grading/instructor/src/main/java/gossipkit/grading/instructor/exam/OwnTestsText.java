@@ -97,12 +97,7 @@ public final class OwnTestsText {
                 .collect(Collectors.joining(", "));
     }
 
-    /** {@code tests.md}, for the summary of a GitHub job: the score, then the whole report in fenced code. */
-    public static String markdown(OwnTestsReport report) {
-        return markdown(report, "");
-    }
-
-    /** @param ending more lines, after the report */
+    /** {@code tests.md}, for the summary of a GitHub job: the score, then the report and its ending in fenced code. */
     static String markdown(OwnTestsReport report, String ending) {
         String score = report.verdict().hasScore() ? "score 0.0" : "no score";
         String title = report.verdict() == Verdict.GRADED ? summary(report) : score + ": not graded";

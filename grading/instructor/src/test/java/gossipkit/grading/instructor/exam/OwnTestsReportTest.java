@@ -125,7 +125,7 @@ class OwnTestsReportTest {
 
     @Test
     void theMarkdownHasTheScoreInItsTitleAndFencesTheRest() {
-        assertThat(OwnTestsText.markdown(REPORT))
+        assertThat(OwnTestsText.markdown(REPORT, ""))
                 .startsWith(
                         "# Own tests: score 25.0 of 100.0: 1 of 2 mutants killed by 2 tests, 1 of them wrong; 1 more not graded\n")
                 .contains("```text\nGossip Kit")
@@ -148,7 +148,9 @@ class OwnTestsReportTest {
 
         assertThat(fault.message()).isEqualTo("?[2J``` ::error::x #?[error]y");
         OwnTestsReport report = report(Verdict.GRADED, Optional.empty(), List.of(OwnTest.wrong("a", fault)), List.of());
-        assertThat(OwnTestsText.markdown(report)).containsOnlyOnce("```text\n").doesNotContain("[2J```");
+        assertThat(OwnTestsText.markdown(report, ""))
+                .containsOnlyOnce("```text\n")
+                .doesNotContain("[2J```");
     }
 
     @Test
