@@ -49,7 +49,7 @@ final class GradeTable {
      *
      * @param jobs of one kind, suite, seed and isolation
      */
-    void forgetUnusable(Map<GradeKey, Job> jobs, Graders.Answers answers) throws SQLException {
+    void forgetUnusable(Map<GradeKey, Job> jobs, Pipeline answers) throws SQLException {
         List<GradeKey> unusable = new ArrayList<>();
         forEachRow(jobs, row -> {
             if (row.graded().isEmpty()) {
@@ -70,7 +70,7 @@ final class GradeTable {
      *
      * @param jobs of one kind, suite, seed and isolation; loses those that are done
      */
-    void collect(Map<GradeKey, Job> jobs, Graders.Answers answers) throws SQLException {
+    void collect(Map<GradeKey, Job> jobs, Pipeline answers) throws SQLException {
         forEachRow(jobs, row -> {
             Job job = jobs.remove(row.key());
             if (row.graded().isPresent()) {

@@ -52,7 +52,7 @@ public final class LocalGraders implements Graders, AutoCloseable {
     }
 
     @Override
-    public void grade(List<Job> jobs, Graders.Answers answers) {
+    public void grade(List<Job> jobs, Pipeline answers) {
         WorkerPool.inParallel(size, jobs, job -> {
             try {
                 answers.graded(job, grade(job.request(), job.seed()));

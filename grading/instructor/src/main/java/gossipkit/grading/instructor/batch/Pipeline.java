@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * What every batch does, whatever it grades: it makes one job of identical submissions, uses the grades that an earlier
  * call has kept, gives the other jobs to graders, and keeps their results.
  */
-public final class Pipeline implements Graders.Answers, AutoCloseable {
+public final class Pipeline implements AutoCloseable {
 
     /** Writes the reports of each submission as soon as there is a result, from whichever thread it comes. */
     public interface Reports {
@@ -104,7 +104,7 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
         return jobs.values();
     }
 
-    @Override
+    /** Keeps a job's result, and writes its reports. */
     public void graded(Job job, JobResult result) {
         if (result.graderFault().isEmpty()) {
             store.keep(job.key(), result);
@@ -112,7 +112,7 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
         write(job, result);
     }
 
-    @Override
+    /** Writes the reports of a job that nobody can grade. */
     public void ungradable(Job job, Ungradable why) {
         for (Submission submission : job.submissions()) {
             write(
@@ -122,8 +122,8 @@ public final class Pipeline implements Graders.Answers, AutoCloseable {
         }
     }
 
-    @Override
-    public void notice(String text) {
+    /** Tells the user something, in a line. */
+    void notice(String text) {
         notices.accept(text);
     }
 

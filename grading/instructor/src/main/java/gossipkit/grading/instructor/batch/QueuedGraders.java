@@ -41,7 +41,7 @@ public final class QueuedGraders implements Graders {
      * @throws gossipkit.grading.core.base.GraderFault if the queue stays away: workers go on, and another call collects
      */
     @Override
-    public void grade(List<Job> wanted, Answers answers) {
+    public void grade(List<Job> wanted, Pipeline answers) {
         Map<GradeKey, Job> open = new LinkedHashMap<>();
         wanted.forEach(job -> open.put(job.key(), job));
         Retry retry = queue.retry(answers::notice);
@@ -60,7 +60,7 @@ public final class QueuedGraders implements Graders {
     }
 
     /** Leaves jobs in the queue; one that is there already, for this batch or another, stays the only one. */
-    private void leaveAll(Map<GradeKey, Job> open, Answers answers) {
+    private void leaveAll(Map<GradeKey, Job> open, Pipeline answers) {
         // Long due, in this order, whatever the clocks of the machines say.
         Instant due = Instant.EPOCH;
         for (Job job : List.copyOf(open.values())) {

@@ -18,6 +18,7 @@ import gossipkit.grading.instructor.batch.GradeQueue;
 import gossipkit.grading.instructor.batch.Graders;
 import gossipkit.grading.instructor.batch.Job;
 import gossipkit.grading.instructor.batch.LocalGraders;
+import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.QueueAddress;
 import gossipkit.grading.instructor.batch.QueuedGraders;
 import gossipkit.grading.instructor.batch.ReportWriter;
@@ -203,7 +204,7 @@ final class BatchCommand extends Subcommand {
         return lab.isGiven() ? submitted.confirm(lab.one()) : submitted.find();
     }
 
-    private void gradeHere(List<Job> jobs, Graders.Answers answers, int count) {
+    private void gradeHere(List<Job> jobs, Pipeline answers, int count) {
         try (LocalGraders pool = new LocalGraders(this::worker, count, LocalGraders.LIMIT, this::tellOfInterruption)) {
             pool.grade(jobs, answers);
         }
