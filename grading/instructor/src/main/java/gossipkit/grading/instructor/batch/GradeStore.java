@@ -16,26 +16,23 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The grades that a batch keeps for the next call, a file for each key. Only one batch at a time can have it open. */
-final class GradeStore implements AutoCloseable {
+/** The grades that a batch keeps for the next call, a file for each key. */
+final class GradeStore {
 
     /** No result is nearly as large. A larger file is not read into memory. */
     private static final int BYTES_MAX = 50_000_000;
 
-    private final Path folder;
     private final OutputFolder files;
     private final Consumer<String> notices;
-    private final BatchLock lock;
 
     /**
      * @param notices told why kept grades cannot be used
-     * @throws UsageError if the folder for results cannot be written to, or another batch is writing to it
+     * @throws UsageError if the folder for results cannot be written to
      */
     GradeStore(BatchOrder order, Consumer<String> notices) {
-        this.folder = order.seed().hidden() ? order.privateOut().resolve(BatchOrder.KEPT) : order.kept();
+        Path folder = order.seed().hidden() ? order.privateOut().resolve(BatchOrder.KEPT) : order.kept();
         this.files = new OutputFolder(folder);
         this.notices = notices;
-        this.lock = new BatchLock(order.out());
     }
 
     /** The grade that an earlier call has kept for that job, if it is there and intact. */
@@ -66,7 +63,7 @@ final class GradeStore implements AutoCloseable {
                 && !grades.isEmpty()
                 && grades.stream().noneMatch(open.get(0).key()::hasSuiteOf);
         if (gradedBefore || allOutdated) {
-            notices.accept("the results in " + folder
+            notices.accept("the results in " + files.path()
                     + " come from another version of the kit or of its checks: grading the submissions again");
         }
     }
@@ -78,7 +75,7 @@ final class GradeStore implements AutoCloseable {
 
     /** @param what was graded, for a notice */
     private <T> Optional<T> read(String name, Class<T> kind, String what) {
-        Path file = folder.resolve(name);
+        Path file = files.path().resolve(name);
         try {
             Optional<T> kept = Files.size(file) > BYTES_MAX
                     ? Optional.empty()
@@ -96,15 +93,10 @@ final class GradeStore implements AutoCloseable {
     }
 
     private Set<String> names() {
-        try (Stream<Path> all = Files.list(folder)) {
+        try (Stream<Path> all = Files.list(files.path())) {
             return all.map(file -> file.getFileName().toString()).collect(Collectors.toSet());
         } catch (IOException e) {
-            throw new UsageError("cannot read " + folder + ": " + FileErrors.reason(e), e);
+            throw new UsageError("cannot read " + files.path() + ": " + FileErrors.reason(e), e);
         }
-    }
-
-    @Override
-    public void close() {
-        lock.close();
     }
 }

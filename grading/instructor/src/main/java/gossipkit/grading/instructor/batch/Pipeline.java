@@ -45,6 +45,7 @@ public final class Pipeline implements AutoCloseable {
     private final Consumer<String> notices;
     private final OutputFolder out;
     private final GradeStore store;
+    private final BatchLock lock;
     private final List<Grade> grades = new ArrayList<>();
     private BatchProgress progress;
 
@@ -61,6 +62,7 @@ public final class Pipeline implements AutoCloseable {
         this.notices = notices;
         this.out = new OutputFolder(order.out());
         this.store = new GradeStore(order, notices);
+        this.lock = new BatchLock(order.out());
     }
 
     /**
@@ -158,6 +160,6 @@ public final class Pipeline implements AutoCloseable {
 
     @Override
     public void close() {
-        store.close();
+        lock.close();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.Checksummed;
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
@@ -264,7 +265,7 @@ class BatchTest {
     @Test
     void onlyOneBatchAtATimeWritesToAFolder() throws IOException {
         handIn("alice", "hers");
-        try (GradeStore other = new GradeStore(FakeBatch.order(submissions, out), notice -> {})) {
+        try (BatchLock other = new BatchLock(new OutputFolder(out).path())) {
             assertThat(other).isNotNull();
             assertThatThrownBy(this::run)
                     .isInstanceOf(UsageError.class)
