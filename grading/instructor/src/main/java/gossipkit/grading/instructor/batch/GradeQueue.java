@@ -158,10 +158,6 @@ public final class GradeQueue implements AutoCloseable {
         return rows;
     }
 
-    GradeTable grades() {
-        return new GradeTable(this);
-    }
-
     /** The database's: those of the machines may differ, and who is dead is told by the time. */
     Clock clock() {
         return () -> Instant.now().plus(ahead);

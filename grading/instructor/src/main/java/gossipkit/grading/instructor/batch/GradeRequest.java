@@ -35,4 +35,9 @@ public record GradeRequest(
     public Lab labToGrade() {
         return Labs.whole(lab).without(dropped).with(java);
     }
+
+    /** Its kind of task in the queue, see {@link GradeQueue#taskName}. */
+    public String taskName() {
+        return GradeQueue.taskName(key.suite(), key.seed().fingerprint(), java);
+    }
 }

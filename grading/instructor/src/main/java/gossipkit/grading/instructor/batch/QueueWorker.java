@@ -55,7 +55,7 @@ public final class QueueWorker implements AutoCloseable {
             Consumer<JobResult> listener,
             Consumer<String> notices) {
         this.retry = queue.retry(notices);
-        this.grades = queue.grades();
+        this.grades = new GradeTable(queue);
         this.pool = pool;
         this.listener = listener;
         this.scheduler = Scheduler.create(queue.database(), tasks(hidden))

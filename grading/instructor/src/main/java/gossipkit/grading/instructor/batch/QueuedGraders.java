@@ -28,7 +28,7 @@ public final class QueuedGraders implements Graders {
         this.queue = queue;
         this.waiting = waiting;
         this.interrupted = interrupted;
-        this.grades = queue.grades();
+        this.grades = new GradeTable(queue);
         this.jobs = SchedulerClient.Builder.create(queue.database())
                 .tableName(GradeQueue.JOBS)
                 .serializer(new JobSerializer())
@@ -65,19 +65,14 @@ public final class QueuedGraders implements Graders {
         Instant due = Instant.EPOCH;
         for (Job job : List.copyOf(open.values())) {
             try {
-                jobs.scheduleIfNotExists(task(job), due);
+                GradeRequest request = job.request();
+                String id = job.key().fileName();
+                jobs.scheduleIfNotExists(new TaskInstance<>(request.taskName(), id, request), due);
                 due = due.plusMillis(1);
             } catch (Ungradable why) {
                 open.remove(job.key());
                 answers.ungradable(job, why);
             }
         }
-    }
-
-    private static TaskInstance<GradeRequest> task(Job job) throws Ungradable {
-        GradeKey key = job.key();
-        String kind = GradeQueue.taskName(
-                key.suite(), key.seed().fingerprint(), job.kind().lab().java());
-        return new TaskInstance<>(kind, key.fileName(), job.request());
     }
 }

@@ -124,9 +124,7 @@ public final class EarlierQueue {
         }
         GradeKey key = request.get().key();
         byte[] data = WireText.of(request.get()).getBytes(StandardCharsets.UTF_8);
-        String kind = GradeQueue.taskName(
-                suite, key.seed().fingerprint(), request.get().java());
-        queue.execute(REPLACE, task, instance, kind, key.fileName(), data);
+        queue.execute(REPLACE, task, instance, request.get().taskName(), key.fileName(), data);
         return true;
     }
 
