@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
+import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.result.Points;
@@ -7,6 +8,7 @@ import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -202,18 +204,34 @@ public final class Gradebook {
 
     /** @param out has the learners' reports already, if there are any */
     public void write(OutputFolder out) {
-        files().write(out);
+        List<LearnerResult> results = results();
+        StringBuilder table =
+                new StringBuilder(CsvLine.of("learner", "submission", "score", "final", "passed", "remark"));
+        Map<Learner, Mark> written = new LinkedHashMap<>();
+        for (LearnerResult result : results) {
+            result.writtenMark().ifPresent(mark -> written.put(result.learner(), mark));
+            table.append(result.csvLine());
+        }
+        for (Problem stranger : strangers()) {
+            table.append(CsvLine.of("", CsvLine.text(stranger.name()), "", "", "", CsvLine.text(stranger.reason())));
+        }
+        // In this order, a batch that is killed leaves no file to upload that is outdated or not in the record.
+        out.delete(IMPORT);
+        Platform.deleteUploads(out.path());
+        importFile.ifPresent(file -> file.recordWith(written).write(out));
+        out.write(MARKS, table.toString());
+        importFile.ifPresent(file -> out.write(IMPORT, file.text(written)));
+        uploadOf(results).ifPresent(upload -> upload.write(out.path()));
     }
 
     /** Where the files in that folder are, what is left to do, and the totals, in lines for the screen. */
     public String summary(Path out) {
-        MarkFiles files = files();
-        Optional<String> steps = files.upload().map(upload -> upload.steps(out));
-        return new MarksSummary(roster, importFile.map(ImportFile::column), files.results(), strangers(), steps)
-                .text(out);
+        List<LearnerResult> results = results();
+        Optional<String> steps = uploadOf(results).map(upload -> upload.steps(out));
+        return new MarksSummary(roster, importFile.map(ImportFile::column), results, strangers(), steps).text(out);
     }
 
-    private MarkFiles files() {
-        return new MarkFiles(importFile, results(), strangers(), scheme.reports());
+    private Optional<RosterFormat.Upload> uploadOf(List<LearnerResult> results) {
+        return importFile.flatMap(file -> file.format().upload(file, results, scheme.reports()));
     }
 }

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
+import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.submission.Submission;
 import java.util.List;
 import java.util.Optional;
@@ -49,5 +50,16 @@ record LearnerResult(
             return List.of("your mark is in the gradebook: it does not come from this report");
         }
         return mark.map(Mark::account).orElseGet(() -> List.of("no final mark: " + problem.orElseThrow()));
+    }
+
+    /** The learner's line in {@link Gradebook#MARKS}. */
+    String csvLine() {
+        return CsvLine.of(
+                CsvLine.text(learner.name()),
+                CsvLine.text(submissions.stream().map(Submission::name).collect(Collectors.joining("; "))),
+                mark.<Object>map(Mark::score).orElse(""),
+                mark.<Object>map(Mark::points).orElse(""),
+                mark.<Object>map(Mark::passed).orElse(""),
+                CsvLine.text(remark()));
     }
 }
