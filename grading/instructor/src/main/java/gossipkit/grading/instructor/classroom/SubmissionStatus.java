@@ -24,10 +24,7 @@ record SubmissionStatus(State state, Optional<String> lateness) {
             "(?iu)\\d.*\\h(late|zu spät|später|verspätet|de retard|después|tarde|de retraso)|en retard de\\h\\d.*");
 
     private static final Pattern AMOUNT = Pattern.compile("(\\d{1,4})\\h*(\\p{L}+)");
-    private static final Pattern YEARS = Pattern.compile("years?|jahre?|ans?|annees?|anos?");
-    private static final Pattern DAYS = Pattern.compile("days?|tage?|jours?|dias?");
-    private static final Pattern HOURS = Pattern.compile("h|hours?|stunden?|heures?|horas?");
-    private static final int DAYS_OF_YEAR = 365;
+    private static final Duration YEAR = Duration.ofDays(365);
 
     /** How the status begins, in English, German, French and Spanish. */
     enum State {
@@ -75,15 +72,11 @@ record SubmissionStatus(State state, Optional<String> lateness) {
     }
 
     private static Duration unit(String word) {
-        if (YEARS.matcher(word).matches()) {
-            return Duration.ofDays(DAYS_OF_YEAR);
-        }
-        if (DAYS.matcher(word).matches()) {
-            return Duration.ofDays(1);
-        }
-        if (HOURS.matcher(word).matches()) {
-            return Duration.ofHours(1);
-        }
-        return word.startsWith("min") ? Duration.ofMinutes(1) : Duration.ofSeconds(1);
+        return switch (word) {
+            case "year", "years", "jahr", "jahre", "an", "ans", "annee", "annees", "ano", "anos" -> YEAR;
+            case "day", "days", "tag", "tage", "jour", "jours", "dia", "dias" -> Duration.ofDays(1);
+            case "h", "hour", "hours", "stunde", "stunden", "heure", "heures", "hora", "horas" -> Duration.ofHours(1);
+            default -> word.startsWith("min") ? Duration.ofMinutes(1) : Duration.ofSeconds(1);
+        };
     }
 }
