@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Keeps the reports of earlier batches from being taken for results of this one. Nothing is deleted. */
 final class StaleReports {
@@ -28,9 +27,9 @@ final class StaleReports {
         if (!Files.isDirectory(reports)) {
             return;
         }
-        try (Stream<Path> folders = Files.list(reports)) {
+        try {
             int moved = 0;
-            for (Path folder : folders.sorted(PathOrder.PORTABLE).toList()) {
+            for (Path folder : PathOrder.list(reports, Files::isDirectory)) {
                 if (REPORTS.stream().map(folder::resolve).anyMatch(Files::exists) && !isAmong(folder, written)) {
                     Files.move(folder, freePlace(Files.createDirectories(top.resolve(ASIDE)), folder));
                     moved++;

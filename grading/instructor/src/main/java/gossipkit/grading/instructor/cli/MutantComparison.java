@@ -4,8 +4,6 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.engine.SuiteSettings;
-import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.LearnersView;
@@ -33,20 +31,15 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
             return KnownMistakes.absent(none.getMessage());
         }
         // The whole lab, so that what is recorded or kept stays valid when a task is dropped.
-        CheckCatalogue catalogue =
-                equipment.checks().apply(Labs.whole(order.lab().id()));
-        Map<String, String> names = new LearnersView(order.hiddenChecks(), true).names(catalogue);
-        List<String> ids = catalogue.base().stream().map(CheckInfo::id).toList();
+        Grader grader = equipment.outcomes(Labs.whole(order.lab().id()));
+        MutantRun run = new MutantRun(equipment.subjects(), grader, order.seed().value(), 1);
+        Map<String, String> names = new LearnersView(order.hiddenChecks(), true).names(run.catalogue());
+        List<String> ids = run.catalogue().base().stream().map(CheckInfo::id).toList();
         List<List<String>> byIds = failures.stream()
                 .map(named -> ids.stream()
                         .filter(id -> named.contains(names.getOrDefault(id, id)))
                         .toList())
                 .toList();
-        MutantRun run = new MutantRun(
-                equipment.subjects(),
-                new Grader(catalogue, SuiteSettings.outcomesOnly()),
-                order.seed().value(),
-                1);
         Map<KnownMutant, List<String>> failed = new MistakeSearch(
                         mutants, run, equipment.kit().failures(order.lab()), order.seed(), order.kept())
                 .find(byIds, order.lab().terms(), progress, notices);

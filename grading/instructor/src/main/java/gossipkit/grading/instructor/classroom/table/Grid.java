@@ -21,10 +21,6 @@ final class Grid {
         String cell(int column) {
             return column < cells.size() ? cells.get(column) : "";
         }
-
-        List<String> keys() {
-            return cells.stream().limit(Table.COLUMNS_MAX).map(Words::key).toList();
-        }
     }
 
     /**

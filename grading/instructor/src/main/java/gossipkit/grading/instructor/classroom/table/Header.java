@@ -132,7 +132,7 @@ record Header(Grid grid, int index, List<String> names) {
     }
 
     List<String> keys() {
-        return new Grid.Line(0, names).keys();
+        return names.stream().limit(Table.COLUMNS_MAX).map(Words::key).toList();
     }
 
     String place() {
