@@ -5,6 +5,8 @@ import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.lab.LatePolicy;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -79,9 +81,8 @@ public final class HandIns {
     /** Sets the learner's late days, and returns what the instructor should check. */
     private Optional<String> count(Learner learner, LearnerTerms terms, Optional<Deadline> deadline) {
         Optional<Duration> reported = statusOf(learner).delay();
-        Optional<Duration> measured = terms.extension
-                .or(() -> deadline)
-                .flatMap(due -> handInOf(learner).delayAfter(due.lastMinute()));
+        Optional<Duration> measured =
+                terms.extension.or(() -> deadline).flatMap(due -> delayAfter(due.lastMinute(), learner));
         // The platform knows nothing of an extension in the instructor's table.
         Optional<Duration> comparable = reported.filter(any -> terms.extension.isEmpty());
         Optional<Long> days = measured.or(() -> comparable).map(policy::daysOf);
@@ -97,9 +98,17 @@ public final class HandIns {
                         + " by the roster's status: compare the due dates and the time zones");
     }
 
-    private HandIn handInOf(Learner learner) {
-        HandIn listed = roster.format().map(format -> format.handInOf(learner)).orElse(HandIn.UNKNOWN);
-        return new HandIn(listed.time().or(() -> receiptOf(learner).flatMap(Receipt::time)), listed.extension());
+    /** The whole minutes since that due date, or since a later one of the learner's own; negative if it is early. */
+    private Optional<Duration> delayAfter(LocalDateTime due, Learner learner) {
+        // The time of a reopened attempt is when the instructor reopened it.
+        boolean reopened = statusOf(learner).state() == SubmissionStatus.State.REOPENED;
+        Optional<RosterFormat> listed = roster.format().filter(any -> !reopened);
+        Optional<LocalDateTime> time = listed.flatMap(format -> format.handInTimeOf(learner))
+                .or(() -> receiptOf(learner).flatMap(Receipt::time));
+        LocalDateTime last = listed.flatMap(format -> format.dueDateOf(learner))
+                .filter(due::isBefore)
+                .orElse(due);
+        return time.map(at -> Duration.between(last, at.truncatedTo(ChronoUnit.MINUTES)));
     }
 
     private Optional<Receipt> receiptOf(Learner learner) {

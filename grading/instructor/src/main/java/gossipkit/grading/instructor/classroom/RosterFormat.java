@@ -5,6 +5,7 @@ import gossipkit.grading.instructor.classroom.table.Column;
 import gossipkit.grading.instructor.classroom.table.Row;
 import gossipkit.grading.instructor.classroom.table.Table;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -60,9 +61,14 @@ interface RosterFormat {
         return SubmissionStatus.UNKNOWN;
     }
 
-    /** @throws UsageError if a time cannot be read */
-    default HandIn handInOf(Learner learner) {
-        return HandIn.UNKNOWN;
+    /** @throws UsageError if the time cannot be read */
+    default Optional<LocalDateTime> handInTimeOf(Learner learner) {
+        return Optional.empty();
+    }
+
+    /** The learner's own due date. Like a hand-in time, it is by the clock of the deadline's time zone. */
+    default Optional<LocalDateTime> dueDateOf(Learner learner) {
+        return Optional.empty();
     }
 
     /** Why the platform would ignore a new mark, and what to do. */

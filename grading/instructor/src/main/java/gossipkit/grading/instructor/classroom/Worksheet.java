@@ -136,16 +136,15 @@ record Worksheet(Table table) implements RosterFormat {
                 : Optional.empty();
     }
 
+    @Override
+    public Optional<LocalDateTime> handInTimeOf(Learner learner) {
+        return time(learner, SUBMITTED_AT);
+    }
+
     /** A date in the status is an extension. The column Due date exists if somebody has an override. */
     @Override
-    public HandIn handInOf(Learner learner) {
-        // The time of a reopened attempt is when the instructor reopened it.
-        if (statusOf(learner).state() == SubmissionStatus.State.REOPENED) {
-            return HandIn.UNKNOWN;
-        }
-        return new HandIn(
-                time(learner, SUBMITTED_AT),
-                PlatformDate.in(cell(learner, STATUS)).or(() -> time(learner, DUE)));
+    public Optional<LocalDateTime> dueDateOf(Learner learner) {
+        return PlatformDate.in(cell(learner, STATUS)).or(() -> time(learner, DUE));
     }
 
     private Optional<LocalDateTime> time(Learner learner, Column column) {
