@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
@@ -18,6 +18,7 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.batch.TestsGrade;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,7 @@ public final class OwnTestsGrader {
      */
     public OwnTestsReport grade(SubjectSources sources, long seed, IsolatedTests isolated, Progress progress) {
         try {
-            return report(sources.name(), seed, isolated.isolation(), run(sources, seed, isolated, progress));
+            return report(sources.name(), seed, run(sources, seed, isolated, progress));
         } catch (Ungradable why) {
             return OwnTestsReport.notGraded(lab, why, seed, isolated.isolation());
         }
@@ -80,12 +81,13 @@ public final class OwnTestsGrader {
      *
      * @throws Ungradable if no test can run
      */
-    TestResults run(SubjectSources sources, long seed, IsolatedTests isolated, Progress progress) throws Ungradable {
+    TestsGrade run(SubjectSources sources, long seed, IsolatedTests isolated, Progress progress) throws Ungradable {
         if (bench == null) {
             // Meanwhile, other processes compile the tests and start JUnit.
             bench = CompletableFuture.supplyAsync(() -> implementations.benchOf(known));
         }
-        return TestRunner.run(sources, this::awaitBench, seed, isolated, progress);
+        TestResults results = TestRunner.run(sources, this::awaitBench, seed, isolated, progress);
+        return new TestsGrade(Verdict.GRADED, Optional.empty(), isolated.isolation(), results);
     }
 
     private TestBench awaitBench() {
@@ -120,8 +122,9 @@ public final class OwnTestsGrader {
                 Progress.NONE);
     }
 
-    /** The report on tests that have run, by what mutants are worth now. */
-    OwnTestsReport report(String name, long seed, Isolation isolation, TestResults results) {
+    /** The report on a grade, by what mutants are worth now. */
+    OwnTestsReport report(String name, long seed, TestsGrade grade) {
+        TestResults results = grade.results();
         Map<String, Points> worth = points.of(known);
         List<MutantScore> scores = known.stream()
                 .map(mutant -> new MutantScore(
@@ -137,11 +140,11 @@ public final class OwnTestsGrader {
                 lab,
                 OwnTestsReport.harmless(name),
                 seed,
-                isolation,
-                Verdict.GRADED,
-                Optional.empty(),
+                grade.isolation(),
+                grade.verdict(),
+                grade.reason().map(Harmless::block),
                 results,
-                scores);
+                grade.verdict() == Verdict.GRADED ? scores : List.of());
     }
 
     private static List<String> names(TestResults results, Predicate<OwnTest> which) {

@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.BatchOrder;
@@ -49,27 +48,14 @@ public final class TestsReports implements Pipeline.Reports {
     }
 
     @Override
-    public Grade write(Submission submission, JobResult result) {
-        TestsGrade grade = (TestsGrade) result;
-        String name = submission.name();
-        OwnTestsReport report = grade.verdict() == Verdict.GRADED
-                ? grader.report(name, seed, grade.isolation(), grade.results())
-                : OwnTestsReport.notGraded(
-                        order.lab(),
-                        new Ungradable(grade.verdict(), name, grade.reason().orElseThrow()),
-                        seed,
-                        grade.isolation());
-        write(submission, report);
-        return new Grade(name, report.verdict(), false);
-    }
-
-    @Override
     public void write(Submission submission, Ungradable why, boolean wasRead) {
         write(submission, TestsGrade.of(why, NOT_RUN));
     }
 
-    private synchronized void write(Submission submission, OwnTestsReport report) {
+    @Override
+    public synchronized Grade write(Submission submission, JobResult grade) {
         String name = submission.name();
+        OwnTestsReport report = grader.report(name, seed, (TestsGrade) grade);
         // As a part, tests are graded first, and the report on the code has the final mark.
         boolean isPart = gradebook.scheme().hasTestsPart();
         String result = OwnTestsText.result(report);
@@ -85,6 +71,7 @@ public final class TestsReports implements Pipeline.Reports {
                 feedback,
                 new OutputFolder(order.out().resolve("reports").resolve(submission.folder())));
         rows.add(new TestsClassReport.Row(name, submission.folder(), report));
+        return new Grade(name, report.verdict(), false);
     }
 
     @Override

@@ -8,7 +8,6 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -55,8 +54,7 @@ public final class TestsWorker {
             }
             isolated = isolated == null ? sandbox.get() : isolated;
             SubjectSources tests = new SubjectSources(NAME, lab, request.files());
-            TestResults results = grader.run(tests, seedOfTests(seed), isolated, Progress.NONE);
-            return new TestsGrade(Verdict.GRADED, Optional.empty(), isolated.isolation(), results);
+            return grader.run(tests, seedOfTests(seed), isolated, Progress.NONE);
         } catch (Ungradable why) {
             return TestsGrade.of(why, isolation());
         } catch (GraderFault | UsageError fault) {

@@ -80,7 +80,8 @@ class FaultyTestsTest {
                 LAB,
                 Specimens.mutants("last-writer-wins", "answers-with-all-it-knows", "larger-sum-wins"));
         try (IsolatedTests isolated = IsolatedTests.start()) {
-            results = grader.run(new SubjectSources("own", LAB, files), 1, isolated, Progress.NONE);
+            results = grader.run(new SubjectSources("own", LAB, files), 1, isolated, Progress.NONE)
+                    .results();
         }
     }
 
