@@ -130,6 +130,10 @@ public final class GradeQueue implements AutoCloseable {
         return "grade-" + suite + fingerprint.map("-"::concat).orElse("") + java.suffix();
     }
 
+    QueueAddress address() {
+        return address;
+    }
+
     /** The connections, which stay this queue's to close. */
     public DataSource database() {
         return database;

@@ -2,13 +2,16 @@ package gossipkit.grading.instructor.batch;
 
 import com.github.kagkarlsson.scheduler.SchedulerClient;
 import com.github.kagkarlsson.scheduler.task.TaskInstance;
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.ShutdownHook;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.submission.Ungradable;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntConsumer;
 
 /** Graders on any number of machines: leaves jobs in the queue, and collects what workers make of them. */
 public final class QueuedGraders implements Graders {
@@ -16,17 +19,14 @@ public final class QueuedGraders implements Graders {
     private final GradeQueue queue;
     private final GradeTable grades;
     private final SchedulerClient jobs;
-    private final IntConsumer waiting;
     private final Runnable interrupted;
 
     /**
      * @param queue stays the caller's to close
-     * @param waiting told how many jobs now wait for workers, if there are any
      * @param interrupted told if this process ends before they are done
      */
-    public QueuedGraders(GradeQueue queue, IntConsumer waiting, Runnable interrupted) {
+    public QueuedGraders(GradeQueue queue, Runnable interrupted) {
         this.queue = queue;
-        this.waiting = waiting;
         this.interrupted = interrupted;
         this.grades = new GradeTable(queue);
         this.jobs = SchedulerClient.Builder.create(queue.database())
@@ -50,7 +50,8 @@ public final class QueuedGraders implements Graders {
             retry.run(() -> grades.collect(open, answers));
             retry.run(() -> leaveAll(open, answers));
             if (!open.isEmpty()) {
-                waiting.accept(open.size());
+                Job any = wanted.get(0);
+                answers.notice(waiting(open.size(), any.seed(), any.kind().lab().java()));
             }
             while (!open.isEmpty()) {
                 Retry.pause();
@@ -74,5 +75,13 @@ public final class QueuedGraders implements Graders {
                 answers.ungradable(job, why);
             }
         }
+    }
+
+    private String waiting(int count, Seed seed, JavaRelease java) {
+        return count + " submissions wait at " + queue.address() + " for " + KitCommand.of("worker")
+                + ", on any machine"
+                + (java == JavaRelease.DEFAULT ? "" : " (JDK " + java.number() + " or newer)")
+                + (ActiveCourse.sourceHashes().isEmpty() ? "" : " with a copy of the course")
+                + (seed.hidden() ? " with the same --hidden-seed (" + seed + ")" : "");
     }
 }

@@ -5,11 +5,8 @@ import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
-import gossipkit.grading.core.base.JavaRelease;
-import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.instructor.batch.BatchOrder;
@@ -137,7 +134,7 @@ final class BatchCommand extends Subcommand {
         };
         try {
             if (address.isPresent()) {
-                return leaveToOthers(address.get(), order, batch);
+                return leaveToOthers(address.get(), batch);
             }
             if (!isolation.insideGrader()) {
                 isolation.unsafe().start(equipment.isolated(), true).close();
@@ -214,24 +211,13 @@ final class BatchCommand extends Subcommand {
         return BatchWorkerCommand.commandLine(temporary, BatchWorkerCommand.mode(isolation), isolation.unsafe());
     }
 
-    private ExitStatus leaveToOthers(QueueAddress address, BatchOrder order, Function<Graders, ExitStatus> batch) {
+    private ExitStatus leaveToOthers(QueueAddress address, Function<Graders, ExitStatus> batch) {
         try (GradeQueue open = GradeQueue.open(address, 1)) {
             EarlierQueue earlier = new EarlierQueue(open, terminal::notice);
             earlier.tellOfJobs();
-            Graders queued = new QueuedGraders(
-                    open,
-                    jobs -> terminal.notice(
-                            waiting(jobs, address, order.seed(), order.lab().java())),
-                    this::tellOfInterruption);
+            Graders queued = new QueuedGraders(open, this::tellOfInterruption);
             return batch.apply(earlier.announcing(queued));
         }
-    }
-
-    private static String waiting(int jobs, QueueAddress address, Seed seed, JavaRelease java) {
-        return jobs + " submissions wait at " + address + " for " + KitCommand.of("worker") + ", on any machine"
-                + (java == JavaRelease.DEFAULT ? "" : " (JDK " + java.number() + " or newer)")
-                + (ActiveCourse.sourceHashes().isEmpty() ? "" : " with a copy of the course")
-                + (seed.hidden() ? " with the same --hidden-seed (" + seed + ")" : "");
     }
 
     private Path out() {

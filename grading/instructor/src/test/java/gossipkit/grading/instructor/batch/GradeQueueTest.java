@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -178,13 +179,11 @@ class GradeQueueTest {
                 false,
                 false);
         try (GradeQueue queue = GradeQueue.open(new QueueAddress(url), 1)) {
-            Graders leaving = new QueuedGraders(
-                    queue,
-                    waiting -> {
-                        throw new UsageError("the job waits");
-                    },
-                    () -> {});
-            assertThatThrownBy(() -> FakeBatch.run(newer, leaving)).hasMessage("the job waits");
+            Graders leaving = new QueuedGraders(queue, () -> {});
+            Consumer<String> stop = notice -> {
+                throw new UsageError(notice);
+            };
+            assertThatThrownBy(() -> FakeBatch.run(newer, leaving, stop)).hasMessageContaining("submissions wait at");
         }
         startWorker();
 
@@ -215,9 +214,7 @@ class GradeQueueTest {
 
     private BatchResult run(String out) {
         try (GradeQueue queue = GradeQueue.open(new QueueAddress(url), 1)) {
-            return FakeBatch.run(
-                    FakeBatch.order(submissions, folder.resolve(out)),
-                    new QueuedGraders(queue, waiting -> {}, () -> {}));
+            return FakeBatch.run(FakeBatch.order(submissions, folder.resolve(out)), new QueuedGraders(queue, () -> {}));
         }
     }
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class QueueFaultsTest {
 
     private static final int SECONDS_MAX = 120;
-    private static final String WAITING = "waiting";
+    private static final String WAITING = "submissions wait at";
 
     @TempDir
     private static Path data;
@@ -117,7 +117,7 @@ class QueueFaultsTest {
     @Test
     void aWaitingBatchAndAWorkerOutliveARestartOfTheServer() throws Exception {
         CompletableFuture<BatchResult> batch = batch(owner, "out");
-        assertThat(nextNotice()).isEqualTo(WAITING);
+        assertThat(nextNotice()).contains(WAITING);
         int port = server.getPort();
 
         try (GradeQueue queue = open(owner);
@@ -153,7 +153,7 @@ class QueueFaultsTest {
         }
         String impatient = owner + "&socketTimeout=3";
         CompletableFuture<BatchResult> batch = batch(impatient, "out");
-        assertThat(nextNotice()).isEqualTo(WAITING);
+        assertThat(nextNotice()).contains(WAITING);
 
         try (Connection locking = lockReports()) {
             assertThat(nextNotice()).contains("does not answer");
@@ -200,7 +200,7 @@ class QueueFaultsTest {
             try (GradeQueue queue = GradeQueue.open(new QueueAddress(url), 1)) {
                 return FakeBatch.run(
                         FakeBatch.order(folder.resolve("in"), folder.resolve(out)),
-                        new QueuedGraders(queue, jobs -> notices.add(WAITING), () -> {}),
+                        new QueuedGraders(queue, () -> {}),
                         notices::add);
             }
         });

@@ -100,7 +100,7 @@ class EarlierQueueTest {
 
         FakeBatch.run(
                 FakeBatch.order(folder.resolve("in"), folder.resolve("out")),
-                earlier.announcing(new QueuedGraders(queue, waiting -> {}, () -> {})));
+                earlier.announcing(new QueuedGraders(queue, () -> {})));
 
         assertThat(folder.resolve("out/reports/first/report.json")).content().contains("the text was first");
         assertThat(notices).isEmpty();
