@@ -1,9 +1,9 @@
 @import gossipkit.grading.core.base.Verdict
-@import gossipkit.grading.instructor.exam.OwnTestsPage
+@import gossipkit.grading.instructor.exam.OwnTestsFiles
 @import gossipkit.grading.instructor.exam.OwnTestsText
 @import gossipkit.grading.report.html.Tone
 
-@param OwnTestsPage model
+@param OwnTestsFiles model
 !{var report = model.report(); boolean graded = report.verdict() == Verdict.GRADED;}
 
 @template.layout(page = model.page(), content = @`

@@ -81,7 +81,7 @@ final class GradeTestsCommand extends Subcommand {
     protected ExitStatus execute() {
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
         OwnTestsReport report = hideMutants.isGiven() ? report().withoutMutantNames() : report();
-        folder.ifPresent(files -> OwnTestsFiles.write(report, List.of(), files));
+        folder.ifPresent(files -> new OwnTestsFiles(report, List.of()).write(files));
         show(report);
         return ExitStatus.of(report.verdict(), report.score().compareTo(Points.ZERO) > 0);
     }

@@ -1,21 +1,31 @@
 package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.report.html.Asset;
+import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import gossipkit.grading.report.text.Paint;
 import java.util.List;
 
-/** The files with the report on one learner's tests. */
-public final class OwnTestsFiles {
+/**
+ * The files with the report on one learner's tests.
+ *
+ * @param finalMark the lines of its sum, which the texts and the page end with
+ */
+public record OwnTestsFiles(OwnTestsReport report, List<String> finalMark) {
 
-    private OwnTestsFiles() {}
+    public String account() {
+        return String.join("\n", finalMark).indent(2);
+    }
 
-    /** @param finalMark the lines of its sum, which the texts and the page end with */
-    public static void write(OwnTestsReport report, List<String> finalMark, OutputFolder folder) {
-        String account = String.join("\n", finalMark).indent(2);
+    public Page page() {
+        return Page.of("Own tests: " + report.subject()).withStyle(Asset.text("classreport.css"));
+    }
+
+    public void write(OutputFolder folder) {
         folder.write("tests.json", OwnTestsJson.of(report));
-        folder.write("tests.txt", OwnTestsText.of(report, Paint.PLAIN) + account);
-        folder.write("tests.md", OwnTestsText.markdown(report, account));
-        folder.write("tests.html", Templates.fill("owntests/tests.jte", new OwnTestsPage(report, account)));
+        folder.write("tests.txt", OwnTestsText.of(report, Paint.PLAIN) + account());
+        folder.write("tests.md", OwnTestsText.markdown(report, account()));
+        folder.write("tests.html", Templates.fill("owntests/tests.jte", this));
     }
 }

@@ -66,10 +66,8 @@ public final class TestsReports implements Pipeline.Reports {
         }
         List<String> feedback = new ArrayList<>(isPart ? List.of() : gradebook.accountOf(name));
         gradebook.handIns().noteOn(name).ifPresent(feedback::add);
-        OwnTestsFiles.write(
-                hideMutants ? report.withoutMutantNames() : report,
-                feedback,
-                new OutputFolder(order.out().resolve("reports").resolve(submission.folder())));
+        new OwnTestsFiles(hideMutants ? report.withoutMutantNames() : report, feedback)
+                .write(new OutputFolder(order.out().resolve("reports").resolve(submission.folder())));
         rows.add(new TestsClassReport.Row(name, submission.folder(), report));
         return new Grade(name, report.verdict(), false);
     }

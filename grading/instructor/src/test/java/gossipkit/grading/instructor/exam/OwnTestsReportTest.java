@@ -96,7 +96,7 @@ class OwnTestsReportTest {
 
     @Test
     void eachFormTellsTheRulesAndWhatIsLeftOut(@TempDir Path folder) {
-        OwnTestsFiles.write(REPORT, List.of(), new OutputFolder(folder));
+        new OwnTestsFiles(REPORT, List.of()).write(new OutputFolder(folder));
 
         assertThat(folder.resolve("tests.txt"))
                 .content()
@@ -112,7 +112,7 @@ class OwnTestsReportTest {
 
     @Test
     void withoutNamesNoFileTellsAMutantButAllTellTheSameScore(@TempDir Path folder) {
-        OwnTestsFiles.write(REPORT.withoutMutantNames(), List.of(), new OutputFolder(folder));
+        new OwnTestsFiles(REPORT.withoutMutantNames(), List.of()).write(new OutputFolder(folder));
 
         assertThat(folder.toFile().listFiles())
                 .hasSize(4)
