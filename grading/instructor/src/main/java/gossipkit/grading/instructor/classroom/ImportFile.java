@@ -31,7 +31,6 @@ public final class ImportFile {
     /** These begin like a formula and are none. Moodle writes a dash where there is no date. */
     private static final Pattern NO_FORMULA = Pattern.compile("-|[-+]\\d+([.,]\\d+)?");
 
-    private final Table roster;
     private final RosterFormat format;
     private final MarkColumn column;
     private final int comments;
@@ -46,7 +45,6 @@ public final class ImportFile {
      * @throws UsageError if the roster has no place for these marks
      */
     public ImportFile(Table roster, String assignment, String kind, ExportRecord exported, boolean overwrite) {
-        this.roster = roster;
         this.format = Platform.formatOf(roster);
         this.column = format.column(assignment);
         this.comments = roster.indexOf(COMMENTS);
@@ -168,9 +166,9 @@ public final class ImportFile {
     }
 
     private String text(Map<Learner, Mark> marks, IntPredicate isWritten) {
-        int width = Math.max(column.index() + 1, widthOf(roster));
+        int width = Math.max(column.index() + 1, widthOf(format.table()));
         List<List<String>> rows =
-                rowsOf(roster).map(cells -> padded(cells, width)).toList();
+                rowsOf(format.table()).map(cells -> padded(cells, width)).toList();
         rows.get(0).set(column.index(), column.name());
         if (hasComments()) {
             rows.stream().skip(1).forEach(row -> row.set(comments, format.comment(row.get(comments))));

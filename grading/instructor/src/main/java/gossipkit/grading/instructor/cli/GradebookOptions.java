@@ -99,13 +99,9 @@ final class GradebookOptions {
     /**
      * Reads and checks all files, and writes nothing.
      *
+     * @param clones empty if git clones are read like any folder
      * @throws UsageError if the folder or one of the files is wrong
      */
-    Opened open(Lab lab, Work work, Path folder, KeptTerms kept) {
-        return open(lab, work, folder, kept, Optional.empty());
-    }
-
-    /** Opens a folder whose submissions may be git clones. */
     Opened open(Lab lab, Work work, Path folder, KeptTerms kept, Optional<Clones> clones) {
         requireCourse(kept);
         // A hunt is an exam, with a date of its own.

@@ -100,8 +100,8 @@ final class HuntCommand extends Subcommand {
             throw new UsageError("there is no hunt in " + folder + ": run this command without --mark first");
         }
         Lab lab = hunt.task().lab();
-        GradebookOptions.Opened opened =
-                gradebook.open(lab, MarkingScheme.Work.HUNT, submissions, new KeptTerms(folder, terminal::notice));
+        GradebookOptions.Opened opened = gradebook.open(
+                lab, MarkingScheme.Work.HUNT, submissions, new KeptTerms(folder, terminal::notice), Optional.empty());
         opened.keep();
         Submissions handedIn = opened.submissions();
         Gradebook marks = opened.gradebook();

@@ -10,6 +10,7 @@ import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.Score;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 
 /** Runs the marking of a batch with real options and files, and with given scores in place of grading. */
@@ -56,7 +57,7 @@ final class MarksDesk {
     String run(MarkingScheme.Work work, Score score, String... options) {
         StringBuilder screen = new StringBuilder();
         GradebookOptions.Opened opened = CommandLine.populateCommand(new GradebookOptions(), options)
-                .open(lab, work, folder.resolve("in"), new KeptTerms(out(""), screen::append));
+                .open(lab, work, folder.resolve("in"), new KeptTerms(out(""), screen::append), Optional.empty());
         opened.keep();
         Gradebook book = opened.gradebook();
         book.enter(EMMY, MarkingScheme.Work.TESTS, Score.of(Points.of(50), "half"));
