@@ -70,7 +70,7 @@ final class Authorship {
     }
 
     /** Whom a platform means by that name and number. */
-    Match ofDownload(String name, String id) {
+    private Match ofDownload(String name, String id) {
         Match person = ofPerson(name, id);
         List<Team> teams = roster.teams().named(name);
         if (teams.isEmpty()) {

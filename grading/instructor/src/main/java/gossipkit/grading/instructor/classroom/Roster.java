@@ -124,19 +124,17 @@ public final class Roster {
      * Moodle gives the participants of each assignment other numbers.
      *
      * @param file where this roster comes from
+     * @param gradebook knows the authors of those submissions
      * @throws UsageError if this is a worksheet, and none of the downloaded submissions fits it
      */
-    public void requireSameAssignment(String file, List<Submission> submissions) {
-        Authorship authorship = new Authorship(this, submissions);
+    public void requireSameAssignment(String file, List<Submission> submissions, Gradebook gradebook) {
         List<Submission> downloads =
                 submissions.stream().filter(one -> one.learnerId().isPresent()).toList();
         if (is(RosterFormat::isOfOneAssignment)
                 && downloads.stream()
                         .anyMatch(one -> withId(one.learnerId().orElseThrow()).isEmpty())
                 && downloads.stream()
-                        .map(one -> authorship.ofDownload(
-                                DownloadName.learnerOf(one), one.learnerId().orElseThrow()))
-                        .noneMatch(Match::isSure)) {
+                        .allMatch(one -> gradebook.authorsOf(one.name()).isEmpty())) {
             throw new UsageError(file + " seems to be the worksheet of another assignment: no submission of the"
                     + " download, such as " + Entry.printable(downloads.get(0).name()) + ", fits a row of it."
                     + " Download the worksheet and the submissions from the same assignment");

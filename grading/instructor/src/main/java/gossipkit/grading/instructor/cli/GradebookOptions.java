@@ -131,7 +131,7 @@ final class GradebookOptions {
                 submissions.download(),
                 scheme);
         learners.ifPresent(
-                known -> known.requireSameAssignment(table.orElseThrow().source(), submissions.all()));
+                known -> known.requireSameAssignment(table.orElseThrow().source(), submissions.all(), gradebook));
         boolean adjusted = addAdjustments(gradebook, course, kept);
         Submissions graded = clones.map(git -> git.read(submissions, gradebook)).orElse(submissions);
         countLateDays(gradebook.handIns(), course, kept, adjusted);

@@ -105,7 +105,7 @@ final class TestCourse {
     }
 
     void requireSameAssignment() {
-        roster.requireSameAssignment("sheet.csv", submissions.all());
+        roster.requireSameAssignment("sheet.csv", submissions.all(), book);
     }
 
     /** Where the reports of the first submission belong. */
