@@ -130,6 +130,10 @@ public final class GradeQueue implements AutoCloseable {
         return "grade-" + suite + fingerprint.map("-"::concat).orElse("") + java.suffix();
     }
 
+    QueueAddress address() {
+        return address;
+    }
+
     /** The connections, which stay this queue's to close. */
     public DataSource database() {
         return database;
@@ -156,10 +160,6 @@ public final class GradeQueue implements AutoCloseable {
             rows.add(row);
         }
         return rows;
-    }
-
-    GradeTable grades() {
-        return new GradeTable(this);
     }
 
     /** The database's: those of the machines may differ, and who is dead is told by the time. */

@@ -2,13 +2,16 @@ package gossipkit.grading.instructor.batch;
 
 import com.github.kagkarlsson.scheduler.SchedulerClient;
 import com.github.kagkarlsson.scheduler.task.TaskInstance;
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.ShutdownHook;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.submission.Ungradable;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntConsumer;
 
 /** Graders on any number of machines: leaves jobs in the queue, and collects what workers make of them. */
 public final class QueuedGraders implements Graders {
@@ -16,19 +19,16 @@ public final class QueuedGraders implements Graders {
     private final GradeQueue queue;
     private final GradeTable grades;
     private final SchedulerClient jobs;
-    private final IntConsumer waiting;
     private final Runnable interrupted;
 
     /**
      * @param queue stays the caller's to close
-     * @param waiting told how many jobs now wait for workers, if there are any
      * @param interrupted told if this process ends before they are done
      */
-    public QueuedGraders(GradeQueue queue, IntConsumer waiting, Runnable interrupted) {
+    public QueuedGraders(GradeQueue queue, Runnable interrupted) {
         this.queue = queue;
-        this.waiting = waiting;
         this.interrupted = interrupted;
-        this.grades = queue.grades();
+        this.grades = new GradeTable(queue);
         this.jobs = SchedulerClient.Builder.create(queue.database())
                 .tableName(GradeQueue.JOBS)
                 .serializer(new JobSerializer())
@@ -41,7 +41,7 @@ public final class QueuedGraders implements Graders {
      * @throws gossipkit.grading.core.base.GraderFault if the queue stays away: workers go on, and another call collects
      */
     @Override
-    public void grade(List<Job> wanted, Answers answers) {
+    public void grade(List<Job> wanted, Pipeline answers) {
         Map<GradeKey, Job> open = new LinkedHashMap<>();
         wanted.forEach(job -> open.put(job.key(), job));
         Retry retry = queue.retry(answers::notice);
@@ -50,7 +50,8 @@ public final class QueuedGraders implements Graders {
             retry.run(() -> grades.collect(open, answers));
             retry.run(() -> leaveAll(open, answers));
             if (!open.isEmpty()) {
-                waiting.accept(open.size());
+                Job any = wanted.get(0);
+                answers.notice(waiting(open.size(), any.seed(), any.kind().lab().java()));
             }
             while (!open.isEmpty()) {
                 Retry.pause();
@@ -60,12 +61,14 @@ public final class QueuedGraders implements Graders {
     }
 
     /** Leaves jobs in the queue; one that is there already, for this batch or another, stays the only one. */
-    private void leaveAll(Map<GradeKey, Job> open, Answers answers) {
+    private void leaveAll(Map<GradeKey, Job> open, Pipeline answers) {
         // Long due, in this order, whatever the clocks of the machines say.
         Instant due = Instant.EPOCH;
         for (Job job : List.copyOf(open.values())) {
             try {
-                jobs.scheduleIfNotExists(task(job), due);
+                GradeRequest request = job.request();
+                String id = job.key().fileName();
+                jobs.scheduleIfNotExists(new TaskInstance<>(request.taskName(), id, request), due);
                 due = due.plusMillis(1);
             } catch (Ungradable why) {
                 open.remove(job.key());
@@ -74,10 +77,11 @@ public final class QueuedGraders implements Graders {
         }
     }
 
-    private static TaskInstance<GradeRequest> task(Job job) throws Ungradable {
-        GradeKey key = job.key();
-        String kind = GradeQueue.taskName(
-                key.suite(), key.seed().fingerprint(), job.kind().lab().java());
-        return new TaskInstance<>(kind, key.fileName(), job.request());
+    private String waiting(int count, Seed seed, JavaRelease java) {
+        return count + " submissions wait at " + queue.address() + " for " + KitCommand.of("worker")
+                + ", on any machine"
+                + (java == JavaRelease.DEFAULT ? "" : " (JDK " + java.number() + " or newer)")
+                + (ActiveCourse.sourceHashes().isEmpty() ? "" : " with a copy of the course")
+                + (seed.hidden() ? " with the same --hidden-seed (" + seed + ")" : "");
     }
 }

@@ -48,9 +48,6 @@ public record ClassReport(
         List<AlikeSources> alike,
         List<Row> rows) {
 
-    /** The version of the report's format. */
-    public static final int SCHEMA = 2;
-
     /** By what nobody knows of others: an order by name would tell whoever has the list of names. */
     private static final Comparator<Entry> SECRET_ORDER = Comparator.comparing(
                     (Entry entry) -> entry.sources().map(Entry.Sources::hash).orElse(""))
@@ -109,8 +106,8 @@ public record ClassReport(
                 SharedMistake.of(graded, gathering.mistakes(), comments),
                 verdicts(entries),
                 graded.size(),
-                ItemStanding.of(graded),
-                ItemStanding.ofBonus(graded),
+                ItemStanding.of(graded, false),
+                ItemStanding.of(graded, true),
                 RuleStanding.of(graded, gathering.examples()),
                 MutantStanding.of(rows, mistakes),
                 mistakes.absence(),

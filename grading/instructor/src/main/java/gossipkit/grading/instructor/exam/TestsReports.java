@@ -2,10 +2,10 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.Grade;
 import gossipkit.grading.instructor.batch.JobKind;
 import gossipkit.grading.instructor.batch.JobResult;
 import gossipkit.grading.instructor.batch.Pipeline;
@@ -42,24 +42,9 @@ public final class TestsReports implements Pipeline.Reports {
         this.seed = TestsWorker.seedOfTests(order.seed());
     }
 
-    /** The kind of job whose results these are. */
+    @Override
     public JobKind kind() {
         return new JobKind(order.lab(), Optional.of(grader.hash()));
-    }
-
-    @Override
-    public Verdict write(Submission submission, JobResult result) {
-        TestsGrade grade = (TestsGrade) result;
-        String name = submission.name();
-        OwnTestsReport report = grade.verdict() == Verdict.GRADED
-                ? grader.report(name, seed, grade.isolation(), grade.results())
-                : OwnTestsReport.notGraded(
-                        order.lab(),
-                        new Ungradable(grade.verdict(), name, grade.reason().orElseThrow()),
-                        seed,
-                        grade.isolation());
-        write(submission, report);
-        return report.verdict();
     }
 
     @Override
@@ -67,8 +52,10 @@ public final class TestsReports implements Pipeline.Reports {
         write(submission, TestsGrade.of(why, NOT_RUN));
     }
 
-    private synchronized void write(Submission submission, OwnTestsReport report) {
+    @Override
+    public synchronized Grade write(Submission submission, JobResult grade) {
         String name = submission.name();
+        OwnTestsReport report = grader.report(name, seed, (TestsGrade) grade);
         // As a part, tests are graded first, and the report on the code has the final mark.
         boolean isPart = gradebook.scheme().hasTestsPart();
         String result = OwnTestsText.result(report);
@@ -79,26 +66,16 @@ public final class TestsReports implements Pipeline.Reports {
         }
         List<String> feedback = new ArrayList<>(isPart ? List.of() : gradebook.accountOf(name));
         gradebook.handIns().noteOn(name).ifPresent(feedback::add);
-        OwnTestsFiles.write(
-                hideMutants ? report.withoutMutantNames() : report,
-                feedback,
-                new OutputFolder(order.out().resolve("reports").resolve(submission.folder())));
+        new OwnTestsFiles(hideMutants ? report.withoutMutantNames() : report, feedback)
+                .write(new OutputFolder(order.out().resolve("reports").resolve(submission.folder())));
         rows.add(new TestsClassReport.Row(name, submission.folder(), report));
+        return new Grade(name, report.verdict(), false);
     }
 
-    /** On how many submissions the grader itself has failed. */
-    public synchronized long faults() {
-        return rows.stream()
-                .filter(row -> row.report().verdict() == Verdict.GRADER_ERROR)
-                .count();
-    }
-
-    /** Writes the files on the whole class, once each submission has its report. */
-    public synchronized TestsClassReport finish(OutputFolder out) {
+    @Override
+    public synchronized void finish(OutputFolder out) {
         rows.sort(Comparator.comparing(TestsClassReport.Row::name));
-        TestsClassReport all = new TestsClassReport(order, List.copyOf(rows), gradebook.sheet());
-        all.write(out);
+        new TestsClassReport(order, rows, gradebook.sheet()).write(out);
         gradebook.write(out);
-        return all;
     }
 }
