@@ -7,7 +7,7 @@
 @if(page.report().rules().isEmpty())
 <p class="soft">No graded submission fails a check that names a rule.</p>
 @else
-<p class="soft">How many submissions fail a check of the rule. A check can cover several rules. Open a rule to see the smallest failure in the class.</p>
+<p class="soft">How many submissions fail a check of the rule. A check can cover several rules. Open a rule to see the smallest failure in the cohort.</p>
 <ol class="rules">
 @for(var one : page.commonest())
 <li>@template.classreport.rule(one = one, graded = page.report().graded())</li>

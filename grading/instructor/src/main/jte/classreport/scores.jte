@@ -20,7 +20,7 @@
 @endif
 </dl>
 <figure>
-<figcaption class="soft">Only submissions with a grade count here. The pass mark is ${page.passMark()}. Green, at the bottom: passed. Red: not passed.</figcaption>
+<figcaption class="soft">Submissions that could not be run are left out here, even if their mark is 0. The pass mark is ${page.passMark()}. Green, at the bottom: passed. Red: not passed.</figcaption>
 <ol class="histogram">
 @for(var bin : scores.histogram())
 <li><span class="hidden">${bin.label()} points:</span><span class="number count" data-bin="${bin.from()}">${bin.count()}</span><span class="hidden">, of which ${bin.passed()} passed</span><span class="column" aria-hidden="true"><span style="height: ${page.height(bin)}%"><span class="passed" style="height: ${page.passedHeight(bin)}%"></span></span></span><span class="soft number from" aria-hidden="true">${bin.from()}</span></li>

@@ -33,7 +33,7 @@ final class Checkup {
     Checkup(KitFolder kit, SearchPath path, Box box) {
         this.path = path;
         boolean checkout = !kit.isInstalled() && !kit.isLearners();
-        String kind = checkout ? "a checkout" : kit.isInstalled() ? "the package" : "a handout";
+        String kind = checkout ? "a checkout" : kit.isInstalled() ? "the unpacked zip" : "a handout";
         rows.add("Gossip Kit " + KitVersion.text() + ", " + kind + " in " + kit.root());
         rows.add("");
         checkJava();

@@ -35,7 +35,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The program {@code grading/kit}. */
 @Command(
         name = "kit",
-        description = "Grades what you write for the labs of this course.",
+        description = "Grades Java labs on distributed systems.",
         commandListHeading = "",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

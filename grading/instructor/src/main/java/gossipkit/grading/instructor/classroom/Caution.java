@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,14 +26,12 @@ record Caution(Kind kind, String text) {
     /**
      * The cautions for a learner whose submission is in the folder.
      *
-     * @param hasLateDays whether the instructor has said how many days are to count
+     * @param counted how many late days count, in words; empty if lateness is not counted
      */
-    static List<Caution> of(SubmissionStatus status, boolean hasLateDays) {
+    static List<Caution> of(SubmissionStatus status, Optional<String> counted) {
         List<Caution> all = new ArrayList<>();
         status.lateness()
-                .map(late -> hasLateDays
-                        ? late
-                        : late + ", which costs nothing without --late-from-roster, or \"late\" in course.yaml")
+                .map(late -> late + counted.orElse(", which costs nothing without --late-from-roster, or \"late\" in course.yaml"))
                 .ifPresent(text -> all.add(new Caution(Kind.LATE, text)));
         switch (status.state()) {
             case DRAFT -> all.add(new Caution(Kind.DRAFT, "this is a draft, which was not submitted"));

@@ -87,7 +87,7 @@ public final class HandIns {
         Optional<Duration> comparable = reported.filter(any -> terms.extension.isEmpty());
         Optional<Long> days = measured.or(() -> comparable).map(policy::daysOf);
         terms.lateDays = Optional.of(BigDecimal.valueOf(days.orElse(0L)));
-        if (days.isEmpty()) {
+        if (days.isEmpty() && !isOnTimeByPlatform(learner)) {
             return Optional.of(
                     "counts as on time, since the hand-in time is unknown: enter any late days with --adjust");
         }
@@ -96,6 +96,12 @@ public final class HandIns {
                 .filter(other -> !other.equals(days.get()))
                 .map(other -> "late days: " + days.get() + " by the course's deadline, which counts, but " + other
                         + " by the roster's status: compare the due dates and the time zones");
+    }
+
+    /** A download that flags some submissions as late thereby says that the others are not. */
+    private boolean isOnTimeByPlatform(Learner learner) {
+        return receiptOf(learner).filter(receipt -> !receipt.late()).isPresent()
+                && receipts.values().stream().anyMatch(Receipt::late);
     }
 
     /** The whole minutes since that due date, or since a later one of the learner's own; negative if it is early. */
@@ -120,12 +126,12 @@ public final class HandIns {
     }
 
     List<Caution> cautionsOf(Learner learner) {
-        boolean hasLateDays = adjustments.of(learner).lateDays.isPresent();
+        Optional<String> counted = adjustments.of(learner).lateDays.map(days -> " on the platform, and counts as " + (days.signum() == 0 ? "on time" : MarkingScheme.lateness(days)));
         List<Caution> cautions = new ArrayList<>();
         if (!attribution.submissionsOf(learner).isEmpty()) {
-            cautions.addAll(Caution.of(statusOf(learner), hasLateDays));
+            cautions.addAll(Caution.of(statusOf(learner), counted));
         }
-        receiptOf(learner).ifPresent(receipt -> cautions.addAll(receipt.cautions(hasLateDays)));
+        receiptOf(learner).ifPresent(receipt -> cautions.addAll(receipt.cautions(counted)));
         Optional.ofNullable(doubts.get(learner)).ifPresent(cautions::add);
         return cautions;
     }

@@ -151,7 +151,7 @@ public record MarkingScheme(Work work, int passMark, Map<String, Integer> parts,
         return reason.isEmpty() ? "" : " (" + reason + ")";
     }
 
-    private static String lateness(BigDecimal days) {
+    static String lateness(BigDecimal days) {
         BigDecimal rounded = days.setScale(2, RoundingMode.HALF_UP);
         String shown = (rounded.signum() == 0 ? days.round(new MathContext(1)) : rounded)
                 .stripTrailingZeros()

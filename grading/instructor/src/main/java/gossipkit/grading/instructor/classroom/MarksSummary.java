@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  */
 record MarksSummary(
         Roster roster,
+        int passMark,
         Optional<MarkColumn> column,
         List<LearnerResult> results,
         List<Problem> strangers,
@@ -30,7 +31,7 @@ record MarksSummary(
 
     String text(Path out) {
         List<String> lines = new ArrayList<>();
-        lines.add("marks: " + out.resolve(Gradebook.MARKS));
+        lines.add("final marks: " + out.resolve(Gradebook.MARKS));
         if (column.isPresent() && steps.isEmpty()) {
             lines.add("to import into the platform: " + out.resolve(Gradebook.IMPORT));
         }
@@ -39,6 +40,8 @@ record MarksSummary(
         list("no mark for ", strangers, lines);
         list("no mark for ", unmarked, lines);
         list("not written for ", kept, lines);
+        list("0 points for ", remarks(mark -> mark.points().equals(Points.ZERO)), lines);
+        list("adjusted for ", remarks(mark -> !mark.account().isEmpty() && mark.points().tenths() > 0), lines);
         for (Caution.Kind kind : Caution.Kind.values()) {
             if (kind == Caution.Kind.CHANGE) {
                 cautions(kind).forEach(change -> lines.add("the upload changes " + change));
@@ -53,6 +56,11 @@ record MarksSummary(
         }
         lines.add("");
         MarkSheet.passes(results).ifPresent(passes -> lines.add("by the final marks, " + passes));
+        int failed = remarks(mark -> !mark.passed() && mark.points().compareTo(Points.of(passMark)) >= 0).size();
+        if (failed > 0) {
+            lines.add(counted(failed, "learner has", "learners have")
+                    + " enough points, but did not pass. That lowers no mark: " + Gradebook.MARKS + " says who and why");
+        }
         lines.add(written());
         long locked = kept.stream()
                 .filter(problem -> !problem.reason().contains(ImportFile.OVERWRITE))
@@ -78,6 +86,13 @@ record MarksSummary(
                 .filter(kind)
                 .map(result -> result.problemIn(roster))
                 .sorted(Comparator.comparing(problem -> problem.reason().equals(Gradebook.NOTHING)))
+                .toList();
+    }
+
+    private List<Problem> remarks(Predicate<Mark> kind) {
+        return results.stream()
+                .flatMap(result -> result.writtenMark().filter(kind).stream()
+                        .map(mark -> new Problem(roster.labelOf(result.learner()), mark.remark())))
                 .toList();
     }
 

@@ -32,11 +32,11 @@ public record Receipt(Optional<LocalDateTime> time, boolean late, Optional<Strin
         return time.toLocalDate() + " " + time.toLocalTime();
     }
 
-    List<Caution> cautions(boolean hasLateDays) {
+    List<Caution> cautions(Optional<String> counted) {
         List<Caution> all = new ArrayList<>();
         if (late) {
             all.add(new Caution(
-                    Caution.Kind.LATE, hasLateDays ? "late" : "late, which costs nothing without days in --adjust"));
+                    Caution.Kind.LATE, "late" + counted.orElse(", which costs nothing without days in --adjust")));
         }
         note.filter(any -> doubtful).ifPresent(text -> all.add(new Caution(Caution.Kind.VERSION, text)));
         return all;

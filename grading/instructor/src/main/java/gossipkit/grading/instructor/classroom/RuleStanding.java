@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public record RuleStanding(Rule rule, int submissions, Example example) {
 
-    /** Those that anybody fails at, the commonest first. */
+    /** Those that anybody fails at, the commonest first. Among equals, a rule that a failure names comes first. */
     static List<RuleStanding> of(List<Entry> graded, Map<Rule, Example> examples) {
         return examples.keySet().stream()
                 .sorted()
@@ -24,7 +24,7 @@ public record RuleStanding(Rule rule, int submissions, Example example) {
                                 .filter(entry -> entry.rules().contains(rule))
                                 .count(),
                         examples.get(rule)))
-                .sorted(Comparator.comparing(RuleStanding::submissions).reversed())
+                .sorted(Comparator.comparing(RuleStanding::submissions).thenComparing(standing -> standing.example.ofThatRule()).reversed())
                 .toList();
     }
 }

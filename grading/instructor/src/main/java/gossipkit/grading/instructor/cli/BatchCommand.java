@@ -122,15 +122,18 @@ final class BatchCommand extends Subcommand {
             throw new UsageError("with --queue, kit worker does the grading: give --jobs to kit worker, and"
                     + " leave out --isolation none");
         }
-        KeptTerms kept = new KeptTerms(out(), terminal::notice);
-        BatchOrder order = order(kept.seed(seedOption), lab(handedIn));
+        Lab graded = lab(handedIn);
+        KeptTerms kept = new KeptTerms(out(), graded, terminal::notice);
+        BatchOrder order = order(kept.seed(seedOption), graded);
         // A wrong file is reported before anything slow begins.
         GradebookOptions.Opened opened = course.open(
                 order, tests ? MarkingScheme.Work.TESTS : MarkingScheme.Work.CODE, kept, handedIn, unpacked);
         Function<Graders, ExitStatus> checked = batch(order, opened);
         Function<Graders, ExitStatus> batch = graders -> {
             opened.keep();
-            return checked.apply(graders);
+            ExitStatus status = checked.apply(graders);
+kept.repeatWarnings();
+return status;
         };
         try {
             if (address.isPresent()) {

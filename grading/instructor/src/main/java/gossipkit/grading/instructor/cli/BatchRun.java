@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.cli;
 
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.ProgressLine;
@@ -45,7 +46,7 @@ final class BatchRun {
     static void requireOwnFolder(Path out, boolean tests) {
         boolean holdsTests = Files.exists(out.resolve(TestsClassReport.FOUND));
         if (Files.exists(out.resolve("grades.csv")) && holdsTests != tests) {
-            throw new UsageError(out + " has the grades of " + (holdsTests ? "tests" : "classes")
+            throw new UsageError(out + " has the grades of " + (holdsTests ? "tests" : "code")
                     + ": name another folder with --out");
         }
     }
@@ -113,18 +114,21 @@ final class BatchRun {
         }
         order.lab().terms().heading().ifPresent(lines::add);
         lines.add(submissions.naming());
-        lines.add("graded now: " + result.gradedNow()
-                + "; the others were graded before, are identical to another one, or could not be read");
-        lines.add("grades: " + order.out().resolve("grades.csv"));
+        int others = result.grades().size() - result.gradedNow();
+lines.add("graded now: " + result.gradedNow() + "; cached, identical to another or unreadable: " + others);
+        lines.add("grades: " + order.out().resolve("grades.csv") + ", before lateness and adjustments");
         lines.add("cohort report: " + order.out().resolve("class.html"));
         lines.add("reports: " + order.out().resolve("reports") + ", a folder for each");
         if (ofCode && order.seed().hidden()) {
-            lines.add("private reports with replay tokens, only for you: "
+            lines.add("private reports with replay commands, only for you: "
                     + order.out().resolve("private"));
         }
         if (ofCode && !submissions.leftOut().isEmpty()) {
             lines.add("skipped, since they are no submissions: "
                     + Harmless.line(String.join(", ", submissions.leftOut()), LEFT_OUT_CHARS_MAX));
+        }
+        if (submissions.all().stream().anyMatch(one -> one.name().equals(order.lab().exercise().className()))) {
+            lines.add("if this folder is a single submission, use " + KitCommand.of("grade") + " instead");
         }
         terminal.print(String.join("\n", lines) + "\n" + gradebook.summary(order.out()));
     }

@@ -34,7 +34,7 @@ final class GradebookOptions {
     @Option(
             names = "--roster",
             paramLabel = "FILE",
-            description = "The students, as CSV or .xlsx: Moodle's grading worksheet, the gradebook export of Canvas,"
+            description = "The learners, as CSV or .xlsx: Moodle's grading worksheet, the gradebook export of Canvas,"
                     + " Blackboard or Brightspace, or a table with Name, ID or Email. Writes " + Gradebook.IMPORT
                     + ", and for Moodle the two files in moodle/ to upload there.")
     private Optional<Path> roster = Optional.empty();
@@ -75,7 +75,8 @@ final class GradebookOptions {
             names = "--adjust",
             paramLabel = "FILE",
             description = "Adjustments for single learners: a table with name, reason, and any of points, mark, days,"
-                    + " until, and the course's parts. Learners see the reason. Later runs use a saved copy.")
+                    + " until, and the course's parts. Points and marks are out of 100."
++ " Learners see the reason. Later runs use a saved copy.")
     private Optional<Path> adjust = Optional.empty();
 
     /**
@@ -119,7 +120,8 @@ final class GradebookOptions {
         ExportRecord exported = ExportRecord.of(kept.out(), assignment, kind, kept::tell);
         if (table.isPresent() && roster.isEmpty()) {
             kept.tell(
-                    "the kept roster lacks what was entered since. For files to upload, give a fresh one with --roster");
+                    "this run removes the files to upload, because the saved roster may lack marks that you have entered on"
++ " the platform. For new files, give a fresh one with --roster");
         }
         Optional<ImportFile> importFile = table.filter(any -> roster.isPresent())
                 .map(rows -> new ImportFile(rows, assignment, kind, exported, overwrite));

@@ -25,7 +25,9 @@ public final class InstructorCommands implements MoreCommands {
     public List<Subcommand> commands(Equipment equipment) {
         return List.of(
                 new CourseCommand(),
-                new BatchCommand(),
+                new HandoutCommand(),
+new HiddenSeedCommand(),
+new BatchCommand(),
                 new CompareCommand(),
                 new VivaCommand(),
                 new HuntCommand(),
@@ -34,10 +36,8 @@ public final class InstructorCommands implements MoreCommands {
                 new MutantsCommand(),
                 new GradeTestsCommand(),
                 new VerifyCommand(),
-                new HandoutCommand(),
                 new PackageCommand(),
                 new PackCommand(),
-                new HiddenSeedCommand(),
                 new SoakCommand(),
                 new PitCommand(),
                 new BenchCommand(equipment.kit()),

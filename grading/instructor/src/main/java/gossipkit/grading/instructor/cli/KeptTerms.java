@@ -1,5 +1,10 @@
 package gossipkit.grading.instructor.cli;
 
+import java.util.Set;
+import java.util.LinkedHashSet;
+import java.util.stream.Collectors;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.OutputFolder;
@@ -23,6 +28,8 @@ import java.util.function.Function;
 /** The options that change marks, as a results folder keeps them: a file for each, which counts until it is deleted. */
 final class KeptTerms {
 
+    private static final String LAB = "lab.txt";
+    private static final List<String> ADJUSTING = List.of("adjust", "late");
     private static final List<String> TABLE_ENDINGS = List.of(".csv", ".xlsx");
 
     private final Path out;
@@ -30,11 +37,20 @@ final class KeptTerms {
     private final Consumer<String> notices;
     private final Map<String, byte[]> given = new TreeMap<>();
     private final List<String> replaced = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
-    KeptTerms(Path out, Consumer<String> notices) {
+    /** Downloads of different labs often have the same name, and so the same results folder. Each keeps its own options. */
+    KeptTerms(Path out, Lab lab, Consumer<String> notices) {
         this.out = out;
-        this.folder = out.resolve("terms");
         this.notices = notices;
+        Path top = out.resolve("terms");
+        String first = Files.exists(top.resolve(LAB)) ? TextFile.read(top.resolve(LAB)).strip() : lab.id();
+        this.folder = first.equals(lab.id()) ? top : top.resolve(lab.id());
+        given.put(LAB, (lab.id() + "\n").getBytes(StandardCharsets.UTF_8));
+        if (!folder.equals(top)) {
+            warn(out + " was first used for the lab " + first + ". Its options do not apply to " + lab
+                    + ", and its reports and marks are replaced. Give each lab its own folder with --out");
+        }
     }
 
     Path out() {
@@ -45,6 +61,16 @@ final class KeptTerms {
         notices.accept(notice);
     }
 
+    private void warn(String warning) {
+        warnings.add(warning);
+        tell(warning);
+    }
+
+    /** Repeats what may have changed the marks by accident, since the summary pushes it off the screen. */
+    void repeatWarnings() {
+        warnings.forEach(warning -> tell("before you use these marks: " + warning));
+    }
+
     /**
      * The table that the option names, or else the kept one.
      *
@@ -52,14 +78,17 @@ final class KeptTerms {
      */
     Optional<Table> table(String option, Optional<Path> named, Layout layout) {
         List<String> names = TABLE_ENDINGS.stream().map(option::concat).toList();
-        if (named.isEmpty()) {
             Optional<Path> kept =
                     names.stream().map(folder::resolve).filter(Files::exists).findFirst();
+        if (named.isEmpty()) {
             kept.ifPresent(file -> tellOfUse(option, file));
             return kept.map(file -> Table.read(file, layout, notices));
         }
         Path file = named.get();
         Table table = Table.read(file, layout, notices);
+        if (kept.isPresent() && ADJUSTING.contains(option)) {
+            warnOfDroppedRows(kept.get(), table, layout);
+        }
         String ending = TABLE_ENDINGS.stream()
                 .filter(file.toString()::endsWith)
                 .findFirst()
@@ -71,6 +100,26 @@ final class KeptTerms {
         }
         replaced.addAll(names);
         return Optional.of(table);
+    }
+
+    /** An instructor may think that a second table adds to the first. */
+    private void warnOfDroppedRows(Path kept, Table table, Layout layout) {
+        try {
+            Set<String> dropped = rowsOf(Table.read(kept, layout, warning -> {}));
+            dropped.removeAll(rowsOf(table));
+            if (!dropped.isEmpty()) {
+                warn(table.source() + " replaces the earlier table. Lines that no longer count (" + dropped.size() + "): "
+                        + Harmless.line(String.join("; ", dropped), Harmless.CHARS_MAX));
+            }
+        } catch (UsageError e) {
+            warn(table.source() + " replaces an earlier table that cannot be read: " + e.getMessage());
+        }
+    }
+
+    private static Set<String> rowsOf(Table table) {
+        return table.rows().stream()
+                .map(row -> row.cells().stream().filter(cell -> !cell.isEmpty()).collect(Collectors.joining(", ")))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /**
@@ -107,7 +156,7 @@ final class KeptTerms {
         Seed seed = option.seed();
         Optional<Seed> named = Optional.of(seed).filter(any -> option.isGiven());
         if (omitted("seed", named).filter(kept -> kept.startsWith("hidden")).isPresent()) {
-            tell("an earlier run had --hidden-seed and this one has not, so the marks may differ");
+            warn("an earlier run had --hidden-seed and this one has not, so the marks may differ");
             return seed;
         }
         return value("seed", named, kept -> Seed.of(Long.parseLong(kept))).orElse(seed);
@@ -118,7 +167,7 @@ final class KeptTerms {
     }
 
     private void tellOfUse(String option, Path file) {
-        tell("using --" + option + " of an earlier run. To drop it, delete " + file);
+        tell("using --" + option + " of an earlier run. To change it, give it again. To drop it, delete " + file);
     }
 
     /** Saves the options of this run. Call it when all of them are checked. */

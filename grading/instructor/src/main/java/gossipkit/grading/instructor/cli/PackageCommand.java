@@ -44,6 +44,9 @@ final class PackageCommand extends Subcommand {
         }
         chosen.write(equipment.kit(), out, lab.one(), hiddenSeed.secret())
                 .forEach(file -> terminal.println(out.resolve(file)));
+        if (chosen == Platform.GITHUB || chosen == Platform.GITLAB) {
+            terminal.notice("next, commit this file in your handout, and push it");
+        }
         return ExitStatus.OK;
     }
 }

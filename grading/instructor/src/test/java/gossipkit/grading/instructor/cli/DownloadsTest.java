@@ -217,7 +217,7 @@ class DownloadsTest {
                     .open(
                             order,
                             MarkingScheme.Work.CODE,
-                            new KeptTerms(out, notice -> {}),
+                            new KeptTerms(out, lab, notice -> {}),
                             unpacked.folderOf(in),
                             unpacked);
             opened.keep();

@@ -184,4 +184,43 @@ class FinalMarkTest {
                 "Identifier|Full name|Status|Grade|Maximum grade|Last modified (submission)~Participant 7|Emmy|Submitted - "
                         + status + "||20|" + time);
     }
+
+    @Test
+    void theAdjustmentsOfOneLabDoNotReachAnotherInTheSameFolder() {
+        desk.run(80, desk.table("adjust", "Emmy_7,5,appeal"));
+
+        desk.lab("seal");
+        assertThat(desk.run(80)).contains("first used for the lab versions");
+        assertThat(desk.out("final.csv")).content().contains(",80.0,80.0,");
+
+        desk.lab("versions");
+        desk.run(80);
+        assertThat(desk.out("final.csv")).content().contains(",80.0,85.0,");
+    }
+
+    @Test
+    void aSecondTableNamesTheLinesThatItDrops() {
+        desk.run(80, desk.table("adjust", "Emmy,1,typo~Emmy,2,help"));
+
+        assertThat(desk.run(80, desk.table("adjust", "Emmy,2,help")))
+                .contains("no longer count (1): Emmy, 1, typo", "adjusted for Emmy: final mark: 82.0 of 100");
+    }
+
+    @Test
+    void theScreenSaysWhatBecameOfLateness() {
+        desk.course(LATE);
+        String roster = handedIn("2 March 2027, 8:00 AM", "8 hours late");
+
+        assertThat(desk.run(80, roster)).contains("8 hours late on the platform, and counts as 1 day late");
+        assertThat(desk.run(80, roster, desk.table("adjust", "name,until~Emmy,2027-03-04")))
+                .contains("8 hours late on the platform, and counts as on time");
+    }
+
+    @Test
+    void theScreenPointsOutZerosAndHighMarksThatDoNotPass() {
+        Score broken = new Score(Points.of(90), "broken", "90", Optional.of("it breaks a guarantee"));
+
+        assertThat(desk.run(MarkingScheme.Work.CODE, broken)).contains("1 learner has enough points, but did not pass");
+        assertThat(desk.run(0)).contains("0 points for Emmy").doesNotContain("enough points");
+    }
 }

@@ -27,6 +27,10 @@ final class MarksDesk {
         write("out/reports/Emmy_7/report.html", "");
     }
 
+    void lab(String id) {
+lab = Labs.of(id);
+}
+
     void course(String settings) {
         lab = CourseLabs.of("versions", settings);
     }
@@ -57,7 +61,7 @@ final class MarksDesk {
     String run(MarkingScheme.Work work, Score score, String... options) {
         StringBuilder screen = new StringBuilder();
         GradebookOptions.Opened opened = CommandLine.populateCommand(new GradebookOptions(), options)
-                .open(lab, work, folder.resolve("in"), new KeptTerms(out(""), screen::append), Optional.empty());
+                .open(lab, work, folder.resolve("in"), new KeptTerms(out(""), lab, screen::append), Optional.empty());
         opened.keep();
         Gradebook book = opened.gradebook();
         book.enter(EMMY, MarkingScheme.Work.TESTS, Score.of(Points.of(50), "half"));

@@ -1,4 +1,4 @@
-# GitHub Actions: grades each push, and shows the report as the summary of the job. The job passes if the class passes.
+# GitHub Actions: grades each push, and shows the report as the summary of the job. The job passes if the code passes.
 name: grade
 
 on:
