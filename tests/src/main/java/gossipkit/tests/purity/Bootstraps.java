@@ -17,9 +17,9 @@ final class Bootstraps {
 
     private Bootstraps() {}
 
-    /** Whether that constant is a bootstrap method that javac needs. */
-    static boolean isOfJavac(Object constant) {
-        return METHODS.contains(methodOf(constant));
+    /** Whether that constant is a bootstrap method that javac or the gate needs. */
+    static boolean isAllowed(Object constant) {
+        return METHODS.contains(methodOf(constant)) || BulkOperations.BOOTSTRAP.equals(constant);
     }
 
     /** Whether that constant is {@code EnumDesc.of(ClassDesc.of("Colour"), "RED")}, a label in a pattern switch. */

@@ -1,5 +1,6 @@
 package gossipkit.tests.purity;
 
+import gossipkit.tests.purity.jdk.SequentialMaps;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -64,7 +65,7 @@ final class DeniedMembers {
             rule("java.util.Arrays", "parallel.*", ANY, Category.THREADS),
             rule(
                     "java.util.concurrent.ConcurrentHashMap",
-                    "(forEach|search|reduce).*",
+                    SequentialMaps.OPERATIONS,
                     parameters -> parameters.get(0).equals("long"),
                     Category.THREADS),
             rule("java.util.concurrent.TimeUnit", "sleep|timedJoin|timedWait", ANY, Category.THREADS),

@@ -189,7 +189,7 @@ final class ForbiddenUses extends Remapper {
                     mapValue(argument);
                 }
             }
-            if (!Bootstraps.isOfJavac(bootstrap)) {
+            if (!Bootstraps.isAllowed(bootstrap)) {
                 mapValue(bootstrap);
             }
         }

@@ -55,7 +55,7 @@ final class Placeholders extends Remapper {
 
     @Override
     public Object mapValue(Object value) {
-        return Bootstraps.isOfJavac(value) || Bootstraps.isEnumLabel(value) ? value : super.mapValue(value);
+        return Bootstraps.isAllowed(value) || Bootstraps.isEnumLabel(value) ? value : super.mapValue(value);
     }
 
     private byte[] emptyClass(String name) {

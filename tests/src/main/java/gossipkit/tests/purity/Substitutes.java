@@ -4,9 +4,9 @@ import gossipkit.tests.purity.jdk.ConcurrentTreeMap;
 import gossipkit.tests.purity.jdk.ConcurrentTreeSet;
 import gossipkit.tests.purity.jdk.RepeatableCalls;
 import gossipkit.tests.purity.jdk.SequentialArrays;
-import gossipkit.tests.purity.jdk.SequentialMaps;
 import gossipkit.tests.purity.jdk.SequentialStreams;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -56,7 +56,6 @@ final class Substitutes {
             "java/util/stream/LongStream", SequentialStreams.class,
             "java/util/stream/DoubleStream", SequentialStreams.class,
             "java/util/Arrays", SequentialArrays.class,
-            "java/util/concurrent/ConcurrentHashMap", SequentialMaps.class,
             "java/lang/String", RepeatableCalls.class,
             "java/math/BigInteger", RepeatableCalls.class,
             "java/time/format/DateTimeFormatterBuilder", RepeatableCalls.class);
@@ -87,33 +86,37 @@ final class Substitutes {
         ClassNode type = new ClassNode();
         new ClassReader(classFile).accept(type, 0);
         RandomAdapter.seed(type);
-        type.methods.forEach(this::rewrite);
+        List.copyOf(type.methods).forEach(method -> rewrite(method, type));
         ClassWriter writer = new ClassWriter(0);
         type.accept(new ClassRemapper(writer, new SimpleRemapper(Opcodes.ASM9, TYPES)));
         return writer.toByteArray();
     }
 
-    private void rewrite(MethodNode method) {
+    private void rewrite(MethodNode method, ClassNode type) {
         if (isFinalizer(method.name, method.desc)) {
             method.name = NOT_FINALIZE;
         }
-        for (AbstractInsnNode instruction : method.instructions) {
+        for (AbstractInsnNode instruction : method.instructions.toArray()) {
             if (instruction instanceof MethodInsnNode call) {
-                rewrite(call);
+                rewrite(call, method);
             } else if (instruction instanceof InvokeDynamicInsnNode lambda
                     && lambda.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")) {
-                rewrite(lambda);
+                rewrite(lambda, type);
             }
         }
     }
 
-    private void rewrite(MethodInsnNode call) {
+    private void rewrite(MethodInsnNode call, MethodNode method) {
         int tag = switch (call.getOpcode()) {
             case Opcodes.INVOKESTATIC -> Opcodes.H_INVOKESTATIC;
             case Opcodes.INVOKESPECIAL -> Opcodes.H_INVOKESPECIAL;
             default -> Opcodes.H_INVOKEVIRTUAL;
         };
         Handle target = substitute(new Handle(tag, call.owner, call.name, call.desc, call.itf));
+        if (BulkOperations.include(target, own)) {
+            method.instructions.set(call, BulkOperations.call(target));
+            return;
+        }
         if (target.getTag() != tag) {
             call.setOpcode(Opcodes.INVOKESTATIC);
         }
@@ -124,12 +127,13 @@ final class Substitutes {
     }
 
     /** The first arguments of its bootstrap method are the type of the method to implement, and the code to call. */
-    private void rewrite(InvokeDynamicInsnNode lambda) {
+    private void rewrite(InvokeDynamicInsnNode lambda, ClassNode type) {
         if (isFinalizer(lambda.name, lambda.bsmArgs[0].toString())) {
             lambda.name = NOT_FINALIZE;
         }
         Handle original = (Handle) lambda.bsmArgs[1];
-        Handle target = substitute(original);
+        Handle target =
+                BulkOperations.include(original, own) ? BulkOperations.addBridge(type, original) : substitute(original);
         lambda.bsmArgs[1] = target;
         Type[] captured = Type.getArgumentTypes(lambda.desc);
         if (target.getTag() != original.getTag() && captured.length > 0) {

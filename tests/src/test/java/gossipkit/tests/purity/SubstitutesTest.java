@@ -1,9 +1,12 @@
 package gossipkit.tests.purity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.tests.purity.jdk.SequentialMaps;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +41,8 @@ class SubstitutesTest {
             "static Object f() { try { Arrays.parallelPrefix(new int[1], 1, 2, Math::max); return 0; } catch (RuntimeException e) { return e.getClass(); } }",
             "static class M extends ConcurrentHashMap<String, Integer> {} static Object f() { M m = new M(); m.put(\"a\", 2); m.put(\"b\", 3);"
                     + " BiFunction<Long, BinaryOperator<Integer>, Integer> reduce = m::reduceValues; return reduce.apply(1L, Integer::sum); }",
+            "interface R { long of(ConcurrentHashMap<Long, Long> m, long t, ToLongFunction<Long> f, long b, LongBinaryOperator o); R KEYS = ConcurrentHashMap::reduceKeysToLong; }"
+                    + " static Object f() { return R.KEYS.of(new ConcurrentHashMap<>(Map.of(2L, 0L, 3L, 0L)), 1, k -> k, 0, Long::sum); }",
             "static Object f() { var m = new ConcurrentSkipListMap<>(Map.of(1, 1, 2, 2, 3, 3)); for (int key : m.keySet()) { m.remove(key + 1); } return m.toString(); }",
             "static class S extends ConcurrentSkipListSet<String> { S() { super(Comparator.reverseOrder()); } }"
                     + " static Object f() { S s = new S(); s.addAll(List.of(\"a\", \"b\")); return ((S) s.clone()).toString(); }",
@@ -144,10 +149,19 @@ class SubstitutesTest {
     void eachBulkOperationOfAMapHasASubstitute() {
         assertThat(Stream.of(ConcurrentHashMap.class.getMethods())
                         .filter(method -> method.getParameterCount() > 1 && method.getParameterTypes()[0] == long.class)
-                        .filter(method -> method.getDeclaringClass() != Object.class)
-                        .map(Method::getName))
-                .containsExactlyInAnyOrderElementsOf(Stream.of(SequentialMaps.class.getDeclaredMethods())
-                        .map(Method::getName)
-                        .toList());
+                        .filter(method -> method.getDeclaringClass() != Object.class))
+                .isNotEmpty()
+                .allSatisfy(method -> {
+                    MethodType type = MethodHandles.lookup().unreflect(method).type();
+                    assertThat(SequentialMaps.link(null, method.getName(), type).type())
+                            .isEqualTo(type);
+                });
+    }
+
+    @Test
+    void noOtherMethodOfAMapIsLinked() {
+        MethodType type = MethodType.methodType(void.class, ConcurrentHashMap.class, long.class);
+
+        assertThatThrownBy(() -> SequentialMaps.link(null, "wait", type)).isInstanceOf(NoSuchMethodException.class);
     }
 }
