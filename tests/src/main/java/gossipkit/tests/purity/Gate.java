@@ -2,8 +2,10 @@ package gossipkit.tests.purity;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
@@ -79,12 +81,38 @@ public final class Gate {
     }
 
     /**
-     * What is forbidden in those classes and not behind a trap. Nothing of them may run unless this is empty.
+     * What is forbidden in those classes and not behind a trap, in the order of files and lines. Nothing of them may run
+     * unless this is empty. What cannot be read, or is not understood, is forbidden too.
      *
-     * @param classes class files by binary name
+     * @param classes class files by binary name; all of them, for they may use each other
      */
     public List<Violation> violations(Map<String, byte[]> classes) {
-        return new ForbiddenApi(allowed, denied).violations(classes);
+        Set<Violation> found = new TreeSet<>();
+        OwnClasses own = new OwnClasses();
+        new TreeMap<>(classes).forEach((name, bytes) -> understand(name, found, () -> own.add(bytes)));
+        for (ClassNode type : own.all()) {
+            understand(
+                    type.name.replace('/', '.'),
+                    found,
+                    () -> new ForbiddenUses(own, type, allowed, denied).addTo(found));
+        }
+        return List.copyOf(found);
+    }
+
+    /** No compiler makes what fails here, and the JVM might read it in another way. */
+    private static void understand(String name, Set<Violation> found, Runnable reading) {
+        try {
+            reading.run();
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            found.add(
+                    new Violation(Category.OTHER, name, 0, "is a class that cannot be checked (" + printable(e) + ")"));
+        }
+    }
+
+    /** ASM's messages may have any bytes of the file in them. */
+    private static String printable(Throwable thrown) {
+        String message = String.valueOf(thrown.getMessage());
+        return message.matches("[ -~]{1,100}") ? message : thrown.getClass().getSimpleName();
     }
 
     /** What was done, why it is forbidden, and what to do instead. */

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,7 @@ class ForbiddenApiTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("forbidden")
     void aForbiddenUseIsFoundInItsCategory(Snippet snippet) throws IOException {
-        assertThat(new ForbiddenApi("gossipkit.swim").violations(classes.of(snippet.name())))
+        assertThat(new Gate("gossipkit.swim", List.of(), Error.class).violations(classes.of(snippet.name())))
                 .isNotEmpty()
                 .allSatisfy(
                         violation -> assertThat(violation.category()).isEqualTo(Category.valueOf(snippet.heading())))
@@ -90,7 +91,7 @@ class ForbiddenApiTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("innocent")
     void ordinaryJavaIsInnocent(Snippet snippet) throws IOException {
-        assertThat(new ForbiddenApi("gossipkit.swim").violations(classes.of(snippet.name())))
+        assertThat(new Gate("gossipkit.swim", List.of(), Error.class).violations(classes.of(snippet.name())))
                 .isEmpty();
     }
 
@@ -99,7 +100,7 @@ class ForbiddenApiTest {
                 .filter(one -> one.members().equals(members))
                 .findFirst()
                 .orElseThrow();
-        return new ForbiddenApi("gossipkit.swim")
+        return new Gate("gossipkit.swim", List.of(), Error.class)
                 .violations(classes.of(snippet.name())).stream()
                         .map(violation -> violation.toString().replace(snippet.name(), "Mine"))
                         .toList();
@@ -155,8 +156,13 @@ class ForbiddenApiTest {
     }
 
     @Test
-    void aFolderOfClassFilesWillDoToo() {
-        List<Violation> found = new ForbiddenApi("gossipkit.swim").violations(folder.resolve("snippet"));
+    void theViolationsOfManyFilesAreSorted() throws IOException {
+        Map<String, byte[]> all = new HashMap<>();
+        for (Snippet snippet : forbidden().toList()) {
+            all.putAll(classes.of(snippet.name()));
+        }
+
+        List<Violation> found = new Gate("gossipkit.swim", List.of(), Error.class).violations(all);
 
         assertThat(found).isSorted().hasSizeGreaterThanOrEqualTo((int)
                 forbidden().count());

@@ -46,7 +46,7 @@ class OddClassFilesTest {
     }
 
     private static List<String> uses(byte[] classFile) {
-        return new ForbiddenApi("gossipkit.swim")
+        return new Gate("gossipkit.swim", List.of(), Error.class)
                 .violations(Map.of("odd.Odd", classFile)).stream()
                         .map(Violation::use)
                         .toList();
@@ -103,7 +103,7 @@ class OddClassFilesTest {
         assertThat(IntStream.range(0, right.length * Byte.SIZE)).allSatisfy(bit -> {
             byte[] wrong = right.clone();
             wrong[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
-            assertThat(new ForbiddenApi("gossipkit.swim").violations(Map.of("odd.Odd", wrong)))
+            assertThat(new Gate("gossipkit.swim", List.of(), Error.class).violations(Map.of("odd.Odd", wrong)))
                     .isNotNull();
         });
     }
@@ -172,7 +172,8 @@ class OddClassFilesTest {
     @Test
     void twoClassesOfOneNameAreForbidden() {
         byte[] classFile = classFile(Opcodes.V17, writer -> {});
-        assertThat(new ForbiddenApi("gossipkit.swim").violations(Map.of("one", classFile, "two", classFile)))
+        assertThat(new Gate("gossipkit.swim", List.of(), Error.class)
+                        .violations(Map.of("one", classFile, "two", classFile)))
                 .extracting(Violation::place)
                 .containsExactly("two: is a class that cannot be checked (there are two of that name)");
     }

@@ -10,7 +10,7 @@ import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungated;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.tests.purity.ForbiddenApi;
+import gossipkit.tests.purity.Gate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +51,7 @@ class GateTest {
     void nothingInItIsForbidden(String implementation) throws Ungradable {
         CompiledSubject compiled = Ungated.compile(subjects.find(implementation));
 
-        assertThat(new ForbiddenApi(compiled.lab().vocabulary()).violations(compiled.classes()))
+        assertThat(new Gate(compiled.lab().vocabulary(), List.of(), Error.class).violations(compiled.classes()))
                 .isEmpty();
     }
 }

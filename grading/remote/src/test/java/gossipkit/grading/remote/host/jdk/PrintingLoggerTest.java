@@ -2,7 +2,7 @@ package gossipkit.grading.remote.host.jdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.tests.purity.ForbiddenApi;
+import gossipkit.tests.purity.Gate;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
@@ -62,7 +62,7 @@ class PrintingLoggerTest {
                         method.getName(),
                         Type.getMethodDescriptor(method),
                         false);
-        return new ForbiddenApi("gossipkit.swim")
+        return new Gate("gossipkit.swim", List.of(), Error.class)
                 .violations(Map.of("Caller", caller.toByteArray()))
                 .isEmpty();
     }
