@@ -19,7 +19,6 @@ import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.Protocol;
 import java.io.EOFException;
 import java.io.IOException;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -42,16 +41,14 @@ final class CompilerHost {
 
     private final Subjects subjects = new Subjects();
     private final OwnTestsCompiler tests = new OwnTestsCompiler();
-    private final Frames frames;
+    private final Frames frames = Frames.ofStandardStreams();
     private final Encoder answer = new Encoder(Protocol.FRAME_BYTES_MAX);
 
-    private CompilerHost(Frames frames) {
-        this.frames = frames;
-    }
+    private CompilerHost() {}
 
     /** Serves the grader at the other end of the standard streams. */
     public static void main(String[] arguments) throws IOException {
-        CompilerHost host = new CompilerHost(Frames.ofStandardStreams());
+        CompilerHost host = new CompilerHost();
         try {
             while (true) {
                 host.answer(host.frames.receive());
@@ -102,19 +99,12 @@ final class CompilerHost {
     private void write(CompiledTests compiled) {
         answer.u8(COMPILED);
         Lists.write(answer, compiled.leftOut(), Codec.of(LeftOut.class)::write);
-        write(compiled.classes());
+        answer.classes(compiled.classes());
     }
 
     private void write(CompiledSubject compiled) {
         answer.u8(COMPILED);
         answer.text(compiled.packageName());
-        write(compiled.classes());
-    }
-
-    private void write(SortedMap<String, byte[]> classes) {
-        classes.forEach((name, bytes) -> {
-            answer.text(name);
-            answer.blob(bytes);
-        });
+        answer.classes(compiled.classes());
     }
 }

@@ -11,7 +11,6 @@ import gossipkit.grading.core.submission.StandIn;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.remote.client.Pipe;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Limits;
@@ -22,7 +21,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Compiles submissions in a {@link CompilerHost}; one that hangs or dies is replaced for the next submission. */
 final class CompilerProcess implements AutoCloseable {
@@ -54,7 +52,7 @@ final class CompilerProcess implements AutoCloseable {
         CompiledSubject compiled = exchange(
                 kind,
                 sources,
-                answer -> new CompiledSubject(sources.name(), sources.lab(), answer.text(), classes(answer)));
+                answer -> new CompiledSubject(sources.name(), sources.lab(), answer.text(), answer.classes()));
         // Once more here: the process that said so has seen the submission.
         Subjects.requireAllowed(compiled);
         return compiled;
@@ -69,13 +67,13 @@ final class CompilerProcess implements AutoCloseable {
         CompiledTests compiled = exchange(
                 CompilerHost.TESTS,
                 sources,
-                answer -> new CompiledTests(sources.name(), Lists.readAll(answer, LeftOut.class), classes(answer)));
+                answer -> new CompiledTests(sources.name(), Lists.readAll(answer, LeftOut.class), answer.classes()));
         OwnTestsCompiler.requireAllowed(compiled, sources.lab());
         return compiled;
     }
 
     /** A death is the submission's fault only if the compiler can compile a correct class, and then dies again. */
-    private <T> T exchange(int kind, SubjectSources sources, Pipe.Results<T> compiled) throws Ungradable {
+    private <T> T exchange(int kind, SubjectSources sources, Decoder.Reader<T> compiled) throws Ungradable {
         try {
             return exchangeOnce(kind, sources, compiled);
         } catch (IOException died) {
@@ -108,7 +106,7 @@ final class CompilerProcess implements AutoCloseable {
         throw StandIn.failed(sources, problem);
     }
 
-    private <T> T exchangeOnce(int kind, SubjectSources sources, Pipe.Results<T> compiled)
+    private <T> T exchangeOnce(int kind, SubjectSources sources, Decoder.Reader<T> compiled)
             throws IOException, Ungradable {
         if (child == null) {
             child = new ChildProcess(command, Limits.COMPILING, LIFE);
@@ -135,14 +133,6 @@ final class CompilerProcess implements AutoCloseable {
             request.text(text);
         });
         return request;
-    }
-
-    private static TreeMap<String, byte[]> classes(Decoder answer) throws IOException {
-        TreeMap<String, byte[]> classes = new TreeMap<>();
-        while (answer.hasMore()) {
-            classes.put(answer.text(), answer.blob());
-        }
-        return classes;
     }
 
     /** Returns the limit that it has broken, in words; empty if it crashed. */

@@ -25,8 +25,6 @@ final class HostProcess implements Pipe, AutoCloseable {
 
     private static final String LOADING = "loading the classes";
 
-    private final CompiledSubject subject;
-    private final Part part;
     private final Budget budget;
     private final ChildProcess child;
     private final Encoder request = new Encoder(Protocol.FRAME_BYTES_MAX);
@@ -43,8 +41,6 @@ final class HostProcess implements Pipe, AutoCloseable {
      * @throws gossipkit.grading.core.base.GraderFault if it cannot be started
      */
     HostProcess(Hosts hosts, CompiledSubject subject, Part part, Budget budget) {
-        this.part = part;
-        this.subject = subject;
         this.budget = budget;
         child = hosts.next();
         child.awaitHello("the host of submissions");
@@ -52,22 +48,19 @@ final class HostProcess implements Pipe, AutoCloseable {
         // Before it gets any foreign code: a program runs as its user for a moment, outside the box.
         OneCore.shareWith(child.tree(), child.user());
         try {
-            load();
+            load(subject, part);
         } catch (IOException broken) {
             // Another JVM took these classes: whatever is wrong with them, the first call will tell.
             lost(LOADING, Stuck.UNKNOWN);
         }
     }
 
-    private void load() throws IOException {
+    private void load(CompiledSubject subject, Part part) throws IOException {
         request.clear();
         request.u8(Protocol.LOAD);
         part.contract().write(request);
         request.text(subject.className(part));
-        subject.classes().forEach((name, bytes) -> {
-            request.text(name);
-            request.blob(bytes);
-        });
+        request.classes(subject.classes());
         Decoder answer = child.exchange(request);
         if (answer.u8() != Protocol.ANSWER || answer.u8() != Protocol.RETURNED) {
             throw new IOException("it refuses " + subject.className(part));
@@ -126,7 +119,7 @@ final class HostProcess implements Pipe, AutoCloseable {
      * @throws gossipkit.grading.remote.host.ForbiddenCall if the call has reached forbidden code
      */
     @Override
-    public <T> T exchange(Supplier<String> call, Results<T> results) {
+    public <T> T exchange(Supplier<String> call, Decoder.Reader<T> results) {
         Stuck stuck = Stuck.UNKNOWN;
         try {
             child.send(request);

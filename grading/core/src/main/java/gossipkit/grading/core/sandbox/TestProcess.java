@@ -125,10 +125,7 @@ public final class TestProcess implements AutoCloseable {
         request.clear();
         request.u8(TestProtocol.LOAD);
         request.i64(seed);
-        tests.forEach((name, bytes) -> {
-            request.text(name);
-            request.blob(bytes);
-        });
+        request.classes(tests);
         sendClasses();
     }
 

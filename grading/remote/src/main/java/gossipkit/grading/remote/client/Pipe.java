@@ -2,18 +2,10 @@ package gossipkit.grading.remote.client;
 
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
-import java.io.IOException;
 import java.util.function.Supplier;
 
 /** The way to the process that members live in: a frame of calls goes there, a frame of results comes back. */
 public interface Pipe {
-
-    /** Reads the results in an answer. */
-    @FunctionalInterface
-    interface Results<T> {
-        /** What the answer says. */
-        T read(Decoder answer) throws IOException;
-    }
 
     /** An empty frame of calls, to be filled for {@link #exchange}. */
     Encoder request();
@@ -23,7 +15,7 @@ public interface Pipe {
      *
      * @param call what it is, in words, for when it does not return: {@code tick() of node2}
      */
-    <T> T exchange(Supplier<String> call, Results<T> results);
+    <T> T exchange(Supplier<String> call, Decoder.Reader<T> results);
 
     /** How many frames have been answered. */
     long exchanges();

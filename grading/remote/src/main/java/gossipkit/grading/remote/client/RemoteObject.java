@@ -156,12 +156,12 @@ public final class RemoteObject implements InvocationHandler {
         return place.pipe().exchanges();
     }
 
-    private <T> T call(int call, Supplier<String> text, Consumer<Encoder> arguments, Pipe.Results<T> value) {
+    private <T> T call(int call, Supplier<String> text, Consumer<Encoder> arguments, Decoder.Reader<T> value) {
         return call(call, text, false, arguments, value);
     }
 
     private <T> T call(
-            int call, Supplier<String> text, boolean withView, Consumer<Encoder> arguments, Pipe.Results<T> value) {
+            int call, Supplier<String> text, boolean withView, Consumer<Encoder> arguments, Decoder.Reader<T> value) {
         Encoder request = place.pipe().request();
         int start = request.position();
         request.u8(call);

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 record Result<T>(T value, Throwable thrown) {
 
     /** @param call what it is, in words: {@code tick() of node2} */
-    static <T> Result<T> of(Decoder answer, Contract contract, Supplier<String> call, Pipe.Results<T> value)
+    static <T> Result<T> of(Decoder answer, Contract contract, Supplier<String> call, Decoder.Reader<T> value)
             throws IOException {
         return switch (answer.u8()) {
             case Protocol.RETURNED -> new Result<>(value.read(answer), null);

@@ -21,7 +21,6 @@ final class Calls {
     private static final Codec INSTANT = Codec.of(Instant.class);
 
     private final Contract contract;
-    private final Class<?> type;
     private final MethodHandle constructor;
     private final List<MethodHandle> methods;
     private final SubmissionLoader submission;
@@ -45,7 +44,6 @@ final class Calls {
     Calls(Class<?> type, Contract contract, SubmissionLoader submission, Wrapper wrapper)
             throws ReflectiveOperationException {
         MethodHandles.Lookup lookup = MethodHandles.publicLookup();
-        this.type = type;
         this.contract = contract;
         this.submission = submission;
         this.wrapper = wrapper;
@@ -69,7 +67,7 @@ final class Calls {
         int call = request.u8();
         if (call == Protocol.END_RUN) {
 
-            objects.clear();
+            endRun();
             return;
         }
         int number = request.i32();
@@ -93,6 +91,11 @@ final class Calls {
                     to -> object.writeView(
                             to, contract.view(), (Object) view.invokeExact(object.itself(), NO_ARGUMENTS)));
         }
+    }
+
+    /** Forgets all members. */
+    void endRun() {
+        objects.clear();
     }
 
     private void result(Encoder answer, Ready call) {

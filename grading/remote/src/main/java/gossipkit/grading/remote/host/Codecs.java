@@ -55,7 +55,7 @@ final class Codecs {
 
     private Codecs() {}
 
-    private record Simple(BiConsumer<Encoder, Object> writer, Lists.Reader<?> reader) implements Codec {
+    private record Simple(BiConsumer<Encoder, Object> writer, Decoder.Reader<?> reader) implements Codec {
 
         @Override
         public void write(Encoder to, Object value) {
@@ -68,7 +68,7 @@ final class Codecs {
         }
     }
 
-    private static void add(BiConsumer<Encoder, Object> writer, Lists.Reader<?> reader, Class<?>... types) {
+    private static void add(BiConsumer<Encoder, Object> writer, Decoder.Reader<?> reader, Class<?>... types) {
         for (Class<?> type : types) {
             KNOWN.put(type, new Simple(writer, reader));
         }
@@ -184,7 +184,7 @@ final class Codecs {
                     from -> Optional.ofNullable(element.read(from)));
         } else if (type == List.class || type == Collection.class || type == Iterable.class) {
             BiConsumer<Encoder, Object> writer = element::write;
-            Lists.Reader<Object> reader = element::read;
+            Decoder.Reader<Object> reader = element::read;
             return new Simple(
                     (to, value) -> Lists.write(to, (Iterable<?>) value, writer), from -> Lists.read(from, reader));
         } else if (type == Set.class) {
@@ -217,7 +217,7 @@ final class Codecs {
             key.write(to, entry.getKey());
             value.write(to, entry.getValue());
         };
-        Lists.Reader<Map.Entry<?, ?>> reader = from -> new SimpleEntry<>(key.read(from), value.read(from));
+        Decoder.Reader<Map.Entry<?, ?>> reader = from -> new SimpleEntry<>(key.read(from), value.read(from));
         return new Simple(
                 (to, map) -> Lists.write(to, entriesOf((Map<?, ?>) map), writer),
                 from -> mapOf(Lists.read(from, reader)));

@@ -3,6 +3,8 @@ package gossipkit.grading.remote.host;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Reads what an {@link Encoder} wrote, or somebody who only pretends to: nothing is believed, lengths least of all. */
 public final class Decoder {
@@ -13,6 +15,12 @@ public final class Decoder {
     private final byte[] bytes;
     private int position;
     private int limit;
+
+    /** Reads one value from a frame. */
+    @FunctionalInterface
+    public interface Reader<T> {
+        T read(Decoder from) throws IOException;
+    }
 
     /** @param frame a whole frame without its length */
     public Decoder(byte[] frame) {
@@ -134,5 +142,14 @@ public final class Decoder {
         if (limit - position < length) {
             throw new IOException("the frame ends too early");
         }
+    }
+
+    /** The class files up to the end of the frame, by name. */
+    public SortedMap<String, byte[]> classes() throws IOException {
+        SortedMap<String, byte[]> classes = new TreeMap<>();
+        while (hasMore()) {
+            classes.put(text(), blob());
+        }
+        return classes;
     }
 }

@@ -3,6 +3,7 @@ package gossipkit.grading.remote.host;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.Map;
 
 /** Writes numbers and text into a frame. It may be used again after {@link #clear()}. */
 public final class Encoder {
@@ -135,5 +136,13 @@ public final class Encoder {
     void writeFrameTo(OutputStream out) throws IOException {
         i32At(0, end - Integer.BYTES);
         out.write(bytes, 0, end);
+    }
+
+    /** Writes class files with their names. They must be the last thing in a frame. */
+    public void classes(Map<String, byte[]> classes) {
+        classes.forEach((name, classFile) -> {
+            text(name);
+            blob(classFile);
+        });
     }
 }

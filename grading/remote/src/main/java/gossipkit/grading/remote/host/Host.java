@@ -2,8 +2,6 @@ package gossipkit.grading.remote.host;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
 
 /** The process: reads a frame, makes its calls, answers, until the grader closes the pipe. */
 public final class Host {
@@ -69,18 +67,12 @@ public final class Host {
         SetOrder.choose(false);
         Contract contract = Contract.read(request);
         String className = request.text();
-        Map<String, byte[]> classes = new HashMap<>();
-        while (request.hasMore()) {
-            classes.put(request.text(), request.blob());
-        }
-        submission = new SubmissionLoader(classes, contract.type());
-        answer.u8(Protocol.RETURNED);
+        submission = new SubmissionLoader(request.classes(), contract.type());
         try {
             calls = new Calls(Class.forName(className, false, submission), contract, submission, Wrapper.NONE);
+            answer.u8(Protocol.RETURNED);
         } catch (Throwable unusable) {
-            answer.cutTo(answer.position() - 1);
             answer.u8(Protocol.THREW);
-            ThrownText.write(answer, unusable, submission);
         }
     }
 }

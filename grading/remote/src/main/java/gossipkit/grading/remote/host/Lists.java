@@ -10,13 +10,6 @@ public final class Lists {
 
     private Lists() {}
 
-    /** Reads one element. */
-    @FunctionalInterface
-    public interface Reader<T> {
-        /** The next element. */
-        T read(Decoder from) throws IOException;
-    }
-
     /**
      * Writes what {@link #read} reads.
      *
@@ -39,7 +32,7 @@ public final class Lists {
     }
 
     /** A list that may hold null. */
-    public static <T> List<T> read(Decoder from, Reader<T> reader) throws IOException {
+    public static <T> List<T> read(Decoder from, Decoder.Reader<T> reader) throws IOException {
         int count = from.count(1);
         if (count > Limits.LIST_ELEMENTS) {
             throw new IOException("a list of " + count + " elements");
@@ -65,7 +58,7 @@ public final class Lists {
     }
 
     /** Something or null. */
-    public static <T> T nullable(Decoder from, Reader<T> reader) throws IOException {
+    public static <T> T nullable(Decoder from, Decoder.Reader<T> reader) throws IOException {
         return from.bool() ? reader.read(from) : null;
     }
 }

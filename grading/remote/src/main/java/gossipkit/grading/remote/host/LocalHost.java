@@ -6,8 +6,6 @@ import java.util.Map;
 /** Answers calls as a {@link Host} does, but in this process. It is only for trusted classes, and for one thread. */
 public final class LocalHost {
 
-    private static final byte[] END_RUN = {Protocol.END_RUN};
-
     private final Calls calls;
     private final Encoder answer = new Encoder(Protocol.FRAME_BYTES_MAX);
 
@@ -43,11 +41,7 @@ public final class LocalHost {
 
     /** Forgets all members. */
     public void endRun() {
-        try {
-            result(END_RUN);
-        } catch (IOException e) {
-            throw new IllegalStateException("this call has no arguments to read", e);
-        }
+        calls.endRun();
     }
 
     private byte[] result(byte[] call) throws IOException {

@@ -43,7 +43,7 @@ final class GraderPipe implements Pipe {
     }
 
     @Override
-    public <T> T exchange(Supplier<String> call, Results<T> results) {
+    public <T> T exchange(Supplier<String> call, Decoder.Reader<T> results) {
         try {
             if (!closed) {
                 frames.send(request);

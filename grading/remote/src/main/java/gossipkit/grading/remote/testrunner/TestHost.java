@@ -73,9 +73,7 @@ public final class TestHost {
 
     private void load(Decoder request) throws IOException {
         SeedHook.seed = request.i64();
-        while (request.hasMore()) {
-            classes.put(request.text(), request.blob());
-        }
+        classes.putAll(request.classes());
     }
 
     private void check(CheckRequest request) {
